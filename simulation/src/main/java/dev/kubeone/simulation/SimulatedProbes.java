@@ -1,5 +1,7 @@
 package dev.kubeone.simulation;
 
+import dev.kubeone.steps.kubernetes.ProbeSet;
+import java.util.List;
 import dev.kubeone.simulation.ClusterRecord.Probe;
 import dev.kubeone.steps.kubernetes.Probes;
 import java.util.Objects;
@@ -27,4 +29,7 @@ record SimulatedProbes(ClusterStore store) implements Probes {
     public void delete(String node) {
         store.change(record -> record.withProbes(ClusterStore.without(record.probes(), node)));
     }
+
+/** What keeps a pod from starting on a Ready node is on real hosts only. */
+@Override public ProbeSet startOn(List<String> nodes, String image) { return ProbeSet.NONE; }
 }

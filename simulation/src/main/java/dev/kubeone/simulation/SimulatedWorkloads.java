@@ -1,5 +1,6 @@
 package dev.kubeone.simulation;
 
+import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.steps.kubernetes.Workload;
 import dev.kubeone.steps.kubernetes.Workloads;
 import java.time.Instant;
@@ -32,7 +33,7 @@ record SimulatedWorkloads(ClusterStore store) implements Workloads {
 
     /** Models that only start are well, and so are those whose fault no pod would show. */
     @Override
-    public List<String> unwell(List<String> nodes) {
+    public List<Symptom> symptoms(List<String> nodes) {
         return List.of();
     }
 

@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.steps.kubernetes.Workload;
 import dev.kubeone.steps.kubernetes.Workloads;
 import java.util.List;
@@ -22,17 +23,15 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
     }
 
     @Override
-    public List<String> unwell(List<String> nodes) {
+    public List<Symptom> symptoms(List<String> nodes) {
         return api.call(
                 "look at what runs in " + SYSTEM,
                 client -> Stream.of(
-                                new WorkloadReading(client)
-                                        .unwell(SYSTEM).stream().map(why -> SYSTEM + ": " + why),
-                                new StuckObjects(client).all().stream(),
-                                new PendingPods(client).all().stream(),
-                                new KubeletAnswers(client).missing(nodes).stream())
-                        .flatMap(sentences -> sentences)
-                        .toList());
+  new ControlPlaneSymptoms(client).all(),
+  new WorkloadReading(client).symptoms(SYSTEM),
+  new WebhookReading(client).symptoms(),
+  new StuckObjects(client).all(),
+  new KubeletAnswers(client).missing(nodes)).flatMap(List::stream).toList());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.steps.step.SideBySide;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -23,8 +24,8 @@ final class KubeletAnswers {
         this.client = client;
     }
 
-    /** A sentence with its cure for each of the nodes whose kubelet does not answer. */
-    List<String> missing(List<String> nodes) {
+    /** One for each of the nodes whose kubelet does not answer. */
+List<Symptom> missing(List<String> nodes) {
         try {
             return SideBySide.map(AT_ONCE, nodes, this::look).stream()
                     .flatMap(Optional::stream)
@@ -35,12 +36,11 @@ final class KubeletAnswers {
         }
     }
 
-    private Optional<String> look(String node) {
+    private Optional<Symptom> look(String node) {
         return answers(node, SOON) || answers(node, LATE)
                 ? Optional.empty()
-                : Optional.of("the API servers do not reach the kubelet of " + node
-                        + ", and logs, exec and metrics of its pods fail → let them connect to TCP 10250 of the host: a"
-                        + " firewall on it or before it refuses that");
+                : Optional.of(new Symptom("kubelet/" + node, "the API servers do not reach the kubelet of " + node + ", and logs, exec and metrics of its pods fail",
+ "let them connect to TCP 10250 of the host: a firewall on it or before it refuses that"));
     }
 
     /**

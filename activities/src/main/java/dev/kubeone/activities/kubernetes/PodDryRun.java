@@ -1,5 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
+import java.util.Set;
+import java.util.Optional;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -12,27 +14,35 @@ import java.util.Map;
  * limits and policies all have their say, and nothing is made.
  */
 record PodDryRun(KubernetesClient client) {
-    private static final int FORBIDDEN = 403;
-    private static final int INVALID = 422;
-    private static final int BAD_REQUEST = 400;
+    /** Bad request, forbidden, invalid. */
+private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
+/** So it answers where a webhook cannot be called, or no address is left for a Service. */
+private static final String INTERNAL = "Internal error occurred";
+private static final String WEBHOOK = "failed calling webhook";
 
     /** What was said against it, or "". */
-    String refusal() {
-        try {
-            client.pods()
-                    .inNamespace(Fabric8ClusterApi.SYSTEM)
+    String refusal() { return refusal(Fabric8ClusterApi.SYSTEM); }
+
+/** What the API says of a webhook that it cannot call. Such webhooks often spare kube-system. */
+Optional<String> failingWebhook() { return Optional.of(refusal("default")).filter(said -> said.contains(WEBHOOK)); }
+
+private String refusal(String namespace) { try { client.pods().inNamespace(namespace)
                     .resource(likeControlPlane())
                     .dryRun()
                     .create();
             return "";
         } catch (KubernetesClientException e) {
-            var refused = e.getCode() == FORBIDDEN || e.getCode() == INVALID || e.getCode() == BAD_REQUEST;
-            if (!refused || e.getStatus() == null) {
-                throw e;
-            }
-            return e.getStatus().getMessage();
-        }
-    }
+            return refusal(e); } }
+
+/**
+ * Why the API does not admit an object.
+ *
+ * @throws KubernetesClientException the same, where it is no refusal
+ */
+static String refusal(KubernetesClientException e) {
+ if (e.getStatus() == null || !(REFUSALS.contains(e.getCode()) || String.valueOf(e.getStatus().getMessage()).startsWith(INTERNAL))) { throw e; }
+ return e.getStatus().getMessage();
+}
 
     private static Pod likeControlPlane() {
         return new PodBuilder()

@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import dev.kubeone.hosts.Redactor;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -154,15 +155,20 @@ final class PodTrouble {
      * The last warning about a pod that neither runs nor has ended: no network yet, no volume, a probe that fails. What was
      * in the way of containers that have started since is over.
      */
-    Optional<Event> lastWarning(Pod pod) {
-        var metadata = pod.getMetadata();
+    private Optional<Event> lastWarning(Pod pod) {
         var started = statuses(pod)
                 .map(ContainerStatus::getState)
                 .filter(state -> state != null && state.getRunning() != null)
                 .map(state -> state.getRunning().getStartedAt())
                 .max(Comparator.naturalOrder())
                 .orElse("");
-        return client
+        return lastWarning(pod, started);
+}
+
+/** @param since a time as the API writes it, or "" */
+Optional<Event> lastWarning(HasMetadata object, String since) {
+var metadata = object.getMetadata();
+return client
                 .v1()
                 .events()
                 .inNamespace(metadata.getNamespace())
@@ -171,7 +177,7 @@ final class PodTrouble {
                 .list()
                 .getItems()
                 .stream()
-                .filter(event -> when(event).compareTo(started) >= 0)
+                .filter(event -> when(event).compareTo(since) >= 0)
                 .max(Comparator.comparing(PodTrouble::when));
     }
 

@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes;
 
+import io.fabric8.kubernetes.api.model.Event;
 import dev.kubeone.steps.kubernetes.Probes;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -21,8 +22,7 @@ final class ProbePods {
         this.client = client;
     }
 
-    String start(String node, String image) {
-        var pod = new PodBuilder()
+    static Pod pod(String node, String image) { return new PodBuilder()
                 .withNewMetadata()
                 .withName(name(node))
                 .withNamespace(Fabric8ClusterApi.SYSTEM)
@@ -43,7 +43,10 @@ final class ProbePods {
                 .endContainer()
                 .endSpec()
                 .build();
-        var resource = client.resource(pod);
+        }
+
+String start(String node, String image) {
+var resource = client.resource(pod(node, image));
         var present = resource.get();
         if (present != null && ended(present)) {
             // Evicted, for one. It never runs again.
@@ -63,24 +66,22 @@ final class ProbePods {
         if (pod == null) {
             return Optional.of("the pod does not exist");
         }
-        var phase = pod.getStatus().getPhase();
-        if ("Running".equals(phase)) {
-            return Optional.empty();
-        }
-        var waiting = pod.getStatus().getContainerStatuses().stream()
-                .filter(status -> status.getState().getWaiting() != null)
-                .map(status -> status.getState().getWaiting().getReason())
-                .findFirst();
-        var said = Stream.of(pod.getStatus().getReason(), pod.getStatus().getMessage())
-                .filter(Objects::nonNull)
-                .collect(Collectors.joining(": "));
-        return Optional.of("the pod is " + phase
-                + waiting.or(() -> Optional.of(said).filter(text -> !text.isEmpty()))
-                        .map(reason -> " (" + reason + ")")
-                        .orElse(""));
-    }
+        return runs(pod) ? Optional.empty() : Optional.of(state(pod));
+}
 
-    private static boolean ended(Pod pod) {
+static boolean runs(Pod pod) { return "Running".equals(pod.getStatus().getPhase()); }
+
+/** Its phase, with what the kubelet says of it. */
+String state(Pod pod) {
+ var status = pod.getStatus();
+ var said = Stream.of(status.getReason(), status.getMessage()).filter(Objects::nonNull).collect(Collectors.joining(": "));
+ var why = Optional.of(said).filter(text -> !text.isEmpty())
+   .or(() -> new PodTrouble(client).lastWarning(pod, "").map(Event::getMessage))
+   .or(() -> status.getContainerStatuses().stream().filter(each -> each.getState().getWaiting() != null).map(each -> each.getState().getWaiting().getReason()).findFirst());
+ return "the pod is " + status.getPhase() + why.map(reason -> " (" + PodTrouble.brief(reason) + ")").orElse("");
+}
+
+    static boolean ended(Pod pod) {
         var phase = pod.getStatus().getPhase();
         return "Failed".equals(phase) || "Succeeded".equals(phase);
     }

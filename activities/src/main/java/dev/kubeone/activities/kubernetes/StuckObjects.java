@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.model.facts.Symptom;
 import io.fabric8.kubernetes.api.model.APIService;
 import io.fabric8.kubernetes.api.model.APIServiceCondition;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -33,13 +34,13 @@ final class StuckObjects {
         this.usual = Instant.now().minus(usual);
     }
 
-    List<String> all() {
+    List<Symptom> all() {
         var services = client.apiServices().list().getItems().stream().flatMap(each -> unserved(each).stream());
         var namespaces = client.namespaces().list().getItems().stream().flatMap(each -> terminating(each).stream());
         return Stream.concat(services, namespaces).toList();
     }
 
-    private Optional<String> unserved(APIService service) {
+    private Optional<Symptom> unserved(APIService service) {
         var name = service.getMetadata().getName();
         return service.getStatus() == null
                 ? Optional.empty()
@@ -47,10 +48,8 @@ final class StuckObjects {
                         .filter(condition -> condition.getType().equals("Available"))
                         .filter(condition -> condition.getStatus().equals("False"))
                         .filter(condition -> since(condition).isBefore(usual))
-                        .map(condition -> "nobody serves the API " + name + " (" + condition.getMessage()
-                                + "): see why its pods do not answer, or where nobody needs it any more kubectl delete apiservice "
-                                + name
-                                + "; until then no namespace can be deleted")
+                        .map(condition -> new Symptom("api/" + name, "nobody serves the API " + name + " (" + condition.getMessage() + "), and no namespace can be deleted",
+ "see why its pods do not answer, or where nobody needs it any more kubectl delete apiservice " + name))
                         .findFirst();
     }
 
@@ -58,7 +57,7 @@ final class StuckObjects {
         return OffsetDateTime.parse(condition.getLastTransitionTime()).toInstant();
     }
 
-    private Optional<String> terminating(Namespace namespace) {
+    private Optional<Symptom> terminating(Namespace namespace) {
         var asked = namespace.getMetadata().getDeletionTimestamp();
         if (asked == null || OffsetDateTime.parse(asked).toInstant().isAfter(usual)) {
             return Optional.empty();
@@ -67,7 +66,8 @@ final class StuckObjects {
                 .filter(condition -> condition.getStatus().equals("True"))
                 .map(NamespaceCondition::getMessage)
                 .findFirst();
-        return Optional.of("namespace " + namespace.getMetadata().getName() + " is being deleted since " + asked
-                + why.map(": "::concat).orElse(""));
+        var name = namespace.getMetadata().getName();
+return Optional.of(new Symptom("namespace/" + name, "namespace " + name + " is being deleted since " + asked + why.map(": "::concat).orElse(""),
+ "kubectl describe namespace " + name + " names what is left; bring back the controller of its finalizers, or remove them"));
     }
 }

@@ -1,5 +1,8 @@
 package dev.kubeone.activities.kubernetes;
 
+import java.util.function.Supplier;
+import io.fabric8.kubernetes.api.model.Event;
+import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.steps.kubernetes.Workload;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -41,20 +44,25 @@ final class WorkloadReading {
         return Stream.concat(deployments, sets).toList();
     }
 
-    /** Why workloads of a namespace are not available, where their pods have a reason. */
-    List<String> unwell(String namespace) {
-        var deployments = client.apps().deployments().inNamespace(namespace).list().getItems().stream()
-                .flatMap(each -> unwell(namespace, each.getMetadata().getName(), available(each)));
-        var sets = client.apps().daemonSets().inNamespace(namespace).list().getItems().stream()
-                .flatMap(each -> unwell(namespace, each.getMetadata().getName(), available(each)));
-        return Stream.concat(deployments, sets).toList();
-    }
+    /** Workloads of a namespace that are not available, where there is a reason. */
+List<Symptom> symptoms(String namespace) {
+ var deployments = client.apps().deployments().inNamespace(namespace).list().getItems().stream()
+   .flatMap(each -> symptom(each, available(each), () -> Optional.of(refused(each)).filter(why -> !why.isEmpty())));
+ var sets = client.apps().daemonSets().inNamespace(namespace).list().getItems().stream()
+   .flatMap(each -> symptom(each, available(each), () -> refused(each)));
+ return Stream.concat(deployments, sets).toList();
+}
 
-    private Stream<String> unwell(String namespace, String name, Available available) {
-        return available.why(name).stream()
-                .flatMap(why -> new PodTrouble(client, COMES_BACK)
-                        .of(namespace, available.pods()).stream().map(trouble -> why + ": " + trouble));
-    }
+/** @param refused why its controller cannot create pods */
+private Stream<Symptom> symptom(HasMetadata workload, Available available, Supplier<Optional<String>> refused) {
+ var namespace = workload.getMetadata().getNamespace();
+ var name = workload.getMetadata().getName();
+ return available.why(name)
+   .flatMap(why -> new PodTrouble(client, COMES_BACK).of(namespace, available.pods()).or(refused)
+       .map(trouble -> new Symptom("workload/" + name, namespace + ": " + why + ": " + trouble,
+          "kubectl -n " + namespace + " describe pods shows their events; what they lack is for you to change")))
+   .stream();
+}
 
     /** Why not all pods of a workload are available. */
     Optional<String> whyNotAvailable(String namespace, String workload) {
@@ -140,7 +148,14 @@ final class WorkloadReading {
                         .orElse("");
     }
 
-    private static Workload workload(
+    /** A DaemonSet has no condition for it, only events. */
+private Optional<String> refused(DaemonSet set) {
+ var status = set.getStatus();
+ return status.getCurrentNumberScheduled() >= status.getDesiredNumberScheduled() ? Optional.empty()
+   : new PodTrouble(client).lastWarning(set, "").map(Event::getMessage).map(PodTrouble::brief);
+}
+
+private static Workload workload(
             HasMetadata object, @Nullable Integer wanted, @Nullable Integer available, String refused) {
         var meta = object.getMetadata();
         return new Workload(

@@ -1,5 +1,10 @@
 package dev.kubeone.activities.look;
 
+import java.util.stream.Stream;
+import dev.kubeone.model.manifest.HostConfig;
+import java.util.List;
+import java.util.Comparator;
+import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
@@ -99,7 +104,7 @@ public final class LookActivitiesImpl implements LookActivities {
         if (holders.isEmpty()) {
             return ApiFacts.NONE;
         }
-        try (var api = apis.connect(holders)) {
+        try (var api = apis.connect(healthyFirst(holders, request))) {
             var machines = new MachineObserver(api, request.manifest(), secrets);
             var facts = api.facts().toBuilder()
                     .machineDeployments(machines.observe(request.kind() != RunKind.RESET))
@@ -125,13 +130,21 @@ public final class LookActivitiesImpl implements LookActivities {
         }
     }
 
-    private ApiFacts drift(ClusterApi api, ApiFacts facts, ApiRequest request) {
+    /** One API server that is down does not hide what the others know. */
+private static List<HostConfig> healthyFirst(List<HostConfig> controlPlanes, ApiRequest request) {
+ var healthy = request.hosts().stream().filter(facts -> facts.cluster().apiHealthy()).map(HostFacts::host).toList();
+ return controlPlanes.stream().sorted(Comparator.comparing(host -> !healthy.contains(host.displayName()))).toList();
+}
+
+private ApiFacts drift(ClusterApi api, ApiFacts facts, ApiRequest request) {
         var ready = facts.nodes().stream()
                 .filter(NodeFacts::ready)
                 .map(NodeFacts::name)
                 .toList();
-        return facts.withObjectDrift(AddonDrift.observe(api, facts, request, components, secrets)).toBuilder()
-                .unwell(api.workloads().unwell(ready))
+        // An install ends with a check of its own.
+var tried = request.kind() == RunKind.INSTALL ? List.<Symptom>of() : observer.pods().observe(api, facts.nodes(), request);
+return facts.withObjectDrift(AddonDrift.observe(api, facts, request, components, secrets)).toBuilder()
+                .symptoms(Stream.concat(api.workloads().symptoms(ready).stream(), tried.stream()).toList())
                 .build();
     }
 

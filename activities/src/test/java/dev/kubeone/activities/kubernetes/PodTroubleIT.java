@@ -1,5 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
+import java.util.Map;
+import dev.kubeone.model.facts.Symptom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.APIService;
@@ -126,23 +128,22 @@ class PodTroubleIT {
     }
 
     @Test
-    void aNodeOnWhichNoPodStartsIsTold() {
-        var pod = pod("stuck", "", "w-7", "{phase: Pending}");
-        assertThat(new PendingPods(client, Duration.ZERO).all()).isEmpty();
-        client.resource(yaml(
-                        "{apiVersion: v1, kind: Event, metadata: {name: stuck-1, namespace: default}, type: Warning,"
-                                + " reason: FailedCreatePodSandBox, message: 'no IP addresses available',"
-                                + " involvedObject: {kind: Pod, namespace: default, name: stuck, uid: "
-                                + pod.getMetadata().getUid() + "}}",
-                        Event.class))
-                .create();
+    void aNodeOnWhichNoPodStartsIsToldAndNothingIsLeft() {
+ var objects = new ProbeObjects(client, "kubeone-probe-1");
+ try (var probes = objects.start(List.of("w-7"), "x", Duration.ofMillis(200), objects::delete)) {
+  assertThat(probes.failed()).containsExactly(Map.entry("w-7", "the pod is Pending"));
+ }
+ assertThat(client.pods().inNamespace("kube-system").list().getItems()).isEmpty();
+}
 
-        assertThat(new PendingPods(client, Duration.ZERO).all())
-                .singleElement()
-                .asString()
-                .startsWith("pods do not start on w-7: default/stuck: no IP addresses available → ");
-        assertThat(new PendingPods(client).all()).as("a young pod").isEmpty();
-    }
+@Test
+void aSchedulerThatRenewsNoLeaseIsTold() {
+ assertThat(new ControlPlaneSymptoms(client).all()).isEmpty();
+ client.resource(yaml("{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: kube-scheduler, namespace: kube-system},"
+   + " spec: {holderIdentity: cp-1, renewTime: '2020-01-01T00:00:00.000000Z'}}", Lease.class)).create();
+
+ assertThat(new ControlPlaneSymptoms(client).all()).extracting(Symptom::what).containsExactly("no kube-scheduler holds its Lease, and new pods stay Pending");
+}
 
     @Test
     void anApiThatNobodyServesIsTold() {
@@ -158,7 +159,7 @@ class PodTroubleIT {
                 .untilAsserted(() -> assertThat(new StuckObjects(client, Duration.ofMinutes(-1)).all())
                         .singleElement()
                         .asString()
-                        .startsWith("nobody serves the API v1.gone.example.com (")
+                        .contains("nobody serves the API v1.gone.example.com (")
                         .contains("kubectl delete apiservice v1.gone.example.com"));
         assertThat(new StuckObjects(client).all())
                 .as("one that may still start")
@@ -209,8 +210,7 @@ class PodTroubleIT {
 
         assertThat(new StuckObjects(client, Duration.ofMinutes(-1)).all())
                 .singleElement()
-                .asString()
-                .startsWith("namespace stays is being deleted since ");
+                .extracting(Symptom::what).asString().startsWith("namespace stays is being deleted since ");
         assertThat(new StuckObjects(client).all())
                 .as("one that is being emptied")
                 .isEmpty();

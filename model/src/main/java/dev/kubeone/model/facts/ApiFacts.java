@@ -24,7 +24,7 @@ import java.util.TreeMap;
  *     where they are not deployed; older histories have none
  * @param objectDrift how the objects of a component or of the addons folder differ from their manifests, by its name
  * @param machineDeployments in the order of their names; older histories have none
- * @param unwell what of the cluster's own is not well, a sentence each; older histories have none
+ * @param symptoms what of the cluster's own does not work; older histories have none
  */
 @RecordBuilder
 public record ApiFacts(
@@ -40,7 +40,7 @@ public record ApiFacts(
         List<String> components,
         Map<String, String> releases,
         List<MachineDeploymentFacts> machineDeployments,
-        List<String> unwell) {
+        List<Symptom> symptoms) {
     public static final ApiFacts NONE = new ApiFacts(
             false,
             "",
@@ -64,7 +64,7 @@ public record ApiFacts(
                 components == null ? List.of() : components.stream().sorted().toList();
         releases = releases == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(releases));
         machineDeployments = machineDeployments == null ? List.of() : List.copyOf(machineDeployments);
-        unwell = unwell == null ? List.of() : List.copyOf(unwell);
+        symptoms = symptoms == null ? List.of() : List.copyOf(symptoms);
         // Older histories have none.
         safety = safety == null ? SafetyFacts.NONE : safety;
         addonDrift = addonDrift == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(addonDrift));

@@ -18,6 +18,6 @@ public final class UnhealthyComponents implements Guard {
 
     @Override
     public List<String> warnings(ClusterView view) {
-        return view.facts().api().unwell();
+        return view.facts().api().symptoms().stream().map(symptom -> symptom.what() + " → " + symptom.next()).toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubernetes;
 
+import java.util.List;
 import java.util.Optional;
 
 /** Small pods, one a node, from whose network namespaces checks are run. */
@@ -18,4 +19,10 @@ public interface Probes {
     Optional<String> whyNotRunning(String node);
 
     void delete(String node);
+
+/**
+ * Creates a new pod on each of these nodes and a new Service in front of DNS, and waits for the pods, half a minute at most.
+ * Several sets may exist at a time. The caller closes it.
+ */
+ProbeSet startOn(List<String> nodes, String image);
 }

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubernetes;
 
+import dev.kubeone.model.facts.Symptom;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,14 +36,13 @@ public interface Workloads {
     Optional<String> whyNotAvailable(String namespace, String workload);
 
     /**
-     * What of the cluster's own is not well, a sentence each: workloads of kube-system that are not available
-     * ("kube-system: 0 of 2 replicas of coredns are available: …"), APIs that nobody serves, namespaces that cannot be deleted,
-     * kubelets that the API servers do not reach. What only starts or ends is left out. Behind " → " stands what to do, where that
-     * is more than to look.
+     * What of the cluster's own does not work, as far as reading tells: pods of kube-system, leaders, admission webhooks, APIs that
+     * nobody serves, namespaces that cannot be deleted, kubelets that the API servers do not reach. What only starts or ends is
+     * left out.
      *
      * @param nodes names of those that are Ready
      */
-    List<String> unwell(List<String> nodes);
+    List<Symptom> symptoms(List<String> nodes);
 
     /** Replaces the pods of a Deployment ("Deployment/coredns"), as a change of it would; one that is not there is left out. */
     void restart(String namespace, String workload);

@@ -162,7 +162,7 @@ public final class ConnectionObserver {
     }
 
     /** A closed port of a control plane is closed to all workers: a few of them tell enough. */
-    private static String some(List<String> names) {
+    static String some(List<String> names) {
         var most = 3;
         return names.size() <= most + 1
                 ? String.join(", ", names)

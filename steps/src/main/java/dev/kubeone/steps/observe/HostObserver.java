@@ -78,7 +78,10 @@ public final class HostObserver {
         return new SafetyObserver(hosts);
     }
 
-    /** Tries connections between hosts. */
+    /** Tries new pods. */
+public PodObserver pods() { return new PodObserver(hosts); }
+
+/** Tries connections between hosts. */
     public ConnectionObserver connections() {
         return new ConnectionObserver(hosts);
     }

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.plan;
 
+import dev.kubeone.steps.guards.UnhealthyComponents;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.plan.Finding;
@@ -56,7 +57,7 @@ public final class Planner {
                 guards.stream().flatMap(guard -> guard.blockers(view).stream()).toList();
         // Steps read facts that a blocked host may not have given.
         var outline = blockers.isEmpty() ? sequence.outline(view) : Sequence.Outline.EMPTY;
-        var found = outline.findings().stream().map(Finding::what).toList();
+        var found = outline.findings().stream().flatMap(finding -> Stream.of(finding.what(), finding.what() + " → " + finding.next())).toList();
         var warnings = Stream.of(
                         guards.stream().flatMap(guard -> guard.warnings(view).stream()),
                         outsideWindows(view),
@@ -80,7 +81,10 @@ public final class Planner {
                 .rollout(outline.rollout())
                 .quarantined(blockers.isEmpty() ? quarantine.hosts() : Map.of())
                 .build();
-        return unsigned.signed(PlanDigest.of(unsigned));
+        // Symptoms count restarts and name containers: with them no plan would be the same when it is approved.
+var symptoms = new UnhealthyComponents().warnings(view);
+var lasting = warnings.stream().filter(text -> !symptoms.contains(text)).toList();
+return unsigned.signed(PlanDigest.of(PlanBuilder.builder(unsigned).warnings(lasting).build()));
     }
 
     private static Stream<String> outsideWindows(ClusterView view) {

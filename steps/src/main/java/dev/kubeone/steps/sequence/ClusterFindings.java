@@ -1,5 +1,6 @@
 package dev.kubeone.steps.sequence;
 
+import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.DriftKind;
@@ -34,7 +35,7 @@ final class ClusterFindings {
             view.hosts().stream().filter(HostView::member).forEach(cluster::node);
             view.controlPlanes().stream().filter(HostView::member).forEach(cluster::etcd);
             view.unlisted().nodes().forEach(cluster::unknown);
-            view.facts().api().unwell().forEach(cluster::unwell);
+            view.facts().api().symptoms().forEach(cluster::symptom);
         } else {
             var problem = view.facts().api().problem().split(" → ", 2);
             cluster.found(
@@ -127,23 +128,7 @@ final class ClusterFindings {
         }
     }
 
-    private void unwell(String sentence) {
-        // What follows the subject, as a count of restarts, changes from look to look.
-        var subject = sentence.replaceFirst("^((kube-system: )?[^:(]*).*", "$1").strip();
-        var parts = sentence.split(" → ", 2);
-        found(
-                "unwell/" + subject,
-                DriftKind.system,
-                PlannedStep.CLUSTER,
-                parts[0],
-                parts.length == 2 ? parts[1] : cure(sentence));
-    }
-
-    private static String cure(String sentence) {
-        return sentence.startsWith("kube-system: ")
-                ? "kubectl -n kube-system describe pods shows their events; what they lack is for you to change"
-                : "kubectl get apiservices,namespaces shows their state";
-    }
+    private void symptom(Symptom symptom) { found(symptom.id(), DriftKind.system, PlannedStep.CLUSTER, symptom.what(), symptom.next()); }
 
     private void found(String what, DriftKind kind, String host, String sentence, String next) {
         var id = host + "/" + what;

@@ -143,7 +143,7 @@ record HostFindings(ClusterView view, HostView host) {
 
     /** Without any, CoreDNS does not start. Where it runs beside one of the host's own, somebody has given it others. */
     private Stream<Told> resolver() {
-        var suffers = view.facts().api().unwell().stream().anyMatch(sentence -> sentence.contains("coredns"));
+        var suffers = view.facts().api().symptoms().stream().anyMatch(symptom -> symptom.id().equals("workload/coredns"));
         return host.facts().foreign(Kind.NAME_SERVER).stream()
                 .filter(server -> server.what().isEmpty() || suffers)
                 .map(server -> Told.system(

@@ -1,5 +1,7 @@
 package dev.kubeone.steps.step;
 
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.hosts.CommandResult;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.plan.PlannedStep;
@@ -10,7 +12,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what a script says about itself: see {@code changed} and {@code fail} in prelude.sh. */
-final class ScriptReport {
+public final class ScriptReport {
     private static final String CHANGED = "kubeone: changed ";
     private static final Pattern FAILED = Pattern.compile("kubeone: failed (?:\\[([a-z-]+)] )?(.*)");
     private static final String NEXT = "kubeone: next ";
@@ -65,15 +67,30 @@ final class ScriptReport {
     }
 
     /**
+ * Why a short command failed.
+ *
+ * @param what it was to do
+ */
+public static Failure failure(String what, String host, CommandResult result) {
+ var report = new ScriptReport();
+ var lines = result.stderr().lines().toList();
+ lines.forEach(report::line);
+ return report.failure(what, host, result.exitCode(), lines, "fix the cause on the host, then look again").failure();
+}
+
+/**
      * @param tail the last lines, for a script that ended without saying why
      * @param log where all of them are
      */
     OperatorException failure(PlannedStep step, int exitCode, List<String> tail, String log) {
-        var retry = "read " + log + ", fix the cause, then retry";
+        return failure(step.title(), step.host(), exitCode, tail, "read " + log + ", fix the cause, then retry");
+}
+
+private OperatorException failure(String what, String host, int exitCode, List<String> tail, String retry) {
         if (!why.isEmpty()) {
             var parts = next.isEmpty() ? why.split(OLDER, 2) : new String[] {why, next};
             return new OperatorException(
-                    kind, step.title(), step.host(), parts[0], parts.length == 2 ? parts[1] : retry);
+                    kind, what, host, parts[0], parts.length == 2 ? parts[1] : retry);
         }
         var causes = tail.stream()
                 .filter(line -> !WITHOUT_CAUSE.matcher(line).matches())
@@ -81,8 +98,7 @@ final class ScriptReport {
         var last = String.join(" | ", causes.subList(Math.max(0, causes.size() - TAIL), causes.size()));
         return new OperatorException(
                 FailureKind.COMMAND_FAILED,
-                step.title(),
-                step.host(),
+                what, host,
                 "the script ended with exit code " + exitCode + (last.isEmpty() ? "" : ": " + last),
                 retry);
     }

@@ -1,5 +1,10 @@
 package dev.kubeone.steps.sequence;
 
+import java.util.stream.Stream;
+import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.steps.plan.Planner;
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.facts.Symptom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
@@ -18,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class BrokenNetworksTest {
     private static final Foreign LOST = new Foreign(Kind.PACKETS_LOST, "10.96.0.10:9153", "");
 
-    private static ClusterView cluster(Foreign seen, List<String> unwell, UnaryOperator<NodeFacts> node) {
+    private static ClusterView cluster(Foreign seen, List<Symptom> symptoms, UnaryOperator<NodeFacts> node) {
         var view = UpgradeExample.at("1.34.4").to("1.34.4").wanted();
         var hosts = view.facts().hosts().stream()
                 .map(facts -> facts.host().equals("w-1")
@@ -30,11 +35,11 @@ class BrokenNetworksTest {
                 .toList();
         return view.seeing(new ClusterFacts(
                 hosts,
-                view.facts().api().toBuilder().nodes(nodes).unwell(unwell).build()));
+                view.facts().api().toBuilder().nodes(nodes).symptoms(symptoms).build()));
     }
 
-    private static List<String> found(Foreign seen, String... unwell) {
-        return found(cluster(seen, List.of(unwell), node -> node));
+    private static List<String> found(Foreign seen, Symptom... symptoms) {
+        return found(cluster(seen, List.of(symptoms), node -> node));
     }
 
     private static List<String> found(ClusterView view) {
@@ -165,15 +170,23 @@ class BrokenNetworksTest {
         var local = new Foreign(Kind.NAME_SERVER, "127.0.0.53", "/etc/resolv.conf");
 
         assertThat(found(local)).as("CoreDNS asks others").isEmpty();
-        assertThat(found(local, "kube-system: 0 of 2 replicas of coredns are available: it has ended 3 times"))
+        assertThat(found(local, new Symptom("workload/coredns", "it has ended 3 times", "see its log")))
                 .anyMatch(found -> found.contains("/etc/resolv.conf names the host itself as name server (127.0.0.53)")
                         && found.contains("rollout restart deployment coredns"));
     }
 
     @Test
-    void aSentenceMayBringItsOwnCure() {
-        var firewall = "the API servers do not reach the kubelet of w-1 → let them connect to TCP 10250";
+    void aSymptomIsAFindingWithItsCure() {
+ assertThat(found(LOST, new Symptom("kubelet/w-1", "no kubelet", "open 10250"))).contains("cluster: no kubelet → open 10250");
+}
 
-        assertThat(found(cluster(LOST, List.of(firewall), node -> node))).contains("cluster: " + firewall);
-    }
+@Test
+void aPlanStaysApprovedWhileAPodGoesOnCrashing() {
+ var plans = Stream.of("it has ended 3 times", "it has ended 4 times")
+  .map(what -> cluster(LOST, List.of(new Symptom("workload/coredns", what, "see its log")), node -> node))
+  .map(view -> new Planner(OsCatalog.shipped()).plan(RunKind.UPGRADE, view)).toList();
+
+ assertThat(plans.get(1).warnings()).contains("it has ended 4 times → see its log");
+ assertThat(plans.get(1).hash()).isEqualTo(plans.get(0).hash());
+}
 }

@@ -141,17 +141,38 @@ spare_others_in_etcd() {
   fi
 }
 
+# spared_checks: the preflight checks of kubeadm that fail on this host for no fault, separated by commas
+spared_checks() {
+  local checks=
+  # A disk of its own may have a lost+found, which etcd leaves alone.
+  if [[ -d /var/lib/etcd/lost+found ]]; then checks+=,DirAvailable--var-lib-etcd; fi
+  # From 1.35 on cgroup v1 fails this one (KEP-5573). The plan has warned, and the kubelet has failCgroupV1: false.
+  if [[ ! -e /sys/fs/cgroup/cgroup.controllers && $(kubeadm version -o short) > v1.35 ]]; then checks+=,SystemVerification; fi
+  echo "${checks#,}"
+}
+
 # own_api: whether the API server on this host is ready.
 own_api() { [[ $(curl -ks --noproxy '*' --max-time 3 https://127.0.0.1:6443/readyz) == ok ]]; }
 
+# unit_does <start|restart> <unit>: fails with what the program said, where systemctl only names the journal
+unit_does() {
+  systemctl "$1" "$2" ||
+    fail "$2 does not start: $(journalctl -n 1 -o cat "_SYSTEMD_UNIT=$2.service" | cut -c 1-400 | paste -sd ' ')" \
+      "correct that on the host (journalctl -u $2; systemctl cat $2 shows its drop-ins), then retry"
+}
+
 # unit_on <unit>: enabled and running.
 unit_on() {
+  if [[ /etc/systemd/system/$1.service -ef /dev/null ]]; then
+    systemctl unmask --quiet "$1"
+    changed "$1 no longer masked"
+  fi
   if ! systemctl is-enabled --quiet "$1" 2>/dev/null; then
     systemctl enable --quiet "$1"
     changed "$1 enabled"
   fi
   if ! systemctl is-active --quiet "$1"; then
-    systemctl start "$1"
+    unit_does start "$1"
     changed "$1 started"
   fi
 }

@@ -155,6 +155,7 @@ imageGCLowThresholdPercent: 70
 imageMinimumGCAge: 5m
 imageMaximumGCAge: 168h
 podPidsLimit: 4096
+failCgroupV1: false
 ---
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration

@@ -74,6 +74,7 @@ authentication:
     enabled: false
 containerLogMaxSize: 100Mi
 containerLogMaxFiles: 5
+failCgroupV1: false
 ---
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration

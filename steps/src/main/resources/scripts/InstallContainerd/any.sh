@@ -31,6 +31,6 @@ for folder in /etc/containerd/certs.d/*/; do
   fi
 done
 
-if [[ $restart == true ]]; then systemctl restart containerd; fi
+if [[ $restart == true ]]; then unit_does restart containerd; fi
 unit_on containerd
 wait_until 30 "containerd's socket" test -S /run/containerd/containerd.sock

@@ -27,10 +27,7 @@ if [[ -e $KUBEONE_STATE/init-started ]]; then
     echo "kubeone: the API server runs; the phases after it go on"
     rest=("--skip-phases=preflight,certs,kubeconfig,etcd,control-plane,kubelet-start,wait-control-plane")
   else
-    echo "kubeone: clearing what an attempt that did not end left behind"
-    spare_others_in_etcd
-    kubeadm reset --force --cleanup-tmp-dir >/dev/null 2>&1 || true
-    rm -rf /var/lib/etcd/member
+    clear_attempt
   fi
 elif [[ -e /etc/kubernetes/admin.conf || -d /var/lib/etcd/member ]]; then
   fail "there is a cluster on this host that kubeone did not make" "take the host out of the manifest, or reset it"
@@ -46,8 +43,7 @@ endpoint_rules -D # of an attempt that was killed
 said=$(mktemp)
 trap 'endpoint_rules -D; rm -f "$said"' EXIT
 endpoint_rules -I
-# A disk of its own may have a lost+found, which etcd leaves alone.
-if [[ -d /var/lib/etcd/lost+found ]]; then rest+=(--ignore-preflight-errors=DirAvailable--var-lib-etcd); fi
+rest+=("--ignore-preflight-errors=$(spared_checks)")
 before=$(api_server_starts)
 kubeadm init --config "$config" --skip-token-print --skip-certificate-key-print "${rest[@]}" > >(tee "$said") 2>&1 &
 initialising=$!

@@ -66,7 +66,7 @@ wipe() {
 marked=false
 if [[ -s $KUBEONE_STATE/cluster || $NODE_KNOWN == true ]]; then marked=true; fi
 if [[ $marked == false ]] && { [[ -e /etc/kubernetes/admin.conf || -e /etc/kubernetes/kubelet.conf ]] ||
-  holds /etc/kubernetes/manifests || holds /var/lib/etcd; }; then
+  has_control_plane || holds /var/lib/etcd; }; then
   fail "there is a Kubernetes cluster on the host that kubeone did not make" "take the host out of this manifest, or run kubeadm reset on it"
 fi
 
@@ -99,6 +99,7 @@ give_others_back() {
   rm -rf "$spared"
 }
 keep_others
+keep_static_pods "$spared/manifests"
 
 # ---- jobs of ours that an abandoned run left behind: they must not work against this one
 self=$(sed -n 's|^[0-9]*:[^:]*:.*/\(kubeone-[^/]*\.service\).*|\1|p' /proc/self/cgroup | head -1)
@@ -111,7 +112,7 @@ done < <(systemctl list-units --no-legend --plain --state=active,activating 'kub
 
 # ---- whoever else keeps containers here, Docker for one, keeps containerd
 others=
-if holds /etc/kubernetes/manifests && systemctl cat containerd >/dev/null 2>&1; then
+if has_control_plane && systemctl cat containerd >/dev/null 2>&1; then
   # kubeadm lists containers through it.
   systemctl start containerd || true
 fi
@@ -141,7 +142,7 @@ fi
 
 # ---- kubeadm's own reset: the etcd member, static pods, containers
 if has kubeadm && { [[ -e /etc/kubernetes/admin.conf || -e /etc/kubernetes/kubelet.conf ]] ||
-  holds /etc/kubernetes/manifests || holds /var/lib/kubelet || holds /var/lib/etcd; }; then
+  has_control_plane || holds /var/lib/kubelet || holds /var/lib/etcd; }; then
   arguments=(--force --cleanup-tmp-dir)
   if [[ $member != remove ]]; then arguments+=(--skip-phases=remove-etcd-member); fi
   if timeout 180 kubeadm reset "${arguments[@]}" </dev/null; then

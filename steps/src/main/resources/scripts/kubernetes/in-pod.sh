@@ -39,7 +39,8 @@ large_packets() {
 # complaint <container>: the last error in the log of such a container of kube-system on this node, behind a semicolon
 complaint() {
   local said
-  said=$(tail -qn 20 /var/log/pods/kube-system_*/"$1"/*.log 2>/dev/null | sort | sed -nE 's/.* (E[0-9]{4} [^]]*|\[ERROR)\] //p' | tail -1 || true)
+  said=$(tail -qn 20 /var/log/pods/kube-system_*/"$1"/*.log 2>/dev/null | grep -i failed | sort |
+    sed -nE 's/.* (E[0-9]{4} [^]]*|\[ERROR)\] //p' | tail -1 || true)
   echo "${said:+; $1 says: ${said:0:300}}"
 }
 
@@ -49,19 +50,14 @@ not_forwarded() {
   for name in net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables; do
     if [[ $(sysctl -n "$name") != 1 ]]; then echo "$name is off"; fi
   done
-  iptables -S FORWARD | sed -nE '/cali|KUBE|INVALID/d; s/^-A .* -j (DROP|REJECT).*/iptables has the rule "&"/p'
-  if [[ $(iptables --version) == *nf_tables* ]] && grep -qs filter /proc/net/ip_tables_names; then
-    iptables-legacy -S FORWARD | sed -nE 's/.* (DROP|REJECT).*/iptables-legacy has the rule "&"/p'
-  fi
-  nft list chains | awk '$1 == "table" {table = $2 " " $3} $1 == "chain" {chain = $2}
-    /hook forward.*policy drop/ && chain != "FORWARD" {print "the chain " chain " of the nftables table " table " has the policy drop"}'
+  forwarding_rules
 }
 
 # unreached <why> <what next>: fails, with a cause on this host where there is one
 unreached() {
   local cause
   cause=$(not_forwarded 2>/dev/null | sed 1q || true)
-  if [[ -n $cause ]]; then fail "$1: $cause" "let the host forward packets from and to the pod network; if that is so: $2"; fi
+  if [[ -n $cause ]]; then fail "$1: $cause" "let the host forward packets from and to the pod network; should it still fail: $2"; fi
   fail "$1" "$2"
 }
 

@@ -16,10 +16,7 @@ if [[ -e $KUBEONE_STATE/joined ]]; then
   mv "$KUBEONE_STATE/joined" "$KUBEONE_STATE/joins-again"
 fi
 if [[ -e $KUBEONE_STATE/join-started ]]; then
-  echo "kubeone: clearing what an attempt that did not end left behind"
-  spare_others_in_etcd
-  timeout 120 kubeadm reset --force --cleanup-tmp-dir >/dev/null 2>&1 || true
-  rm -rf /var/lib/etcd/member
+  clear_attempt
 elif [[ -e /etc/kubernetes/kubelet.conf || -d /var/lib/etcd/member ]]; then
   fail "there is a cluster on this host that kubeone did not make" "take the host out of the manifest, or reset it"
 fi
@@ -42,11 +39,8 @@ DISCOVERY=${DISCOVERY//@@CA_DATA@@/$CA_DATA}
 (umask 077 && printf '%s' "${DISCOVERY//@@JOIN_TOKEN@@/$JOIN_TOKEN}" >"$discovery")
 unset JOIN_TOKEN PKI_ARCHIVE DISCOVERY
 
-# A disk of its own may have a lost+found, which etcd leaves alone.
-ignored=()
-if [[ -d /var/lib/etcd/lost+found ]]; then ignored=(--ignore-preflight-errors=DirAvailable--var-lib-etcd); fi
 before=$(api_server_starts)
-kubeadm join --config "$config" ${ignored[@]+"${ignored[@]}"} > >(tee "$said") 2>&1 &
+kubeadm join --config "$config" "--ignore-preflight-errors=$(spared_checks)" > >(tee "$said") 2>&1 &
 joining=$!
 # The kubelet of a control plane asks its own API server for a certificate, before that server runs.
 # It then waits longer and longer between attempts, and so do its watches. Restarted when there is

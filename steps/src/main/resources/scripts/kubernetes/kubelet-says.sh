@@ -102,21 +102,11 @@ await_kubeadm() {
   fi
 }
 
-# api_server_words: what is wrong, as its newest log ends with it; nothing where it says nothing of that
-api_server_words() {
-  local log said
-  log=$(find /var/log/pods/kube-system_kube-apiserver-*/ -name '*.log' -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -1 | cut -d' ' -f2-)
-  if [[ -z $log ]]; then return 0; fi
-  said=$(tail -n 100 "$log" | cut -d' ' -f4- | grep -E '^([EF][0-9]{4} |Error|panic|fatal)' | tail -1 || true)
-  # What could not even start says it in the words of the runtime.
-  if [[ -z $said ]]; then said=$(tail -n 100 "$log" | cut -d' ' -f4- | grep -vE '^([IW][0-9]{4} |$)' | tail -1 || true); fi
-  echo "${said:0:300}"
-}
-api_server_spoke() { [[ -n $(api_server_words) ]]; }
+api_server_spoke() { [[ -n $(last_error kube-apiserver) ]]; }
 
 # api_server_error: what the API server's log ends with, else what the kubelet complains of
 api_server_error() {
   local said
-  said=$(api_server_words)
+  said=$(last_error kube-apiserver)
   if [[ -n $said ]]; then echo "the API server's log ends with: $said"; else kubelet_error; fi
 }

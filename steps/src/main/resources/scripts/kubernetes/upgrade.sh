@@ -85,7 +85,7 @@ upgrade() {
   local log checks began=$SECONDS
   log=$(mktemp)
   name_runtime
-  until kubeadm upgrade "$@" 2>&1 | tee "$log"; do
+  until kubeadm upgrade "$@" "--ignore-preflight-errors=$(spared_checks)" 2>&1 | tee "$log"; do
     # Its last line only says that checks failed; which ones stands above it.
     checks=$(sed -nE 's/^\s*\[ERROR ([^]]+)\]: */\1: /p' "$log" | paste -sd ';' | sed 's/;/; /g')
     if [[ ! $checks =~ ^CreateJob:\ [^\;]*did\ not\ complete\ in[^\;]*$ ]]; then upgrade_failed "$log" "$checks"; fi

@@ -4,6 +4,7 @@
 #          units     states of units, see observe.sh
 #          first     configuration of the pod network that containerd takes, or ""
 #          taken     ports of a node that somebody listens on, separated by spaces
+#          ADDRESS   that the host's node is to have
 #          SOURCES   base URLs the host will need, one a line
 #          PORTS     TCP ports of a node, separated by spaces
 #          NETWORKS  of pods and Services, separated by spaces; SERVICES those of Services alone
@@ -16,7 +17,7 @@
 foreign() { say foreign "$1|${2//|/ }|${3:-}"; }
 
 foreign_things() {
-  local device flag flags path file line lines name port rules forwarding
+  local device flag flags path file line lines name port rules
   if declare -F foreign_packages >/dev/null; then
     foreign_packages
     if [[ ! -e /etc/kubernetes/kubelet.conf ]]; then before_packages; fi
@@ -58,17 +59,6 @@ foreign_things() {
 
   if [[ -e /etc/kubernetes/kubelet.conf ]] && ! kubelet_runs; then foreign KUBELET "$(kubelet_why)"; fi
 
-  # The API is asked through a connection that sshd forwards. It takes a tenth of a second to tell its settings, so it is
-  # asked only where a file of its own says something of that, or leads to files elsewhere.
-  forwarding=$(grep -rhsiE '^[^#]*(tcpforwarding|disableforwarding|include)' /etc/ssh/sshd_config{,.d} |
-    grep -vE '^Include /etc/ssh/sshd_config\.d/\*\.conf$' || true)
-  if [[ -n $forwarding ]] && command -v sshd >/dev/null; then
-    while read -r line; do foreign FORWARDING "$line"; done < <(
-      sshd -T -C "user=${SUDO_USER:-root},host=localhost,addr=127.0.0.1" 2>/dev/null |
-        grep -E '^(disableforwarding yes|allowtcpforwarding (no|remote))$' || true
-    )
-  fi
-
   if [[ ! -e /etc/kubernetes/kubelet.conf ]]; then
     for path in /etc/cni/net.d/*.{conf,conflist,json}; do
       if [[ -e $path ]]; then foreign CNI "$path"; fi
@@ -76,6 +66,10 @@ foreign_things() {
     line=$(pod_interfaces)
     if [[ -n $line ]]; then foreign INTERFACES "${line//$'\n'/ }"; fi
     while read -r path; do foreign EARLIER_KUBELET "$path"; done < <(kubelet_files)
+    while read -r path; do foreign OTHER_STATIC_POD "$path"; done < <(other_static_pods)
+    while read -r line; do foreign NO_FORWARDING "$line"; done < <(forwarding_rules)
+    drop_ins
+    addresses
     routes_into_networks
     lacking
     listeners
@@ -129,6 +123,29 @@ before_packages() {
   for path in {/usr/local/sbin,$bin}/{containerd,containerd-shim-runc-v2,ctr} "${units_of[@]/%//containerd.service}"; do
     if [[ -e $path && ! $path -ef /usr/bin/${path##*/} ]]; then foreign "$kind" "$path"; fi
   done
+}
+
+# drop_ins: of units that a node runs, and the names of what they set; values may be passwords
+drop_ins() {
+  local path
+  for path in /etc/systemd/system/{kubelet,containerd}.service.d/*.conf; do
+    if [[ ! -f $path || $path == */@(*kubeone*|10-kubeadm.conf) ]]; then continue; fi
+    foreign DROP_IN "$path" "$(sed -nE 's/^(Environment="?)?([A-Za-z_]+)=.*/\2/p' "$path" | sort -u | paste -sd ' ')"
+  done
+}
+
+# addresses: its own, and those that it cannot do without
+addresses() {
+  local address own
+  if ! command -v ip >/dev/null; then return 0; fi
+  # shellcheck disable=SC2153 # an input
+  if own=$(ip -o address show to "$ADDRESS" 2>/dev/null) && [[ -z $own ]]; then
+    foreign NOT_OWN_ADDRESS "$ADDRESS" "$(ip -o address show scope global | awk '{sub(/\/.*/, "", $4); print $4 " (" $2 ")"}')"
+  fi
+  while read -r address; do foreign NEIGHBOUR "$address" gateway; done < <(ip route show default | awk '$2 == "via" {print $3}')
+  while read -r _ address _; do foreign NEIGHBOUR "$address" "name server"; done < <(
+    grep -hs '^nameserver' /etc/resolv.conf /run/systemd/resolve/resolv.conf || true
+  )
 }
 
 # routes_into_networks: what a pod network would take over. What an earlier one has left is replaced by it.

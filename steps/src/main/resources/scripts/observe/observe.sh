@@ -9,7 +9,7 @@
 #          SOURCES   URLs the host will need, one a line; asked for only where software is still to be installed
 #          ENDPOINT  name or address of the API endpoint, which the host must be able to resolve; SERVER its URL
 #          WANTED    Kubernetes version wanted, without a leading v
-#          HTTP_PROXY, HTTPS_PROXY, NO_PROXY   of the manifest, for the way to the sources; may be empty
+#          and those of observe/foreign.sh and observe/reach.sh
 # Family:  held_packages      prints the packages that are held at their version, one a line
 #          foreign_packages   where there is one: see observe/foreign.sh
 # Effect:  none
@@ -117,14 +117,16 @@ done <<<"$units"
 kubernetes=/etc/kubernetes
 if [[ -e $kubernetes/admin.conf ]]; then say cluster.adminConf true; fi
 if [[ -e $kubernetes/kubelet.conf ]]; then say cluster.kubeletConf true; fi
-for manifest in "$kubernetes"/manifests/*.yaml; do
+# shellcheck disable=SC2154 # of kubernetes/static-pods.sh
+for name in "${control_plane[@]}"; do
+  manifest=$kubernetes/manifests/$name.yaml
   if [[ -e $manifest ]]; then
-    name=${manifest##*/}
-    name=${name%.yaml}
     say cluster.staticPod "$name"
     # The tag of the first image; a registry's port and a digest do not count.
     version=$(sed -nE '/^ +(- )?image: *"?[^ "@]*:v?([^:/"@ ]+)("|@.*)?$/ {s//\2/p; q}' "$manifest")
     if [[ -n $version ]]; then say "component.$name" "$version"; fi
+    # The kernel cuts a process's name at 15 characters.
+    if ! pgrep -x "${name:0:15}" >/dev/null && command -v pgrep >/dev/null; then foreign STOPPED "$name" "$(last_error "$name")"; fi
   fi
 done
 if [[ -e $kubernetes/manifests/kube-controller-manager.yaml ]]; then
@@ -236,47 +238,11 @@ fi
 # ---- what is here already and not ours
 foreign_things
 
-# ---- sources, all at once; any HTTP answer counts, but for images: one that is not there is a version that nobody published
-image_kinds=application/vnd.oci.image.index.v1+json,application/vnd.oci.image.manifest.v1+json
-image_kinds+=,application/vnd.docker.distribution.manifest.list.v2+json,application/vnd.docker.distribution.manifest.v2+json
-ask_endpoint() {
-  local answer
-  answer=$(curl -ks --noproxy '*' --max-time 5 "$SERVER/version") || true
-  if [[ $answer =~ \"(gitVersion|kind)\":\ *\"(v|Status\") ]]; then foreign ANSWERED "$SERVER"; fi
-}
-# A load balancer may refuse connections until it has a backend; an address that nobody has is told otherwise.
-find_endpoint() {
-  local host=${SERVER#https://} said
-  local port=${host##*:}
-  host=${host%:*}
-  host=${host//[\[\]]/}
-  # shellcheck disable=SC2016 # for the other shell
-  said=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/$1/$2"' _ "$host" "$port" 2>&1) || true
-  if [[ $said == *'No route to host'* ]]; then foreign NOBODY "$SERVER"; fi
-}
-ask() { # URL
-  local answer
-  answer=$(curl -ksSL -o /dev/null -w '%{http_code}' --max-time 8 -H "Accept: $image_kinds" "$1" 2>/dev/null) || answer=none
-  if [[ $answer == none ]]; then
-    say unreachable "$1"
-  elif [[ $answer == 404 && $1 == */manifests/* ]]; then
-    say unreachable "$1 (there is no such version)"
-  fi
-}
-if [[ $kubelet != "$WANTED" ]]; then
-  if command -v curl >/dev/null; then
-    if [[ ! -e $kubernetes/kubelet.conf ]]; then
-      ask_endpoint &
-      find_endpoint &
-    fi
-    # shellcheck disable=SC2153 # one proxy for each
-    if [[ -n $HTTP_PROXY$HTTPS_PROXY ]]; then export HTTPS_PROXY NO_PROXY http_proxy=$HTTP_PROXY; fi
-    while read -r url; do
-      if [[ -z $url ]]; then continue; fi
-      ask "$url" &
-    done <<<"$SOURCES"
-    wait
-  fi
+# ---- what the host reaches, all at once
+if [[ ! -e $kubernetes/kubelet.conf ]]; then ask_endpoint & fi
+if [[ $kubelet != "$WANTED" ]] && command -v curl >/dev/null; then ask_sources & fi
+wait
+if [[ $kubelet != "$WANTED" || ! -e $kubernetes/kubelet.conf ]]; then
   while read -r address; do foreign ENDPOINT "$address"; done < <(getent ahosts "$ENDPOINT" | awk '{print $1}' | sort -u || true)
   if ! getent ahosts "$ENDPOINT" >/dev/null; then foreign ENDPOINT ""; fi
 fi

@@ -6,12 +6,12 @@
 finish_packages
 installed=$(installed_version containerd.io)
 if [[ $installed != "$CONTAINERD_VERSION"[.-]* ]]; then
-  apt-mark -qq unhold containerd.io >/dev/null 2>&1 || true
+  unhold containerd.io
   apt_get -y -o Dpkg::Options::=--force-confold \
     --allow-downgrades install "containerd.io=$CONTAINERD_VERSION.*"
   changed "containerd.io $(installed_version containerd.io)"
 fi
 if [[ -z $(apt-mark showhold containerd.io) ]]; then
-  apt-mark -qq hold containerd.io
+  unlocked apt-mark -qq hold containerd.io
   changed "containerd.io held"
 fi

@@ -12,7 +12,7 @@ for package in $PACKAGES; do
 done
 if ((${#wanted[@]})); then
   # shellcheck disable=SC2086 # one word per package
-  apt-mark -qq unhold $PACKAGES kubernetes-cni cri-tools >/dev/null 2>&1 || true
+  unhold $PACKAGES kubernetes-cni cri-tools
   apt_get -y -o Dpkg::Options::=--force-confold \
     --allow-downgrades install "${wanted[@]}" kubernetes-cni
   changed "${wanted[*]}"
@@ -23,7 +23,7 @@ for package in kubelet kubeadm kubectl kubernetes-cni cri-tools; do
   if dpkg-query -W "$package" >/dev/null 2>&1 && ! grep -qx "$package" <<<"$held"; then loose+=("$package"); fi
 done
 if ((${#loose[@]})); then
-  apt-mark -qq hold "${loose[@]}"
+  unlocked apt-mark -qq hold "${loose[@]}"
   for package in "${loose[@]}"; do changed "$package held"; done
 fi
 kubelet_on

@@ -7,12 +7,12 @@
 remove_packages() {
   local package path flags=/etc/default/kubelet kept=
   local -a installed=()
-  apt-mark -qq unhold containerd.io >/dev/null 2>&1 || true
+  unhold containerd.io
   for package in "$@"; do
     if dpkg-query -W "$package" >/dev/null 2>&1; then installed+=("$package"); fi
   done
   if ((${#installed[@]})); then
-    apt-mark -qq unhold "${installed[@]}" >/dev/null
+    unhold "${installed[@]}"
     # The kubelet's package takes its file of flags along, also where somebody had written it before.
     if grep -qsE '^ *KUBELET_EXTRA_ARGS=["'\'']?[^"'\'' ]' "$flags"; then
       kept=$(mktemp -p "${flags%/*}")

@@ -6,15 +6,15 @@
 # Where it is told who is waited for, also from within functions whose output is read.
 exec {progress}>&1
 
-# apt_get <argument…>: waits while somebody else is at work, says who, for five minutes at most. DPkg::Lock::Timeout is for
-# dpkg's locks only: for those of the lists and of the archives the command is run again.
-apt_get() {
+# unlocked <command…>: runs it again while somebody else holds a lock of apt, dpkg or debconf, for five minutes at most, and says
+# who. DPkg::Lock::Timeout waits in silence, and for dpkg's locks only.
+unlocked() {
   local deadline=$((SECONDS + 300)) errors code lock told=
   errors=$(mktemp)
   while true; do
     code=0
-    apt-get -qq -o DPkg::Lock::Timeout=300 -o Acquire::Retries=3 "$@" 2>"$errors" || code=$?
-    lock=$(grep -m1 -oE 'Could not get lock .*' "$errors" || true)
+    "$@" 2>"$errors" || code=$?
+    lock=$(grep -m1 -oE 'Could not get lock .*|[^:]* locked by (another|.* process).*' "$errors" || true)
     if ((code == 0 || SECONDS >= deadline)) || [[ -z $lock ]]; then break; fi
     if [[ $lock != "$told" ]]; then echo "kubeone: waiting, for five minutes at most: $lock" >&"$progress"; fi
     told=$lock
@@ -26,6 +26,16 @@ apt_get() {
     fail "somebody else has used apt for five minutes: $lock" "see what it does, or wait for its end; then retry"
   fi
   return "$code"
+}
+
+apt_get() { unlocked apt-get -qq -o DPkg::Lock::Timeout=0 -o Acquire::Retries=3 "$@"; }
+
+# unhold <package…>: those of them that are held
+unhold() {
+  local holding
+  # shellcheck disable=SC2016 # dpkg fills these in
+  mapfile -t holding < <(dpkg-query -W -f '${db:Status-Want} ${Package}\n' "$@" 2>/dev/null | sed -n 's/^hold //p')
+  if ((${#holding[@]})); then unlocked apt-mark -qq unhold "${holding[@]}" >/dev/null; fi
 }
 
 # refresh_packages <file…>: the lists of these sources must be had. Those of others are refreshed too; one that fails is
@@ -42,7 +52,7 @@ refresh_packages() {
     if ! said=$(apt_get -o "Dir::Etc::sourcelist=$file" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 \
       -o APT::Update::Error-Mode=any update 2>&1); then
       fail "the package source in $file cannot be read: $(sed -n 's/^[EW]: //p' <<<"$said" | head -1)" \
-        "check that the host reaches it, or correct the file"
+        "correct what apt names: the way there (apt-config dump | grep -i proxy shows its proxy), the host's clock, or the file and its key"
     fi
   done
   echo "kubeone: some package sources of the host's own cannot be read; they are not needed"
@@ -56,10 +66,10 @@ installed_version() {
   fi
 }
 
-# configure_packages: false while somebody else installs (exit code 2); what cannot be configured is apt's to report.
+# configure_packages: false where dpkg itself cannot work (exit code 2); what cannot be configured is apt's to report.
 configure_packages() {
   local code=0
-  dpkg --configure -a || code=$?
+  unlocked dpkg --force-confold --configure -a || code=$?
   ((code != 2))
 }
 
@@ -88,8 +98,8 @@ finish_packages() {
   local broken package
   local -a again=()
   if [[ -n $(ls /var/lib/dpkg/updates) ]]; then
-    wait_until 300 "the end of another installation" configure_packages ||
-      fail "dpkg is locked or broken" "run dpkg --configure -a on the host, see what it says, then retry"
+    configure_packages ||
+      fail "dpkg cannot finish an installation that was cut off: $(dpkg --configure -a 2>&1 | tail -2 | paste -sd ' ')" "run dpkg --configure -a on the host, see what it says, then retry"
     changed "an installation that was cut off is finished"
   fi
   mapfile -t broken < <(broken_packages)

@@ -44,4 +44,12 @@ public interface HostSession {
      * @throws HostException if the host cannot be reached
      */
     Tunnel openTunnel(String remoteHost, int remotePort);
+
+    /**
+     * Whether sshd permits tunnels to an address; nothing needs to listen there. After a refusal it logs in again, which
+     * ends what uses the connection, and asks once more.
+     *
+     * @throws HostException if the host cannot be reached
+     */
+    boolean forwards(String remoteHost, int remotePort);
 }

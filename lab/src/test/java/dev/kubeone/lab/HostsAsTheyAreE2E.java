@@ -47,7 +47,11 @@ class HostsAsTheyAreE2E {
             printf '#!/bin/sh\\nexit 9\\n' >/usr/local/bin/k3s
             chmod 755 /usr/local/bin/k3s
             for name in ctr crictl kubectl; do ln -s k3s "/usr/local/bin/$name"; done
-            install -d /etc/containerd
+            install -d /etc/containerd /etc/kubernetes/manifests /etc/systemd/system/containerd.service.d
+            printf '[Service]\\nLimitMEMLOCK=65536\\n' >/etc/systemd/system/containerd.service.d/limits.conf
+            echo '{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "vip", "namespace": "kube-system"},
+              "spec": {"hostNetwork": true, "containers": [{"name": "vip", "image": "registry.k8s.io/pause:3.10.1"}]}}' \
+              >/etc/kubernetes/manifests/vip.yaml
             echo 'oom_score = -999' >/etc/containerd/config.toml
             echo 'KUBELET_EXTRA_ARGS=--container-runtime=remote' >/etc/default/kubelet
             """;
@@ -64,7 +68,7 @@ class HostsAsTheyAreE2E {
     /** All that is the operator's, as one text. */
     private static final String THEIRS = """
             cd /; sha256sum /etc/apt/sources.list.d/* /etc/apt/keyrings/* /etc/cni/net.d/* /etc/sysctl.d/* /etc/default/kubelet \
-              /etc/containerd/config.toml
+              /etc/containerd/config.toml /etc/kubernetes/manifests/* /etc/systemd/system/containerd.service.d/*
             systemctl list-unit-files --state=masked --no-legend
             ls /usr/local/bin/* | xargs readlink -f
             """;
@@ -129,6 +133,8 @@ class HostsAsTheyAreE2E {
         assertThat(String.join("\n", plan.warnings()))
                 .contains("/etc/containerd/config.toml is somebody's own: it is replaced until a reset")
                 .contains("/etc/cni/net.d/00-old.conflist configures a pod network already")
+                .contains("vip.yaml is a static pod of somebody's own")
+                .contains("limits.conf sets LimitMEMLOCK: it stays")
                 .contains("/etc/sysctl.d/zz-cis.conf sets net.ipv4.ip_forward to 0")
                 .contains("/etc/default/kubelet gives the kubelet --v=1: it stays");
         assertThat(step(plan, first + "/ConfigureRepositories").reason())
@@ -160,8 +166,12 @@ class HostsAsTheyAreE2E {
     void taintsOfOthersStayAndADeletedNodeComesBackWithItsRole() {
         kubectl("taint node " + lab.worker(1) + " maintenance=disk:NoSchedule");
         kubectl("delete node " + first);
+        kubectl("delete clusterrolebinding kubeadm:node-autoapprove-certificate-rotation kubeadm:node-proxier");
 
-        run(process.plan(RunKind.APPLY, manifest, RunOptions.NONE.withFix(EnumSet.of(DriftKind.labels))));
+        run(process.plan(
+                RunKind.APPLY, manifest, RunOptions.NONE.withFix(EnumSet.of(DriftKind.labels, DriftKind.addons))));
+
+        kubectl("get clusterrolebinding kubeadm:node-autoapprove-certificate-rotation kubeadm:node-proxier");
 
         assertThat(kubectl("get node " + first + " --show-labels"))
                 .contains("node-role.kubernetes.io/control-plane=")

@@ -253,6 +253,23 @@ class QuickInstallE2E {
     }
 
     @Test
+    @Order(4)
+    void aNodeThatIsReadyAndForwardsNothingIsFoundByANewPod() {
+        var worker = cluster.hosts().worker(1);
+        cluster.hosts().onHost(worker, "iptables -I FORWARD -p udp -j REJECT");
+        try {
+            var found = cluster.client("drift", "quick");
+
+            assertThat(found.code()).as(found.output()).isEqualTo(25);
+            assertThat(found.output())
+                    .contains("on " + worker + " a pod gets no answer", "-A FORWARD -p udp -j REJECT");
+            assertThat(kubectl("-n kube-system get pods,services -o name")).doesNotContain("kubeone-probe");
+        } finally {
+            cluster.hosts().onHost(worker, "iptables -D FORWARD -p udp -j REJECT");
+        }
+    }
+
+    @Test
     @Order(6)
     void aScheduleBringsALabelBackByItself() {
         var hosts = cluster.hosts();

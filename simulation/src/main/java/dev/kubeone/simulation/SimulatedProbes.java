@@ -1,9 +1,9 @@
 package dev.kubeone.simulation;
 
-import dev.kubeone.steps.kubernetes.ProbeSet;
-import java.util.List;
 import dev.kubeone.simulation.ClusterRecord.Probe;
+import dev.kubeone.steps.kubernetes.ProbeSet;
 import dev.kubeone.steps.kubernetes.Probes;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -30,6 +30,9 @@ record SimulatedProbes(ClusterStore store) implements Probes {
         store.change(record -> record.withProbes(ClusterStore.without(record.probes(), node)));
     }
 
-/** What keeps a pod from starting on a Ready node is on real hosts only. */
-@Override public ProbeSet startOn(List<String> nodes, String image) { return ProbeSet.NONE; }
+    /** What keeps a pod from starting on a Ready node is on real hosts only. */
+    @Override
+    public ProbeSet startOn(List<String> nodes, String image) {
+        return ProbeSet.NONE;
+    }
 }

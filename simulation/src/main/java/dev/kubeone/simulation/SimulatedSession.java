@@ -80,4 +80,9 @@ final class SimulatedSession implements HostSession {
                     null);
         }
     }
+
+    @Override
+    public boolean forwards(String remoteHost, int remotePort) {
+        return true;
+    }
 }

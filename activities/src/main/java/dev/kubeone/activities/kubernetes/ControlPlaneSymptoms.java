@@ -1,49 +1,71 @@
 package dev.kubeone.activities.kubernetes;
 
-import java.util.stream.Stream;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import dev.kubeone.model.facts.Symptom;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Instant;
-import java.util.Optional;
-import dev.kubeone.model.facts.Symptom;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** What of the control plane does not work although the API answers: its pods end, or nobody leads. */
 record ControlPlaneSymptoms(KubernetesClient client) {
-/** A Lease lasts 15 seconds (--leader-elect-lease-duration); then the next one takes it. */
-private static final Duration STALE = Duration.ofSeconds(25);
-/** A leader renews it every two. */
-private static final int RENEWED_SECONDS = 5;
-/** Startup probes of these pods begin after ten seconds and come every ten. */
-private static final Duration STARTS = Duration.ofSeconds(45);
+    /** A Lease lasts 15 seconds (--leader-elect-lease-duration); then the next one takes it. */
+    private static final Duration STALE = Duration.ofSeconds(25);
+    /** A leader renews it every two. */
+    private static final int RENEWED_SECONDS = 5;
+    /** Startup probes of these pods begin after ten seconds and come every ten. */
+    private static final Duration STARTS = Duration.ofSeconds(45);
 
-List<Symptom> all() {
- return Stream.of(pods(), leader("kube-controller-manager", "no pod is created or replaced"), leader("kube-scheduler", "new pods stay Pending")).flatMap(Optional::stream).toList();
-}
+    List<Symptom> all() {
+        return Stream.of(
+                        pods(),
+                        leader("kube-controller-manager", "no pod is created or replaced"),
+                        leader("kube-scheduler", "new pods stay Pending"))
+                .flatMap(Optional::stream)
+                .toList();
+    }
 
-private Optional<Symptom> pods() {
- var selector = new LabelSelectorBuilder().addToMatchLabels("tier", "control-plane").build();
- return new PodTrouble(client, STARTS).of(Fabric8ClusterApi.SYSTEM, selector)
-   .map(why -> new Symptom("control-plane", "a pod of the control plane is not ready: " + why, "correct on its host what it names; its log is under /var/log/pods there"));
-}
+    private Optional<Symptom> pods() {
+        var selector = new LabelSelectorBuilder()
+                .addToMatchLabels("tier", "control-plane")
+                .build();
+        return new PodTrouble(client, STARTS)
+                .of(Fabric8ClusterApi.SYSTEM, selector)
+                .map(why -> new Symptom(
+                        "control-plane",
+                        "a pod of the control plane is not ready: " + why,
+                        "correct on its host what it names; its log is under /var/log/pods there"));
+    }
 
-private Optional<Symptom> leader(String component, String effect) {
- return led(component) ? Optional.empty() : Optional.of(new Symptom("leader/" + component, "no " + component + " holds its Lease, and " + effect,
-   "its log says why: kubectl -n kube-system logs -l component=" + component));
-}
+    private Optional<Symptom> leader(String component, String effect) {
+        return led(component)
+                ? Optional.empty()
+                : Optional.of(new Symptom(
+                        "leader/" + component,
+                        "no " + component + " holds its Lease, and " + effect,
+                        "its log says why: kubectl -n kube-system logs -l component=" + component));
+    }
 
-/** Without leader election there is no Lease. One that looks old is watched, for the clocks may differ. */
-private boolean led(String component) {
- var resource = client.leases().inNamespace(Fabric8ClusterApi.SYSTEM).withName(component);
- var lease = resource.get();
- var renewed = lease == null ? null : lease.getSpec().getRenewTime();
- if (renewed == null || renewed.toInstant().plus(STALE).isAfter(Instant.now())) { return true; }
- try {
-  resource.waitUntilCondition(now -> now == null || !renewed.equals(now.getSpec().getRenewTime()), RENEWED_SECONDS, TimeUnit.SECONDS);
-  return true;
- } catch (KubernetesClientTimeoutException e) { return false; }
-}
+    /** Without leader election there is no Lease. One that looks old is watched, for the clocks may differ. */
+    private boolean led(String component) {
+        var resource = client.leases().inNamespace(Fabric8ClusterApi.SYSTEM).withName(component);
+        var lease = resource.get();
+        var renewed = lease == null ? null : lease.getSpec().getRenewTime();
+        if (renewed == null || renewed.toInstant().plus(STALE).isAfter(Instant.now())) {
+            return true;
+        }
+        try {
+            resource.waitUntilCondition(
+                    now -> now == null || !renewed.equals(now.getSpec().getRenewTime()),
+                    RENEWED_SECONDS,
+                    TimeUnit.SECONDS);
+            return true;
+        } catch (KubernetesClientTimeoutException e) {
+            return false;
+        }
+    }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.kubernetes.KubeadmAddons;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Gettable;
 import io.fabric8.kubernetes.client.dsl.Nameable;
 import java.util.List;
@@ -30,12 +31,32 @@ record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
                     .map(name -> "ConfigMap " + name);
             var kubeadms = Stream.of(missing(configMaps, "kubeadm-config"), missing(configMaps, "kubelet-config"))
                     .flatMap(Optional::stream);
-            var missing = Stream.of(whole.stream(), configuration, kubeadms)
+            var missing = Stream.of(whole.stream(), configuration, kubeadms, rights(client))
                     .flatMap(names -> names)
                     .map(Difference::missing);
             return Stream.concat(missing, DnsService.differences(client).stream())
                     .toList();
         });
+    }
+
+    /** Without them nothing ends: DNS and kube-proxy learn nothing new, no host joins, no kubelet renews its certificate. */
+    private static Stream<String> rights(KubernetesClient client) {
+        var bindings = Stream.of(
+                        "system:coredns",
+                        "kubeadm:node-proxier",
+                        "kubeadm:kubelet-bootstrap",
+                        "kubeadm:get-nodes",
+                        "kubeadm:node-autoapprove-bootstrap",
+                        "kubeadm:node-autoapprove-certificate-rotation")
+                .flatMap(name -> missing(client.rbac().clusterRoleBindings(), name).stream())
+                .map("ClusterRoleBinding "::concat);
+        var roles = missing(client.rbac().clusterRoles(), "system:coredns").map("ClusterRole "::concat);
+        var configs = Stream.of("kubeadm:kubelet-config", "kubeadm:nodes-kubeadm-config")
+                .flatMap(name ->
+                        missing(client.rbac().roleBindings().inNamespace(Fabric8ClusterApi.SYSTEM), name).stream())
+                .map("RoleBinding "::concat);
+        var info = missing(client.configMaps().inNamespace("kube-public"), "cluster-info");
+        return Stream.of(bindings, roles.stream(), configs, info.stream()).flatMap(names -> names);
     }
 
     private static Optional<String> missing(Nameable<? extends Gettable<?>> among, String name) {

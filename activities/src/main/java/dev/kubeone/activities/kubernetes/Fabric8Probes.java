@@ -1,14 +1,15 @@
 package dev.kubeone.activities.kubernetes;
 
-import java.time.Duration;
-import java.util.List;
 import dev.kubeone.steps.kubernetes.ProbeSet;
 import dev.kubeone.steps.kubernetes.Probes;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Pods that checks of a real cluster are run from. */
 record Fabric8Probes(ApiCalls api) implements Probes {
-private static final Duration STARTS = Duration.ofSeconds(30);
+    private static final Duration STARTS = Duration.ofSeconds(30);
 
     @Override
     public String start(String node, String image) {
@@ -25,9 +26,12 @@ private static final Duration STARTS = Duration.ofSeconds(30);
         api.run("delete the pod on " + node, client -> new ProbePods(client).delete(node));
     }
 
-@Override public ProbeSet startOn(List<String> nodes, String image) {
- var name = NAME + UUID.randomUUID().toString().substring(0, 8);
- Runnable remove = () -> api.run("delete the probe pods", client -> new ProbeObjects(client, name).delete());
- return api.call("start a pod on each node", client -> new ProbeObjects(client, name).start(nodes, image, STARTS, remove));
-}
+    @Override
+    public ProbeSet startOn(List<String> nodes, String image) {
+        var name = NAME + UUID.randomUUID().toString().substring(0, 8);
+        Runnable remove = () -> api.run("delete the probe pods", client -> new ProbeObjects(client, name).delete());
+        return api.call(
+                "start a pod on each node",
+                client -> new ProbeObjects(client, name).start(nodes, image, STARTS, remove));
+    }
 }

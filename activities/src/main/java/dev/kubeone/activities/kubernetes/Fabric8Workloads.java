@@ -27,11 +27,14 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
         return api.call(
                 "look at what runs in " + SYSTEM,
                 client -> Stream.of(
-  new ControlPlaneSymptoms(client).all(),
-  new WorkloadReading(client).symptoms(SYSTEM),
-  new WebhookReading(client).symptoms(),
-  new StuckObjects(client).all(),
-  new KubeletAnswers(client).missing(nodes)).flatMap(List::stream).toList());
+                                new ControlPlaneSymptoms(client).all(),
+                                new WorkloadReading(client).symptoms(SYSTEM),
+                                new WorkloadReading(client).symptoms("kube-flannel"),
+                                new WebhookReading(client).symptoms(),
+                                new StuckObjects(client).all(),
+                                new KubeletAnswers(client).missing(nodes))
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     @Override

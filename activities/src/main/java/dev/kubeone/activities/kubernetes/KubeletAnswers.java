@@ -25,7 +25,7 @@ final class KubeletAnswers {
     }
 
     /** One for each of the nodes whose kubelet does not answer. */
-List<Symptom> missing(List<String> nodes) {
+    List<Symptom> missing(List<String> nodes) {
         try {
             return SideBySide.map(AT_ONCE, nodes, this::look).stream()
                     .flatMap(Optional::stream)
@@ -39,8 +39,11 @@ List<Symptom> missing(List<String> nodes) {
     private Optional<Symptom> look(String node) {
         return answers(node, SOON) || answers(node, LATE)
                 ? Optional.empty()
-                : Optional.of(new Symptom("kubelet/" + node, "the API servers do not reach the kubelet of " + node + ", and logs, exec and metrics of its pods fail",
- "let them connect to TCP 10250 of the host: a firewall on it or before it refuses that"));
+                : Optional.of(new Symptom(
+                        "kubelet/" + node,
+                        "the API servers do not reach the kubelet of " + node
+                                + ", and logs, exec and metrics of its pods fail",
+                        "let them connect to TCP 10250 of the host: a firewall on it or before it refuses that"));
     }
 
     /**

@@ -1,10 +1,10 @@
 package dev.kubeone.activities.kubernetes;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import dev.kubeone.hosts.Redactor;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -163,12 +163,12 @@ final class PodTrouble {
                 .max(Comparator.naturalOrder())
                 .orElse("");
         return lastWarning(pod, started);
-}
+    }
 
-/** @param since a time as the API writes it, or "" */
-Optional<Event> lastWarning(HasMetadata object, String since) {
-var metadata = object.getMetadata();
-return client
+    /** @param since a time as the API writes it, or "" */
+    Optional<Event> lastWarning(HasMetadata object, String since) {
+        var metadata = object.getMetadata();
+        return client
                 .v1()
                 .events()
                 .inNamespace(metadata.getNamespace())

@@ -1,22 +1,22 @@
 package dev.kubeone.activities.kubernetes;
 
-import java.util.Set;
-import java.util.Map;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.ExecutionException;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.util.TreeMap;
-import io.fabric8.kubernetes.api.model.Pod;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Instant;
 import dev.kubeone.steps.kubernetes.ProbeSet;
-import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /**
  * The objects of a {@link ProbeSet}.
@@ -24,78 +24,113 @@ import java.util.concurrent.TimeoutException;
  * @param name of the set and its Service; names of its pods begin with it
  */
 record ProbeObjects(KubernetesClient client, String name) {
-private static final String SYSTEM = Fabric8ClusterApi.SYSTEM;
-private static final String LABEL = "kubeone.io/probe";
-/** No look takes so long: older objects are those of one that was cut off. */
-private static final Duration ABANDONED = Duration.ofMinutes(10);
-/** A kubelet refuses a pod for these reasons and works: it is full, or its taint tells of the pressure already. */
-private static final Set<String> NO_FAULT = Set.of("OutOfpods", "Evicted");
+    private static final String SYSTEM = Fabric8ClusterApi.SYSTEM;
+    private static final String LABEL = "kubeone.io/probe";
+    /** No look takes so long: older objects are those of one that was cut off. */
+    private static final Duration ABANDONED = Duration.ofMinutes(10);
+    /** A kubelet refuses a pod for these reasons and works: it is full, or its taint tells of the pressure already. */
+    private static final Set<String> NO_FAULT = Set.of("OutOfpods", "Evicted");
 
-/** @param longest how long the pods may take */
-ProbeSet start(List<String> nodes, String image, Duration longest, Runnable remove) {
- deleteAbandoned();
- String service;
- try {
-  service = createService();
-  Questions.map(nodes, node -> client.resource(pod(node, image)).create());
- } catch (KubernetesClientException e) {
-  return new ProbeSet(Map.of(), Map.of(), withoutNames(PodDryRun.refusal(e)), "", remove);
- }
- var running = new TreeMap<String, String>();
- var failed = new TreeMap<String, String>();
- for (var pod : await(longest)) {
-  if (ProbePods.runs(pod)) {
-   running.put(pod.getSpec().getNodeName(), pod.getMetadata().getUid());
-  } else if (!NO_FAULT.contains(String.valueOf(pod.getStatus().getReason()))) {
-   failed.put(pod.getSpec().getNodeName(), withoutNames(new ProbePods(client).state(pod)));
-  }
- }
- return new ProbeSet(running, failed, "", service, remove);
-}
+    /** @param longest how long the pods may take */
+    ProbeSet start(List<String> nodes, String image, Duration longest, Runnable remove) {
+        deleteAbandoned();
+        String service;
+        try {
+            service = createService();
+            Questions.map(nodes, node -> client.resource(pod(node, image)).create());
+        } catch (KubernetesClientException e) {
+            return new ProbeSet(Map.of(), Map.of(), withoutNames(PodDryRun.refusal(e)), "", remove);
+        }
+        var running = new TreeMap<String, String>();
+        var failed = new TreeMap<String, String>();
+        for (var pod : await(longest)) {
+            if (ProbePods.runs(pod)) {
+                running.put(pod.getSpec().getNodeName(), pod.getMetadata().getUid());
+            } else if (!NO_FAULT.contains(String.valueOf(pod.getStatus().getReason()))) {
+                failed.put(pod.getSpec().getNodeName(), withoutNames(new ProbePods(client).state(pod)));
+            }
+        }
+        return new ProbeSet(running, failed, "", service, remove);
+    }
 
-void delete() {
- client.pods().inNamespace(SYSTEM).withLabel(LABEL, name).withGracePeriod(0).delete();
- client.services().inNamespace(SYSTEM).withName(name).delete();
-}
+    void delete() {
+        client.pods()
+                .inNamespace(SYSTEM)
+                .withLabel(LABEL, name)
+                .withGracePeriod(0)
+                .delete();
+        client.services().inNamespace(SYSTEM).withName(name).delete();
+    }
 
-/** So that the same fault reads the same on all nodes and in all looks. */
-private String withoutNames(String text) { return text.replaceAll(name + "[-a-z0-9]*", "kubeone-probe"); }
+    /** So that the same fault reads the same on all nodes and in all looks. */
+    private String withoutNames(String text) {
+        return text.replaceAll(name + "[-a-z0-9]*", "kubeone-probe");
+    }
 
-private void deleteAbandoned() {
- var before = Instant.now().minus(ABANDONED);
- Stream.<HasMetadata>concat(client.pods().inNamespace(SYSTEM).withLabel(LABEL).list().getItems().stream(), client.services().inNamespace(SYSTEM).withLabel(LABEL).list().getItems().stream())
-  .filter(each -> Instant.parse(each.getMetadata().getCreationTimestamp()).isBefore(before))
-  .forEach(each -> client.resource(each).withGracePeriod(0).delete());
-}
+    private void deleteAbandoned() {
+        var before = Instant.now().minus(ABANDONED);
+        Stream.<HasMetadata>concat(
+                        client.pods().inNamespace(SYSTEM).withLabel(LABEL).list().getItems().stream(),
+                        client.services().inNamespace(SYSTEM).withLabel(LABEL).list().getItems().stream())
+                .filter(each ->
+                        Instant.parse(each.getMetadata().getCreationTimestamp()).isBefore(before))
+                .forEach(each -> client.resource(each).withGracePeriod(0).delete());
+    }
 
-private Pod pod(String node, String image) {
- return ProbePods.pod(node, image).edit().editMetadata().withName(null).withGenerateName(name + "-").addToLabels(LABEL, name).endMetadata()
-   .editSpec().withActiveDeadlineSeconds(ABANDONED.toSeconds()).endSpec().build();
-}
+    private Pod pod(String node, String image) {
+        return ProbePods.pod(node, image)
+                .edit()
+                .editMetadata()
+                .withName(null)
+                .withGenerateName(name + "-")
+                .addToLabels(LABEL, name)
+                .endMetadata()
+                .editSpec()
+                .withActiveDeadlineSeconds(ABANDONED.toSeconds())
+                .endSpec()
+                .build();
+    }
 
-/** Its name, or "" where the cluster has no DNS to lead to. */
-private String createService() {
- var dns = client.services().inNamespace(SYSTEM).withName("kube-dns").get();
- if (dns == null || dns.getSpec().getSelector().isEmpty()) { return ""; }
- var ports = dns.getSpec().getPorts().stream().map(port -> new ServicePortBuilder(port).withNodePort(null).build()).toList();
- client.resource(new ServiceBuilder().withNewMetadata().withName(name).withNamespace(SYSTEM).addToLabels(LABEL, name).endMetadata()
-   .withNewSpec().withSelector(dns.getSpec().getSelector()).withPorts(ports).endSpec().build()).create();
- return name;
-}
+    /** Its name, or "" where the cluster has no DNS to lead to. */
+    private String createService() {
+        var dns = client.services().inNamespace(SYSTEM).withName("kube-dns").get();
+        if (dns == null || dns.getSpec().getSelector().isEmpty()) {
+            return "";
+        }
+        var ports = dns.getSpec().getPorts().stream()
+                .map(port -> new ServicePortBuilder(port).withNodePort(null).build())
+                .toList();
+        client.resource(new ServiceBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .withNamespace(SYSTEM)
+                        .addToLabels(LABEL, name)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withSelector(dns.getSpec().getSelector())
+                        .withPorts(ports)
+                        .endSpec()
+                        .build())
+                .create();
+        return name;
+    }
 
-/** The pods as they are when all run or have ended, or when the time is over. */
-private List<Pod> await(Duration longest) {
- var pods = client.pods().inNamespace(SYSTEM).withLabel(LABEL, name);
- var settled = pods.informOnCondition(all -> all.stream().allMatch(pod -> ProbePods.runs(pod) || ProbePods.ended(pod)));
- try {
-  return settled.get(longest.toMillis(), TimeUnit.MILLISECONDS);
- } catch (TimeoutException e) {
-  return pods.list().getItems();
- } catch (ExecutionException e) {
-  throw new KubernetesClientException("the probe pods cannot be watched", e.getCause());
- } catch (InterruptedException e) {
-  Thread.currentThread().interrupt();
-  throw new KubernetesClientException("interrupted while the probe pods started", e);
- } finally { settled.cancel(true); }
-}
+    /** The pods as they are when all run or have ended, or when the time is over. */
+    private List<Pod> await(Duration longest) {
+        var pods = client.pods().inNamespace(SYSTEM).withLabel(LABEL, name);
+        var settled = pods.informOnCondition(
+                all -> all.stream().allMatch(pod -> ProbePods.runs(pod) || ProbePods.ended(pod)));
+        try {
+            return settled.get(longest.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            return pods.list().getItems();
+        } catch (ExecutionException e) {
+            throw new KubernetesClientException("the probe pods cannot be watched", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new KubernetesClientException("interrupted while the probe pods started", e);
+        } finally {
+            settled.cancel(true);
+        }
+    }
 }

@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
-import io.fabric8.kubernetes.api.model.Event;
 import dev.kubeone.steps.kubernetes.Probes;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -22,7 +22,8 @@ final class ProbePods {
         this.client = client;
     }
 
-    static Pod pod(String node, String image) { return new PodBuilder()
+    static Pod pod(String node, String image) {
+        return new PodBuilder()
                 .withNewMetadata()
                 .withName(name(node))
                 .withNamespace(Fabric8ClusterApi.SYSTEM)
@@ -43,10 +44,10 @@ final class ProbePods {
                 .endContainer()
                 .endSpec()
                 .build();
-        }
+    }
 
-String start(String node, String image) {
-var resource = client.resource(pod(node, image));
+    String start(String node, String image) {
+        var resource = client.resource(pod(node, image));
         var present = resource.get();
         if (present != null && ended(present)) {
             // Evicted, for one. It never runs again.
@@ -67,19 +68,28 @@ var resource = client.resource(pod(node, image));
             return Optional.of("the pod does not exist");
         }
         return runs(pod) ? Optional.empty() : Optional.of(state(pod));
-}
+    }
 
-static boolean runs(Pod pod) { return "Running".equals(pod.getStatus().getPhase()); }
+    static boolean runs(Pod pod) {
+        return "Running".equals(pod.getStatus().getPhase());
+    }
 
-/** Its phase, with what the kubelet says of it. */
-String state(Pod pod) {
- var status = pod.getStatus();
- var said = Stream.of(status.getReason(), status.getMessage()).filter(Objects::nonNull).collect(Collectors.joining(": "));
- var why = Optional.of(said).filter(text -> !text.isEmpty())
-   .or(() -> new PodTrouble(client).lastWarning(pod, "").map(Event::getMessage))
-   .or(() -> status.getContainerStatuses().stream().filter(each -> each.getState().getWaiting() != null).map(each -> each.getState().getWaiting().getReason()).findFirst());
- return "the pod is " + status.getPhase() + why.map(reason -> " (" + PodTrouble.brief(reason) + ")").orElse("");
-}
+    /** Its phase, with what the kubelet says of it. */
+    String state(Pod pod) {
+        var status = pod.getStatus();
+        var said = Stream.of(status.getReason(), status.getMessage())
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining(": "));
+        var why = Optional.of(said)
+                .filter(text -> !text.isEmpty())
+                .or(() -> new PodTrouble(client).lastWarning(pod, "").map(Event::getMessage))
+                .or(() -> status.getContainerStatuses().stream()
+                        .filter(each -> each.getState().getWaiting() != null)
+                        .map(each -> each.getState().getWaiting().getReason())
+                        .findFirst());
+        return "the pod is " + status.getPhase()
+                + why.map(reason -> " (" + PodTrouble.brief(reason) + ")").orElse("");
+    }
 
     static boolean ended(Pod pod) {
         var phase = pod.getStatus().getPhase();

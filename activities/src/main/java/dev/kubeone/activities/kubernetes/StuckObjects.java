@@ -48,8 +48,12 @@ final class StuckObjects {
                         .filter(condition -> condition.getType().equals("Available"))
                         .filter(condition -> condition.getStatus().equals("False"))
                         .filter(condition -> since(condition).isBefore(usual))
-                        .map(condition -> new Symptom("api/" + name, "nobody serves the API " + name + " (" + condition.getMessage() + "), and no namespace can be deleted",
- "see why its pods do not answer, or where nobody needs it any more kubectl delete apiservice " + name))
+                        .map(condition -> new Symptom(
+                                "api/" + name,
+                                "nobody serves the API " + name + " (" + condition.getMessage()
+                                        + "), and no namespace can be deleted",
+                                "see why its pods do not answer, or where nobody needs it any more kubectl delete apiservice "
+                                        + name))
                         .findFirst();
     }
 
@@ -67,7 +71,11 @@ final class StuckObjects {
                 .map(NamespaceCondition::getMessage)
                 .findFirst();
         var name = namespace.getMetadata().getName();
-return Optional.of(new Symptom("namespace/" + name, "namespace " + name + " is being deleted since " + asked + why.map(": "::concat).orElse(""),
- "kubectl describe namespace " + name + " names what is left; bring back the controller of its finalizers, or remove them"));
+        return Optional.of(new Symptom(
+                "namespace/" + name,
+                "namespace " + name + " is being deleted since " + asked
+                        + why.map(": "::concat).orElse(""),
+                "kubectl describe namespace " + name
+                        + " names what is left; bring back the controller of its finalizers, or remove them"));
     }
 }

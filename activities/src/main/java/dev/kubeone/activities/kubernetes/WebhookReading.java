@@ -88,14 +88,29 @@ final class WebhookReading {
     }
 
     /** A webhook may have pods and fail all the same: its certificate has expired, or the API server does not reach it. */
-List<Symptom> symptoms() {
- if (all().findAny().isEmpty()) { return List.of(); }
- var cure = "repair the webhook's server or its caBundle, or delete its configuration: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations";
- var silent = withoutServer().stream().map(webhook -> new Symptom(webhook, webhook + " has no ready pod behind it, and the API refuses what it should check", cure)).toList();
- return silent.isEmpty() ? new PodDryRun(client).failingWebhook().map(why -> new Symptom("webhook", "the API refuses new pods: " + PodTrouble.brief(why), cure)).stream().toList() : silent;
-}
+    List<Symptom> symptoms() {
+        if (all().findAny().isEmpty()) {
+            return List.of();
+        }
+        var cure =
+                "repair the webhook's server or its caBundle, or delete its configuration: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations";
+        var silent = withoutServer().stream()
+                .map(webhook -> new Symptom(
+                        webhook,
+                        webhook + " has no ready pod behind it, and the API refuses what it should check",
+                        cure))
+                .toList();
+        return silent.isEmpty()
+                ? new PodDryRun(client)
+                                .failingWebhook()
+                                .map(why -> new Symptom(
+                                        "webhook", "the API refuses new pods: " + PodTrouble.brief(why), cure))
+                                .stream()
+                                .toList()
+                : silent;
+    }
 
-List<String> onOneNode() {
+    List<String> onOneNode() {
         return all().filter(Webhook::checksNewPods)
                 .flatMap(webhook -> onlyNode(webhook).map(node -> webhook.text() + " on node " + node).stream())
                 .sorted()

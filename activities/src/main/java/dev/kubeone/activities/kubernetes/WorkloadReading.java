@@ -1,9 +1,8 @@
 package dev.kubeone.activities.kubernetes;
 
-import java.util.function.Supplier;
-import io.fabric8.kubernetes.api.model.Event;
 import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.steps.kubernetes.Workload;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,24 +45,31 @@ final class WorkloadReading {
     }
 
     /** Workloads of a namespace that are not available, where there is a reason. */
-List<Symptom> symptoms(String namespace) {
- var deployments = client.apps().deployments().inNamespace(namespace).list().getItems().stream()
-   .flatMap(each -> symptom(each, available(each), () -> Optional.of(refused(each)).filter(why -> !why.isEmpty())));
- var sets = client.apps().daemonSets().inNamespace(namespace).list().getItems().stream()
-   .flatMap(each -> symptom(each, available(each), () -> refused(each)));
- return Stream.concat(deployments, sets).toList();
-}
+    List<Symptom> symptoms(String namespace) {
+        var deployments = client.apps().deployments().inNamespace(namespace).list().getItems().stream()
+                .flatMap(each -> symptom(
+                        each, available(each), () -> Optional.of(refused(each)).filter(why -> !why.isEmpty())));
+        var sets = client.apps().daemonSets().inNamespace(namespace).list().getItems().stream()
+                .flatMap(each -> symptom(each, available(each), () -> refused(each)));
+        return Stream.concat(deployments, sets).toList();
+    }
 
-/** @param refused why its controller cannot create pods */
-private Stream<Symptom> symptom(HasMetadata workload, Available available, Supplier<Optional<String>> refused) {
- var namespace = workload.getMetadata().getNamespace();
- var name = workload.getMetadata().getName();
- return available.why(name)
-   .flatMap(why -> new PodTrouble(client, COMES_BACK).of(namespace, available.pods()).or(refused)
-       .map(trouble -> new Symptom("workload/" + name, namespace + ": " + why + ": " + trouble,
-          "kubectl -n " + namespace + " describe pods shows their events; what they lack is for you to change")))
-   .stream();
-}
+    /** @param refused why its controller cannot create pods */
+    private Stream<Symptom> symptom(HasMetadata workload, Available available, Supplier<Optional<String>> refused) {
+        var namespace = workload.getMetadata().getNamespace();
+        var name = workload.getMetadata().getName();
+        return available
+                .why(name)
+                .flatMap(why -> new PodTrouble(client, COMES_BACK)
+                        .of(namespace, available.pods())
+                        .or(refused)
+                        .map(trouble -> new Symptom(
+                                "workload/" + name,
+                                namespace + ": " + why + ": " + trouble,
+                                "kubectl -n " + namespace
+                                        + " describe pods shows their events; what they lack is for you to change")))
+                .stream();
+    }
 
     /** Why not all pods of a workload are available. */
     Optional<String> whyNotAvailable(String namespace, String workload) {
@@ -149,13 +156,17 @@ private Stream<Symptom> symptom(HasMetadata workload, Available available, Suppl
     }
 
     /** A DaemonSet has no condition for it, only events. */
-private Optional<String> refused(DaemonSet set) {
- var status = set.getStatus();
- return status.getCurrentNumberScheduled() >= status.getDesiredNumberScheduled() ? Optional.empty()
-   : new PodTrouble(client).lastWarning(set, "").map(Event::getMessage).map(PodTrouble::brief);
-}
+    private Optional<String> refused(DaemonSet set) {
+        var status = set.getStatus();
+        return status.getCurrentNumberScheduled() >= status.getDesiredNumberScheduled()
+                ? Optional.empty()
+                : new PodTrouble(client)
+                        .lastWarning(set, "")
+                        .map(Event::getMessage)
+                        .map(PodTrouble::brief);
+    }
 
-private static Workload workload(
+    private static Workload workload(
             HasMetadata object, @Nullable Integer wanted, @Nullable Integer available, String refused) {
         var meta = object.getMetadata();
         return new Workload(

@@ -1,19 +1,16 @@
 package dev.kubeone.activities.look;
 
-import java.util.stream.Stream;
-import dev.kubeone.model.manifest.HostConfig;
-import java.util.List;
-import java.util.Comparator;
-import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClosedPorts;
 import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.ConnectionsRequest;
 import dev.kubeone.model.messages.FindingsRequest;
@@ -44,7 +41,10 @@ import dev.kubeone.workflows.contract.FailureCodec;
 import dev.kubeone.workflows.contract.LookActivities;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -131,20 +131,28 @@ public final class LookActivitiesImpl implements LookActivities {
     }
 
     /** One API server that is down does not hide what the others know. */
-private static List<HostConfig> healthyFirst(List<HostConfig> controlPlanes, ApiRequest request) {
- var healthy = request.hosts().stream().filter(facts -> facts.cluster().apiHealthy()).map(HostFacts::host).toList();
- return controlPlanes.stream().sorted(Comparator.comparing(host -> !healthy.contains(host.displayName()))).toList();
-}
+    private static List<HostConfig> healthyFirst(List<HostConfig> controlPlanes, ApiRequest request) {
+        var healthy = request.hosts().stream()
+                .filter(facts -> facts.cluster().apiHealthy())
+                .map(HostFacts::host)
+                .toList();
+        return controlPlanes.stream()
+                .sorted(Comparator.comparing(host -> !healthy.contains(host.displayName())))
+                .toList();
+    }
 
-private ApiFacts drift(ClusterApi api, ApiFacts facts, ApiRequest request) {
+    private ApiFacts drift(ClusterApi api, ApiFacts facts, ApiRequest request) {
         var ready = facts.nodes().stream()
                 .filter(NodeFacts::ready)
                 .map(NodeFacts::name)
                 .toList();
         // An install ends with a check of its own.
-var tried = request.kind() == RunKind.INSTALL ? List.<Symptom>of() : observer.pods().observe(api, facts.nodes(), request);
-return facts.withObjectDrift(AddonDrift.observe(api, facts, request, components, secrets)).toBuilder()
-                .symptoms(Stream.concat(api.workloads().symptoms(ready).stream(), tried.stream()).toList())
+        var tried = request.kind() == RunKind.INSTALL
+                ? List.<Symptom>of()
+                : observer.pods().observe(api, facts.nodes(), request);
+        return facts.withObjectDrift(AddonDrift.observe(api, facts, request, components, secrets)).toBuilder()
+                .symptoms(Stream.concat(api.workloads().symptoms(ready).stream(), tried.stream())
+                        .toList())
                 .build();
     }
 

@@ -1,9 +1,8 @@
 package dev.kubeone.activities.kubernetes;
 
-import java.util.Map;
-import dev.kubeone.model.facts.Symptom;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.facts.Symptom;
 import io.fabric8.kubernetes.api.model.APIService;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -28,6 +27,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -129,21 +129,26 @@ class PodTroubleIT {
 
     @Test
     void aNodeOnWhichNoPodStartsIsToldAndNothingIsLeft() {
- var objects = new ProbeObjects(client, "kubeone-probe-1");
- try (var probes = objects.start(List.of("w-7"), "x", Duration.ofMillis(200), objects::delete)) {
-  assertThat(probes.failed()).containsExactly(Map.entry("w-7", "the pod is Pending"));
- }
- assertThat(client.pods().inNamespace("kube-system").list().getItems()).isEmpty();
-}
+        var objects = new ProbeObjects(client, "kubeone-probe-1");
+        try (var probes = objects.start(List.of("w-7"), "x", Duration.ofMillis(200), objects::delete)) {
+            assertThat(probes.failed()).containsExactly(Map.entry("w-7", "the pod is Pending"));
+        }
+        assertThat(client.pods().inNamespace("kube-system").list().getItems()).isEmpty();
+    }
 
-@Test
-void aSchedulerThatRenewsNoLeaseIsTold() {
- assertThat(new ControlPlaneSymptoms(client).all()).isEmpty();
- client.resource(yaml("{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: kube-scheduler, namespace: kube-system},"
-   + " spec: {holderIdentity: cp-1, renewTime: '2020-01-01T00:00:00.000000Z'}}", Lease.class)).create();
+    @Test
+    void aSchedulerThatRenewsNoLeaseIsTold() {
+        assertThat(new ControlPlaneSymptoms(client).all()).isEmpty();
+        client.resource(yaml(
+                        "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: kube-scheduler, namespace: kube-system},"
+                                + " spec: {holderIdentity: cp-1, renewTime: '2020-01-01T00:00:00.000000Z'}}",
+                        Lease.class))
+                .create();
 
- assertThat(new ControlPlaneSymptoms(client).all()).extracting(Symptom::what).containsExactly("no kube-scheduler holds its Lease, and new pods stay Pending");
-}
+        assertThat(new ControlPlaneSymptoms(client).all())
+                .extracting(Symptom::what)
+                .containsExactly("no kube-scheduler holds its Lease, and new pods stay Pending");
+    }
 
     @Test
     void anApiThatNobodyServesIsTold() {
@@ -210,7 +215,9 @@ void aSchedulerThatRenewsNoLeaseIsTold() {
 
         assertThat(new StuckObjects(client, Duration.ofMinutes(-1)).all())
                 .singleElement()
-                .extracting(Symptom::what).asString().startsWith("namespace stays is being deleted since ");
+                .extracting(Symptom::what)
+                .asString()
+                .startsWith("namespace stays is being deleted since ");
         assertThat(new StuckObjects(client).all())
                 .as("one that is being emptied")
                 .isEmpty();

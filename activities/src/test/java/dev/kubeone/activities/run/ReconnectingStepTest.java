@@ -130,6 +130,11 @@ class ReconnectingStepTest {
         }
 
         @Override
+        public boolean forwards(String remoteHost, int remotePort) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public Tunnel openTunnel(String remoteHost, int remotePort) {
             throw new UnsupportedOperationException();
         }

@@ -30,7 +30,11 @@ public final class LocalDialogue {
     }
 
     public int stop(LocalMode local) {
+        var ran = local.status().server().running();
         local.stop();
+        if (ran) {
+            screen.around().err().println("Stopped the local server and its workers; runs go on at the next start");
+        }
         return status(local);
     }
 

@@ -3,6 +3,7 @@ package dev.kubeone.client.dialogue;
 import dev.kubeone.client.manifest.ManifestSource;
 import dev.kubeone.client.text.Words;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.manifest.MissingPodNetwork;
 import dev.kubeone.model.manifest.gaps.Gaps;
 import dev.kubeone.model.manifest.reading.Problem;
 import dev.kubeone.model.manifest.reading.Reading;
@@ -34,10 +35,7 @@ public final class ValidateDialogue {
                 .with(credentials)
                 .read();
         var good = reading.problems().isEmpty();
-        if (good && !reading.manifest().controlPlane().hosts().isEmpty()) {
-            // Files that are good one by one may be too large together.
-            ManifestSource.of(file, directory).over(terraform).with(credentials).load();
-        }
+
         var document = new ValidationDocument(file, good, reading.problems(), warnings(file, reading));
         screen.answer(document, lines(document));
         return good ? 0 : FailureKind.MANIFEST.exitCode();
@@ -48,6 +46,7 @@ public final class ValidateDialogue {
         var warnings = new ArrayList<>(reading.warnings());
         if (reading.good()) {
             Gaps.askedBy(reading.manifest()).forEach(gap -> warnings.add(file + ": " + gap.sentence()));
+            MissingPodNetwork.warning(reading.manifest()).ifPresent(warning -> warnings.add(file + ": " + warning));
         }
         return warnings;
     }

@@ -49,12 +49,18 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
     }
 
     /**
-     * Reads and checks only; problems are in the result.
+     * Reads and checks only; problems are in the result. The file is read once: it may be a pipe.
      *
-     * @throws OperatorException if the file cannot be read
+     * @throws OperatorException if the file or the addons beside it cannot be read
      */
     public Reading read() {
-        return read(new FolderFiles(folder()));
+        var files = new FolderFiles(folder());
+        var reading = read(files);
+        if (reading.good()) {
+            // Files that are good one by one may be too large together.
+            fitting(files.bundle(reading.manifest()), FileBundle.MAX_BYTES);
+        }
+        return reading;
     }
 
     private Reading read(FolderFiles files) {

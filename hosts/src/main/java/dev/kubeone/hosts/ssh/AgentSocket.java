@@ -36,6 +36,9 @@ final class AgentSocket {
         return thread;
     });
 
+    private static final String LOCAL =
+            " A local worker keeps the agent of the shell that started it: after `kubeone-client local stop` it gets this shell's.";
+
     private final HostAddress at;
     private final String path;
     private final Duration longestWait;
@@ -57,7 +60,7 @@ final class AgentSocket {
             throw Failures.credentials(
                     at,
                     "the environment has no variable " + socket.substring(4) + " with the socket of an agent",
-                    "Start an agent where the worker runs (ssh-agent), or name a key file.",
+                    "Start an agent where the worker runs (ssh-agent), or name a key file." + LOCAL,
                     null);
         }
         return new AgentSocket(at, path, LONGEST_WAIT);
@@ -174,7 +177,7 @@ final class AgentSocket {
         return Failures.credentials(
                 at,
                 "the agent at " + path + " " + what + ": " + Failures.reason(cause),
-                "Check it with `ssh-add -l` where the worker runs; it may be locked, or want a confirmation.",
+                "Check it with `ssh-add -l` where the worker runs; it may be locked, or want a confirmation." + LOCAL,
                 cause);
     }
 }

@@ -82,10 +82,7 @@ final class CommandRun {
             RemoteBash.anotherUser(at, stdout + stderr).ifPresent(refusal -> {
                 throw refusal;
             });
-            if (at.user().equals("root")) {
-                return new CommandResult(exitCode, "", stdout + stderr);
-            }
-            throw RemoteBash.notRoot(at, stderr);
+            throw RemoteBash.notRoot(at, stderr + "\n" + stdout);
         }
         boolean over = nanos >= command.timeout().toNanos();
         if (over && (exitCode == TIMED_OUT || exitCode == KILLED)) {

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -26,6 +27,11 @@ final class RemoteBash {
 
     private static final String LAUNCH =
             "bash -c '" + PATH + "echo " + READY + "; eval \"set --$(echo; head -c \"$1\")\"' kubeone ";
+
+    private static final Pattern NO_SUDO =
+            Pattern.compile("sudo: (command )?not found|(not found|Unknown command): sudo");
+    private static final Pattern NO_RIGHTS = Pattern.compile(
+            "(?i)passw|authentication is required|not in the sudoers|(may not|not allowed to) run sudo");
 
     private RemoteBash() {}
 
@@ -65,12 +71,37 @@ final class RemoteBash {
                     "Set a new one on the host, or let it not expire: `chage -M -1 " + at.user() + "`.",
                     null);
         }
+        if (NO_SUDO.matcher(said).find()) {
+            return Failures.of(
+                    Kind.NO_SUDO,
+                    at,
+                    "On " + Failures.where(at) + " sudo is not installed: \"" + said + "\".",
+                    "Install sudo and let " + at.user() + " use it without a password, or connect as root.",
+                    null);
+        }
+        if (!said.contains("sudo")) {
+            return Failures.of(
+                    Kind.NO_SUDO,
+                    at,
+                    Failures.where(at) + " lets " + at.user() + " in, and the login does not run our command: \"" + said
+                            + "\".",
+                    "Give the user a login shell that runs commands and finds bash and timeout: no nologin, no ForceCommand in sshd_config, no command= in authorized_keys, no exec or exit in .bashrc, no NOEXEC in sudoers.",
+                    null);
+        }
         if (said.contains("must have a tty")) {
             return Failures.of(
                     Kind.NO_SUDO,
                     at,
                     "On " + Failures.where(at) + " sudo wants a terminal: \"" + said + "\".",
                     "Add the line `Defaults:" + at.user() + " !requiretty` with visudo, or connect as root.",
+                    null);
+        }
+        if (!NO_RIGHTS.matcher(said).find()) {
+            return Failures.of(
+                    Kind.NO_SUDO,
+                    at,
+                    "On " + Failures.where(at) + " sudo fails: \"" + said + "\".",
+                    "Correct that on the host until `sudo -n true` works for " + at.user() + ", or connect as root.",
                     null);
         }
         return Failures.of(
@@ -90,7 +121,8 @@ final class RemoteBash {
                 .strip()
                 .lines()
                 .filter(line -> !line.isBlank() && !line.contains("unable to resolve host"))
-                .findFirst()
+                // What a profile prints comes before it.
+                .min(Comparator.comparing(line -> !line.matches(".*(sudo|expired|not allowed).*")))
                 .orElse("nothing");
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.keepalive.KeepAliveRunner;
 import net.schmizz.sshj.DefaultConfig;
@@ -25,6 +26,10 @@ import org.slf4j.LoggerFactory;
 final class SshDialer {
     private static final Logger LOG = LoggerFactory.getLogger(SshDialer.class);
     private static final int KEEP_ALIVES_WITHOUT_ANSWER = 3;
+
+    /** What pam_nologin and pam_unix send as a banner before sshd hangs up. */
+    private static final Pattern BARRED =
+            Pattern.compile(".{0,100}(System is (booting up|going down)|account has expired).{0,200}");
 
     private final SshOptions options;
     private final HostKeys hostKeys;
@@ -105,8 +110,35 @@ final class SshDialer {
         try {
             client.auth(at.user(), methods);
         } catch (SSHException e) {
+            var barred = BARRED.matcher(client.getUserAuth().getBanner());
+            if (barred.find()) {
+                throw Failures.of(
+                        Kind.UNREACHABLE,
+                        at,
+                        Failures.where(at) + " refuses the login: "
+                                + barred.group().strip(),
+                        "Wait for a host that boots or shuts down; else remove /run/nologin and /etc/nologin, or renew the account: `chage -E -1 "
+                                + at.user() + "`.",
+                        e);
+            }
             if (isBroken(e)) {
-                throw Failures.unreachable(at, "broke the connection while letting us in", e);
+                throw Failures.of(
+                        Kind.UNREACHABLE,
+                        at,
+                        Failures.where(at) + " broke the connection while letting us in: " + Failures.reason(e) + ".",
+                        "sshd does so where PAM bars the user (/etc/nologin, access.conf); its log on the host says why. It is tried again.",
+                        e);
+            }
+            var auth = client.getUserAuth();
+            var methodsLeft = auth.getAllowedMethods();
+            if (auth.hadPartialSuccess() || (!methodsLeft.isEmpty() && !methodsLeft.contains("publickey"))) {
+                throw Failures.of(
+                        Kind.AUTHENTICATION_REJECTED,
+                        at,
+                        Failures.where(at) + " does not let a key alone in: it asks for "
+                                + String.join(" or ", methodsLeft) + ".",
+                        "Set PubkeyAuthentication yes and AuthenticationMethods publickey for this user in its sshd_config: nobody types a password or a code for a worker.",
+                        e);
             }
             throw rejected(at, identities, e);
         }
@@ -132,7 +164,8 @@ final class SshDialer {
                 at,
                 Failures.where(at) + " does not let us in with " + identities + ".",
                 "Check the user name, that the public key is in its authorized_keys on the host"
-                        + " and, for a certificate, that the host trusts its authority and it has not expired.",
+                        + " and, for a certificate, that the host trusts its authority and it has not expired."
+                        + " sshd's log on the host names other causes: a home or .ssh that others may write to, AllowUsers, PermitRootLogin, a locked account.",
                 cause);
     }
 

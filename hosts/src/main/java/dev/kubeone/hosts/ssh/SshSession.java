@@ -9,9 +9,11 @@ import dev.kubeone.hosts.Job;
 import dev.kubeone.hosts.JobResult;
 import dev.kubeone.hosts.OutputListener;
 import dev.kubeone.hosts.Tunnel;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import net.schmizz.sshj.connection.channel.OpenFailException;
 
 /** A host at the end of a shared connection. */
 final class SshSession implements HostSession {
@@ -56,5 +58,28 @@ final class SshSession implements HostSession {
     @Override
     public Tunnel openTunnel(String remoteHost, int remotePort) {
         return PortForward.open(connection, threads, remoteHost, remotePort);
+    }
+
+    @Override
+    public boolean forwards(String remoteHost, int remotePort) {
+        if (permitted(remoteHost, remotePort)) {
+            return true;
+        }
+        // A login keeps the settings that it began with, and somebody may have corrected them since.
+        connection.close();
+        return permitted(remoteHost, remotePort);
+    }
+
+    private boolean permitted(String remoteHost, int remotePort) {
+        try {
+            connection
+                    .opened(client -> client.newDirectConnection(remoteHost, remotePort))
+                    .close();
+            return true;
+        } catch (OpenFailException e) {
+            return e.getReason() != OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED;
+        } catch (IOException e) {
+            throw Failures.broken(address(), "trying a tunnel", e);
+        }
     }
 }

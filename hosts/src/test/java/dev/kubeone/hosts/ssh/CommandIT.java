@@ -238,4 +238,20 @@ class CommandIT extends SshTestBase {
 
         assertRefused(nowhere, Kind.UNREACHABLE).withMessageContaining("cannot be resolved");
     }
+
+    @Test
+    void saysThatALoginRunsNoCommands() throws Exception {
+        try (var other = SshServer.start(directory.resolve("nologin"), "ForceCommand /usr/sbin/nologin")) {
+            assertRefused(other.address(), Kind.NO_SUDO)
+                    .withMessageContaining("does not run our command: \"This account is currently not available.");
+        }
+    }
+
+    @Test
+    void saysThatOneKeyIsNotEnough() throws Exception {
+        try (var other = SshServer.start(directory.resolve("two"), "AuthenticationMethods publickey,publickey")) {
+            assertRefused(other.address(), Kind.AUTHENTICATION_REJECTED)
+                    .withMessageContaining("does not let a key alone in");
+        }
+    }
 }

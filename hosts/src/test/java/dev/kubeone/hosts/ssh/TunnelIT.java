@@ -15,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -133,5 +134,20 @@ class TunnelIT extends SshTestBase {
 
         assertThatExceptionOfType(HostException.class)
                 .isThrownBy(() -> hosts.session(server.address()).openTunnel("127.0.0.1", 1));
+    }
+
+    @Test
+    void knowsWhetherSshdForwardsAlthoughNothingListens() throws Exception {
+        assertThat(hosts.session(server.address()).forwards("127.0.0.1", 1)).isTrue();
+        assertThat(hosts.session(server.address())
+                        .forwards("127.0.0.1", web.getAddress().getPort()))
+                .isTrue();
+        for (var setting : List.of("PermitOpen none", "DisableForwarding yes")) {
+            try (var strict = SshServer.start(directory.resolve(setting.split(" ")[0]), setting)) {
+                assertThat(hosts.session(strict.address()).forwards("127.0.0.1", 1))
+                        .as(setting)
+                        .isFalse();
+            }
+        }
     }
 }

@@ -78,8 +78,22 @@ public record Foreign(Kind kind, String what, String detail) {
         CONTAINERD,
         /** The API endpoint, where an API server answers there before the cluster has one. */
         ANSWERED,
-        /** The API endpoint, where no machine has its address. */
+        /** The API endpoint, where a host that is no node cannot connect to it; its detail is why. */
         NOBODY,
+        /** The API endpoint, where something else than an API server answers there; its detail is what that does. */
+        NOT_THE_API,
+        /** The host's address in the manifest, where no interface has it; its detail is those that they have. */
+        NOT_OWN_ADDRESS,
+        /** A name server or gateway of the host whose address may lie in the cluster's networks; its detail is which of them. */
+        NEIGHBOUR,
+        /** A rule or a policy with which the host does not forward packets. */
+        NO_FORWARDING,
+        /** A systemd drop-in of the kubelet or containerd on a host that is no node; its detail names what it sets. */
+        DROP_IN,
+        /** The file of a static pod that is not the control plane's, on a host that is no node. */
+        OTHER_STATIC_POD,
+        /** A part of the control plane that has a manifest and no process; its detail is its last error. */
+        STOPPED,
         /** A file that the kubelet reads as a static pod which another file describes already: its detail. */
         STATIC_POD,
         /** A file in etcd's folder that is not etcd's. */
@@ -112,7 +126,7 @@ public record Foreign(Kind kind, String what, String detail) {
         TOKEN_KEY,
         /** An address that the host takes the API endpoint for, or "" where it knows none. */
         ENDPOINT,
-        /** The setting with which sshd refuses to forward connections. */
+        /** The API server's address, where sshd refuses to forward connections to it. */
         FORWARDING,
         /** A port of a node that a rule of iptables closes to all other hosts; its detail is the rule. */
         FILTER,

@@ -14,6 +14,9 @@ import java.util.List;
  */
 public record Finding(
         String id, DriftKind kind, String host, String what, String next, long sinceMs, List<Difference> differences) {
+    /** What follows the host in the id of a node that is not Ready. */
+    public static final String NOT_READY = "ready";
+
     public Finding {
         differences = differences == null ? List.of(Difference.because(what)) : List.copyOf(differences);
     }

@@ -7,6 +7,7 @@ import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
@@ -73,10 +74,13 @@ public final class YamlTree {
             return Optional.empty();
         }
         Node root = composer.getNode();
-        if (composer.checkNode()) {
-            Mark second = composer.getNode().getStartMark();
-            findings.problem(second, "a second document begins here", "Keep one cluster per file");
-            return Optional.empty();
+        while (composer.checkNode()) {
+            Node more = composer.getNode();
+            // Templates end with "---", which begins an empty one.
+            if (!(more instanceof ScalarNode scalar && scalar.getValue().isEmpty())) {
+                findings.problem(more.getStartMark(), "a second document begins here", "Keep one cluster per file");
+                return Optional.empty();
+            }
         }
         return Optional.of(root);
     }

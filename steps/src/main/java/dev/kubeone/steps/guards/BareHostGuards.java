@@ -18,6 +18,7 @@ final class BareHostGuards {
     static List<Guard> all() {
         return List.of(
                 new BareHostGuard("RoutesApart", Kind.ROUTE, BareHostGuards::route),
+                new BareHostGuard("NeighboursApart", Kind.NEIGHBOUR, BareHostGuards::neighbour),
                 new BareHostGuard("ServicesRouted", Kind.UNROUTED, BareHostGuards::unrouted),
                 new BareHostGuard("NameServersReachable", Kind.NAME_SERVER, BareHostGuards::nameServer),
                 new BareHostGuard("LocalhostNamed", Kind.NO_LOCALHOST, BareHostGuards::localhost),
@@ -41,6 +42,16 @@ final class BareHostGuards {
                 "choose another clusterNetwork."
                         + subnet.map(ClusterSubnet::field).orElse("podSubnet")
                         + ", or remove the route where nobody needs it");
+    }
+
+    private static Optional<Finding> neighbour(ClusterView view, HostView host, Foreign address) {
+        return ClusterSubnet.of(view.manifest().clusterNetwork()).stream()
+                .filter(subnet -> isIn(address.what(), subnet.range()))
+                .findFirst()
+                .map(subnet -> new Finding(
+                        "the host's " + address.detail() + " is " + address.what() + ", and the " + subnet.name()
+                                + " takes this address over",
+                        "choose another clusterNetwork." + subnet.field()));
     }
 
     private static boolean isIn(String destination, Cidr range) {

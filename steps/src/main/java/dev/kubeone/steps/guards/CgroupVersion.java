@@ -25,6 +25,8 @@ public final class CgroupVersion implements Guard {
                 .collect(Collectors.joining(", "));
         return hosts.isEmpty()
                 ? List.of()
-                : List.of(hosts + ": cgroup v1; Kubernetes needs v2 from 1.35 on, plan for a newer operating system");
+                : List.of(
+                        hosts
+                                + ": cgroup v1; deprecated in Kubernetes 1.35, from which on kubeadm's SystemVerification is skipped there; plan for a newer operating system");
     }
 }

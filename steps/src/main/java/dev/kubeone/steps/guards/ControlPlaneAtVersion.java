@@ -22,7 +22,7 @@ public final class ControlPlaneAtVersion implements Guard {
                         "the control plane is Kubernetes "
                                 + host.facts().components().version("kube-apiserver") + ", the manifest wants "
                                 + view.version(),
-                        "upgrade with start-upgrade, or set versions.kubernetes to the version that runs"))
+                        SameVersion.cure(host.facts().components().version("kube-apiserver"), view.version())))
                 .toList();
     }
 

@@ -23,17 +23,6 @@ public final class EndpointUnused implements Guard {
                         "choose another apiEndpoint, or have the load balancer lead to the hosts of this manifest"));
     }
 
-    /** Some endpoints come with the cluster, as an address that control planes share. */
-    @Override
-    public List<String> warnings(ClusterView view) {
-        return exists(view) || !seen(view, Kind.NOBODY)
-                ? List.of()
-                : List.of("no machine has the address of the endpoint "
-                        + view.manifest().controlPlaneEndpoint() + " yet: it must lead to port 6443 of "
-                        + view.manifest().leader().displayName() + " before other hosts can join; see that"
-                        + " apiEndpoint.host is right");
-    }
-
     private static boolean exists(ClusterView view) {
         return view.facts().api().reachable()
                 || view.hosts().stream()

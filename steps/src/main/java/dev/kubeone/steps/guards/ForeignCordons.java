@@ -10,6 +10,13 @@ import java.util.stream.Stream;
 
 /** Nodes that the run will neither repair nor uncordon: those of no host of the manifest, and those that others cordoned. */
 public final class ForeignCordons implements Guard {
+    private final boolean drains;
+
+    /** @param drains whether the run moves pods from node to node */
+    public ForeignCordons(boolean drains) {
+        this.drains = drains;
+    }
+
     @Override
     public String name() {
         return "ForeignCordons";
@@ -18,7 +25,7 @@ public final class ForeignCordons implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         var nodes = view.facts().api().nodes();
-        return nodes.isEmpty() || nodes.stream().anyMatch(node -> node.schedulable() || ours(node))
+        return !drains || nodes.isEmpty() || nodes.stream().anyMatch(node -> node.schedulable() || ours(node))
                 ? List.of()
                 : List.of(blocker(
                         "",

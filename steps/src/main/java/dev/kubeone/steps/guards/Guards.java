@@ -43,6 +43,8 @@ public final class Guards {
                 new StaticPodsOnce(),
                 new AuthorityKeys(),
                 new ContainerdSettings(),
+                new SshForwarding(),
+                new ForeignCordons(false),
                 new ControlPlaneAtVersion(),
                 new RenamedHosts(false),
                 new MovedNodes(),
@@ -63,7 +65,8 @@ public final class Guards {
                 new FreePorts(),
                 new TakenOver(),
                 new EtcdFolder(false),
-                new EndpointUnused());
+                new EndpointUnused(),
+                new EndpointReached());
         return Stream.concat(hosts, BareHostGuards.all().stream());
     }
 
@@ -75,7 +78,7 @@ public final class Guards {
                 new HostsAreNodes(joins),
                 new RenamedHosts(true),
                 new NodesReady(),
-                new ForeignCordons(),
+                new ForeignCordons(true),
                 new NoForeignLock(),
                 new NoDowngrade(),
                 new SkewPolicy(),

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.guards;
 
+import dev.kubeone.model.facts.Foreign;
 import dev.kubeone.model.network.IpAddress;
 import dev.kubeone.steps.planning.ClusterView;
 import dev.kubeone.steps.planning.HostView;
@@ -27,10 +28,34 @@ public final class NodeIdentity extends HostGuard {
         var address = host.config().privateAddress();
         return badName(host.nodeName())
                 .or(() -> IpAddress.parse(address).isPresent()
-                        ? Optional.empty()
+                        ? notOwn(host).or(() -> taken(host))
                         : Finding.of(
                                 "a node needs an IP address, and " + address + " is a name",
                                 "add the host's address to the manifest as privateAddress"));
+    }
+
+    /** A provider may translate it; etcd and the kubelet must listen on it. */
+    private static Optional<Finding> notOwn(HostView host) {
+        return host.facts().foreign(Foreign.Kind.NOT_OWN_ADDRESS).stream()
+                .findFirst()
+                .map(address -> new Finding(
+                        "no interface of the host has the address " + address.what()
+                                + ", which its node would have; they have " + address.detail(),
+                        "write the one that the other hosts reach as privateAddress in the manifest"));
+    }
+
+    private static Optional<Finding> taken(HostView host) {
+        var node = host.node();
+        return node == null
+                        || !node.ready()
+                        || host.nodeOfBefore().isPresent()
+                        || !host.facts().cluster().owner().isEmpty()
+                ? Optional.empty()
+                : Finding.of(
+                        "the cluster has a Ready node " + node.name() + " at another address: "
+                                + String.join(", ", node.addresses()),
+                        "give the host another name in the manifest (hostname); if that machine is gone, kubectl delete node "
+                                + node.name());
     }
 
     private static Optional<Finding> badName(String name) {

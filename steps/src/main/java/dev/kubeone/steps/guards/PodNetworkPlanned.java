@@ -1,5 +1,6 @@
 package dev.kubeone.steps.guards;
 
+import dev.kubeone.model.manifest.MissingPodNetwork;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.planning.ClusterView;
 import java.util.List;
@@ -18,17 +19,7 @@ public final class PodNetworkPlanned implements Guard {
 
     @Override
     public List<String> warnings(ClusterView view) {
-        var manifest = view.manifest();
-        var addons = manifest.addons();
-        var external = manifest.clusterNetwork().cni().external() != null;
-        return external
-                        && view.toInitialise().isPresent()
-                        && addons.path().isEmpty()
-                        && addons.addons().isEmpty()
-                        && manifest.helmReleases().isEmpty()
-                ? List.of(
-                        "clusterNetwork.cni is external and no addon brings a pod network: nodes stay not Ready until you"
-                                + " apply one, and the run waits for that at its end")
-                : List.of();
+        return view.toInitialise().flatMap(first -> MissingPodNetwork.warning(view.manifest())).stream()
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.guards;
 
+import dev.kubeone.catalog.releases.KubernetesVersion;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.planning.ClusterView;
 import dev.kubeone.steps.planning.HostView;
@@ -33,12 +34,20 @@ public final class SameVersion implements Guard {
                 : blocker(
                         host.name(),
                         "the node runs Kubernetes " + version + ", the manifest wants " + wanted,
-                        "upgrade with start-upgrade, or set versions.kubernetes to the version that runs");
+                        cure(version, wanted));
     }
 
     /** As the host says, or else its Node object; "" if neither does. */
     private static String version(HostView host) {
         var installed = host.facts().software().kubelet();
         return installed.isEmpty() && host.node() != null ? host.node().kubeletVersion() : installed;
+    }
+
+    static String cure(String runs, String wanted) {
+        var newer = KubernetesVersion.parse(runs)
+                .flatMap(is -> KubernetesVersion.parse(wanted).filter(should -> is.compareTo(should) > 0));
+        return newer.isPresent()
+                ? "set versions.kubernetes to " + runs + ": Kubernetes has no downgrade"
+                : "upgrade with start-upgrade, or set versions.kubernetes to the version that runs";
     }
 }

@@ -18,6 +18,8 @@ public final class SourcesReachable extends HostGuard {
                 ? Optional.empty()
                 : Finding.of(
                         "the host cannot reach " + String.join(", ", missing),
-                        "check versions.kubernetes, DNS, firewall and proxy, or set mirrors in packageSources and containerRuntime");
+                        missing.stream().anyMatch(source -> source.contains("certificate"))
+                                ? "check the host's clock and its package ca-certificates; where a proxy or a mirror has an authority of its own, name that in certificateAuthority.file"
+                                : "check versions.kubernetes, DNS and firewall; name a proxy in the manifest (proxy), or mirrors in packageSources and containerRuntime");
     }
 }

@@ -15,12 +15,12 @@ public final class SshForwarding extends HostGuard {
     @Override
     Optional<Finding> look(ClusterView view, HostView host) {
         return host.facts().foreign(Foreign.Kind.FORWARDING).stream()
-                .filter(setting -> host.controlPlane())
+                .filter(address -> host.controlPlane())
                 .findFirst()
-                .map(setting -> new Finding(
-                        "sshd refuses to forward connections (" + setting.what()
-                                + "), and the API server is asked through one",
-                        "set AllowTcpForwarding local and DisableForwarding no in its sshd_config, at least for this user,"
-                                + " and reload sshd"));
+                .map(
+                        address -> new Finding(
+                                "sshd refuses to forward connections to " + address.what()
+                                        + ", and the API server is asked through one",
+                                "permit that for this user: AllowTcpForwarding, DisableForwarding and PermitOpen in sshd_config (then reload sshd); restrict, no-port-forwarding and permitopen at the key in authorized_keys"));
     }
 }

@@ -62,6 +62,16 @@ public final class TakenOver implements Guard {
                 Stream.of("interfaces of an earlier pod network are removed before it joins: " + found.what());
             case EARLIER_KUBELET ->
                 Stream.of(found.what() + " is of an earlier node: it is removed before the host joins");
+            case OTHER_STATIC_POD ->
+                Stream.of(found.what()
+                        + " is a static pod of somebody's own: the kubelet will run it, and it stays after a reset");
+            case DROP_IN ->
+                Stream.of(found.what() + " sets " + found.detail()
+                        + ": it stays and takes effect; remove it if it is of an earlier installation");
+            case NO_FORWARDING ->
+                Stream.of(found.what()
+                        + ": it stays, and pods reach nothing unless a rule before it accepts packets from and to "
+                        + manifest.clusterNetwork().podSubnet());
             case SETTING -> setting(found, host);
             // Guards of their own tell of the others.
             default -> Stream.of();

@@ -18,6 +18,8 @@ public final class UnhealthyComponents implements Guard {
 
     @Override
     public List<String> warnings(ClusterView view) {
-        return view.facts().api().symptoms().stream().map(symptom -> symptom.what() + " → " + symptom.next()).toList();
+        return view.facts().api().symptoms().stream()
+                .map(symptom -> symptom.what() + " → " + symptom.next())
+                .toList();
     }
 }

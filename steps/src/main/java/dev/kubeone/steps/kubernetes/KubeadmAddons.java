@@ -9,7 +9,8 @@ public interface KubeadmAddons {
 
     /**
      * What is missing, by the name of the object: "coredns", "kube-proxy", "kubeadm-config", "kubelet-config", "kube-dns";
-     * "ConfigMap coredns" where only their configuration is. What else of the Service "kube-dns" keeps pods from DNS has a
+     * "ConfigMap coredns" where only their configuration is; "cluster-info"; roles and bindings with their kind.
+     * What else of the Service "kube-dns" keeps pods from DNS has a
      * field behind that name.
      */
     List<Difference> differences();

@@ -11,10 +11,18 @@ import java.util.Map;
  * @param service name of the Service in kube-system that leads to DNS; "" where there is none
  * @param remove deletes all of it
  */
-public record ProbeSet(Map<String, String> running, Map<String, String> failed, String refusal, String service, Runnable remove) implements AutoCloseable {
-public static final ProbeSet NONE = new ProbeSet(Map.of(), Map.of(), "", "", () -> {});
+public record ProbeSet(
+        Map<String, String> running, Map<String, String> failed, String refusal, String service, Runnable remove)
+        implements AutoCloseable {
+    public static final ProbeSet NONE = new ProbeSet(Map.of(), Map.of(), "", "", () -> {});
 
-public ProbeSet { running = Map.copyOf(running); failed = Map.copyOf(failed); }
+    public ProbeSet {
+        running = Map.copyOf(running);
+        failed = Map.copyOf(failed);
+    }
 
-@Override public void close() { remove.run(); }
+    @Override
+    public void close() {
+        remove.run();
+    }
 }

@@ -20,9 +20,9 @@ public interface Probes {
 
     void delete(String node);
 
-/**
- * Creates a new pod on each of these nodes and a new Service in front of DNS, and waits for the pods, half a minute at most.
- * Several sets may exist at a time. The caller closes it.
- */
-ProbeSet startOn(List<String> nodes, String image);
+    /**
+     * Creates a new pod on each of these nodes and a new Service in front of DNS, and waits for the pods, half a minute at most.
+     * Several sets may exist at a time. The caller closes it.
+     */
+    ProbeSet startOn(List<String> nodes, String image);
 }

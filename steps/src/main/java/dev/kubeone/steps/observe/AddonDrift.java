@@ -58,7 +58,8 @@ public final class AddonDrift {
         var proxied = !network.kubeProxy().skipInstallation()
                 && !network.cni().named().contains("external");
         return api.kubeadmAddons().differences().stream()
-                .filter(each -> proxied || !each.path().endsWith(ConfigureKubeProxy.NAME))
+                .filter(each -> proxied
+                        || Stream.of(ConfigureKubeProxy.NAME, "node-proxier").noneMatch(each.path()::endsWith))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.CommandResult;
 import dev.kubeone.hosts.HostException;
+import dev.kubeone.hosts.HostSession;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.failure.Failure;
@@ -18,6 +19,7 @@ import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.render.ComponentFlags;
 import dev.kubeone.steps.render.HostFiles;
+import dev.kubeone.steps.render.TrustedCertificates;
 import dev.kubeone.steps.scripts.Script;
 import java.time.Clock;
 import java.time.Duration;
@@ -39,7 +41,10 @@ public final class HostObserver {
                     "kubernetes/earlier-node.sh",
                     "kubernetes/pod-range.sh",
                     "kubernetes/kubelet-runs.sh",
-                    "observe/foreign.sh")
+                    "kubernetes/static-pods.sh",
+                    "kubernetes/forwarding.sh",
+                    "observe/foreign.sh",
+                    "observe/reach.sh")
             .withoutPrelude();
 
     private final Hosts hosts;
@@ -62,15 +67,22 @@ public final class HostObserver {
         var name = host.displayName();
         try {
             var asked = clock.millis();
-            var result = hosts.session(HostAddresses.of(host))
-                    .run(new Command("observe", SCRIPT, environment(manifest), LIMIT));
+            var session = hosts.session(HostAddresses.of(host));
+            var result = session.run(new Command("observe", SCRIPT, environment(manifest, host), LIMIT));
             var answered = clock.millis();
             return result.succeeded()
-                    ? HostFactsParser.parse(name, result.stdout(), asked, answered)
+                    ? HostFactsParser.parse(name, result.stdout() + tunnel(manifest, host, session), asked, answered)
                     : HostFacts.unreachable(name, failed(name, result));
         } catch (HostException e) {
             return HostFacts.unreachable(name, HostFailures.of("look at the host", e));
         }
+    }
+
+    /** As a line of the script's. Tried, since sshd_config, authorized_keys and certificates can each forbid it. */
+    private static String tunnel(KubeOneCluster manifest, HostConfig host, HostSession session) {
+        return !manifest.controlPlane().hosts().contains(host) || session.forwards("127.0.0.1", 6443)
+                ? ""
+                : "foreign=FORWARDING|127.0.0.1:6443|\n";
     }
 
     /** Looks at control planes through the same connections. */
@@ -79,9 +91,11 @@ public final class HostObserver {
     }
 
     /** Tries new pods. */
-public PodObserver pods() { return new PodObserver(hosts); }
+    public PodObserver pods() {
+        return new PodObserver(hosts);
+    }
 
-/** Tries connections between hosts. */
+    /** Tries connections between hosts. */
     public ConnectionObserver connections() {
         return new ConnectionObserver(hosts);
     }
@@ -96,8 +110,10 @@ public PodObserver pods() { return new PodObserver(hosts); }
                 "check that the host has bash, coreutils and a readable /etc/os-release");
     }
 
-    private Map<String, String> environment(KubeOneCluster manifest) {
+    private Map<String, String> environment(KubeOneCluster manifest, HostConfig host) {
         return Map.ofEntries(
+                Map.entry("ADDRESS", host.privateAddress()),
+                Map.entry("BRINGS_CA", String.valueOf(TrustedCertificates.wanted(manifest))),
                 Map.entry("FILES", lines(feature -> feature.files(manifest, catalog))),
                 Map.entry("FLAGS", ComponentFlags.asked(manifest)),
                 Map.entry(

@@ -1,15 +1,14 @@
 package dev.kubeone.steps.plan;
 
-import dev.kubeone.steps.guards.UnhealthyComponents;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.manifest.HostConfig;
-import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.feature.Features;
 import dev.kubeone.steps.guards.Guard;
 import dev.kubeone.steps.guards.Guards;
+import dev.kubeone.steps.guards.UnhealthyComponents;
 import dev.kubeone.steps.planning.ClusterView;
 import dev.kubeone.steps.planning.Quarantine;
 import dev.kubeone.steps.sequence.ApplySequence;
@@ -57,7 +56,9 @@ public final class Planner {
                 guards.stream().flatMap(guard -> guard.blockers(view).stream()).toList();
         // Steps read facts that a blocked host may not have given.
         var outline = blockers.isEmpty() ? sequence.outline(view) : Sequence.Outline.EMPTY;
-        var found = outline.findings().stream().flatMap(finding -> Stream.of(finding.what(), finding.what() + " → " + finding.next())).toList();
+        var found = outline.findings().stream()
+                .flatMap(finding -> Stream.of(finding.what(), finding.what() + " → " + finding.next()))
+                .toList();
         var warnings = Stream.of(
                         guards.stream().flatMap(guard -> guard.warnings(view).stream()),
                         outsideWindows(view),
@@ -82,9 +83,10 @@ public final class Planner {
                 .quarantined(blockers.isEmpty() ? quarantine.hosts() : Map.of())
                 .build();
         // Symptoms count restarts and name containers: with them no plan would be the same when it is approved.
-var symptoms = new UnhealthyComponents().warnings(view);
-var lasting = warnings.stream().filter(text -> !symptoms.contains(text)).toList();
-return unsigned.signed(PlanDigest.of(PlanBuilder.builder(unsigned).warnings(lasting).build()));
+        var symptoms = new UnhealthyComponents().warnings(view);
+        var lasting = warnings.stream().filter(text -> !symptoms.contains(text)).toList();
+        return unsigned.signed(
+                PlanDigest.of(PlanBuilder.builder(unsigned).warnings(lasting).build()));
     }
 
     private static Stream<String> outsideWindows(ClusterView view) {

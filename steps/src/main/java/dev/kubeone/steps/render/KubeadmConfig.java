@@ -38,7 +38,10 @@ public final class KubeadmConfig {
     /** For {@code kubeadm init} on this host: init, cluster, kubelet and kube-proxy. */
     public String init(HostView host) {
         return Yaml.documents(List.of(
-                initConfiguration(host), cluster(manifest.versions().kubernetes()), kubelet(host), kubeProxy()));
+                initConfiguration(host),
+                cluster(manifest.versions().kubernetes()),
+                KubeletDocument.of(manifest),
+                kubeProxy()));
     }
 
     /**
@@ -47,7 +50,8 @@ public final class KubeadmConfig {
      */
     public String upgrade(HostView host) {
         var running = host.facts().components().version("kube-apiserver");
-        return Yaml.documents(List.of(initConfiguration(host), cluster(running), kubelet(host), kubeProxy()));
+        return Yaml.documents(
+                List.of(initConfiguration(host), cluster(running), KubeletDocument.of(manifest), kubeProxy()));
     }
 
     /** What {@link KubeadmSettings} finds in the configuration that an upgrade writes. */
@@ -241,10 +245,6 @@ public final class KubeadmConfig {
         return names.stream()
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .collect(java.util.stream.Collectors.toCollection(LinkedHashSet::new));
-    }
-
-    private Map<String, Object> kubelet(HostView host) {
-        return KubeletDocument.of(manifest, host.facts().machine().cgroupVersion());
     }
 
     private Map<String, Object> kubeProxy() {

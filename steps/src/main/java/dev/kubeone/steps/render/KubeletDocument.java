@@ -4,7 +4,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.List;
 import java.util.Map;
 
-/** The kubelet's configuration, the same on every host but for what is said about its machine. */
+/** The kubelet's configuration, the same on every host. */
 final class KubeletDocument {
     static final String API = "kubelet.config.k8s.io/v1beta1";
     static final String KIND = "KubeletConfiguration";
@@ -14,8 +14,7 @@ final class KubeletDocument {
 
     private KubeletDocument() {}
 
-    /** @param cgroupVersion of the host that kubeadm init runs on */
-    static Map<String, Object> of(KubeOneCluster manifest, int cgroupVersion) {
+    static Map<String, Object> of(KubeOneCluster manifest) {
         var kubelet = manifest.kubeletConfig();
         var document = Yaml.fields()
                 .put("apiVersion", API)
@@ -44,10 +43,9 @@ final class KubeletDocument {
                 && manifest.clusterNetwork().kubeProxy().ipvs() != null) {
             document.put("clusterDNS", List.of(LOCAL_DNS));
         }
-        if (cgroupVersion == 1) {
-            // From 1.35 on the kubelet refuses to start on cgroup v1 unless it is told that this is known.
-            document.put("failCgroupV1", false);
-        }
+        // From 1.35 on a kubelet does not start on cgroup v1 without it. All nodes share this, also those that join
+        // later.
+        document.put("failCgroupV1", false);
         return document.map();
     }
 }

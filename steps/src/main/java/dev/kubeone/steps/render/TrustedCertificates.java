@@ -24,6 +24,12 @@ public record TrustedCertificates(String content, String digest) {
         return new TrustedCertificates(text, text.isEmpty() ? "" : NamedFiles.digest(text));
     }
 
+    /** Whether the manifest names any. */
+    public static boolean wanted(KubeOneCluster manifest) {
+        var authority = manifest.certificateAuthority();
+        return !authority.file().isEmpty() || !authority.bundle().isEmpty();
+    }
+
     public boolean none() {
         return digest.isEmpty();
     }

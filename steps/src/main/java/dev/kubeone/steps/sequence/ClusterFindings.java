@@ -1,7 +1,7 @@
 package dev.kubeone.steps.sequence;
 
-import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
@@ -86,7 +86,7 @@ final class ClusterFindings {
                         "give the host back its name, then kubeone-client apply registers the node again");
             }
         } else if (!host.node().ready()) {
-            found("ready", DriftKind.nodes, host.name(), host.notReady(), host.whereToSee());
+            found(Finding.NOT_READY, DriftKind.nodes, host.name(), host.notReady(), host.whereToSee());
         } else {
             host.node().taints().stream()
                     .map(taint -> PRESSURE.matcher(taint.key()))
@@ -128,7 +128,9 @@ final class ClusterFindings {
         }
     }
 
-    private void symptom(Symptom symptom) { found(symptom.id(), DriftKind.system, PlannedStep.CLUSTER, symptom.what(), symptom.next()); }
+    private void symptom(Symptom symptom) {
+        found(symptom.id(), DriftKind.system, PlannedStep.CLUSTER, symptom.what(), symptom.next());
+    }
 
     private void found(String what, DriftKind kind, String host, String sentence, String next) {
         var id = host + "/" + what;

@@ -35,6 +35,7 @@ record HostFindings(ClusterView view, HostView host) {
                 lost());
         return Stream.of(
                         pods.flatMap(found -> found),
+                        each(Kind.STOPPED, HostFindings::stopped),
                         ghosts(),
                         authority(),
                         room(),
@@ -62,6 +63,14 @@ record HostFindings(ClusterView view, HostView host) {
                         + " instead of the cluster's, and no other node reaches it",
                 "kubectl -n " + name[0] + " delete pod " + name[1]
                         + ", and create it again where no Deployment or other controller does");
+    }
+
+    private static Told stopped(Foreign program) {
+        return Told.system(
+                "stopped/" + program.what(),
+                program.what() + " does not run"
+                        + (program.detail().isEmpty() ? "" : "; its log ends with: " + program.detail()),
+                "correct that on the host; see its log under /var/log/pods, and journalctl -u kubelet");
     }
 
     private static Told tokens(Foreign key) {
@@ -143,7 +152,8 @@ record HostFindings(ClusterView view, HostView host) {
 
     /** Without any, CoreDNS does not start. Where it runs beside one of the host's own, somebody has given it others. */
     private Stream<Told> resolver() {
-        var suffers = view.facts().api().symptoms().stream().anyMatch(symptom -> symptom.id().equals("workload/coredns"));
+        var suffers = view.facts().api().symptoms().stream()
+                .anyMatch(symptom -> symptom.id().equals("workload/coredns"));
         return host.facts().foreign(Kind.NAME_SERVER).stream()
                 .filter(server -> server.what().isEmpty() || suffers)
                 .map(server -> Told.system(

@@ -1,7 +1,7 @@
 package dev.kubeone.steps.step;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.hosts.CommandResult;
+import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.plan.PlannedStep;
@@ -67,30 +67,30 @@ public final class ScriptReport {
     }
 
     /**
- * Why a short command failed.
- *
- * @param what it was to do
- */
-public static Failure failure(String what, String host, CommandResult result) {
- var report = new ScriptReport();
- var lines = result.stderr().lines().toList();
- lines.forEach(report::line);
- return report.failure(what, host, result.exitCode(), lines, "fix the cause on the host, then look again").failure();
-}
+     * Why a short command failed.
+     *
+     * @param what it was to do
+     */
+    public static Failure failure(String what, String host, CommandResult result) {
+        var report = new ScriptReport();
+        var lines = result.stderr().lines().toList();
+        lines.forEach(report::line);
+        return report.failure(what, host, result.exitCode(), lines, "fix the cause on the host, then look again")
+                .failure();
+    }
 
-/**
+    /**
      * @param tail the last lines, for a script that ended without saying why
      * @param log where all of them are
      */
     OperatorException failure(PlannedStep step, int exitCode, List<String> tail, String log) {
         return failure(step.title(), step.host(), exitCode, tail, "read " + log + ", fix the cause, then retry");
-}
+    }
 
-private OperatorException failure(String what, String host, int exitCode, List<String> tail, String retry) {
+    private OperatorException failure(String what, String host, int exitCode, List<String> tail, String retry) {
         if (!why.isEmpty()) {
             var parts = next.isEmpty() ? why.split(OLDER, 2) : new String[] {why, next};
-            return new OperatorException(
-                    kind, what, host, parts[0], parts.length == 2 ? parts[1] : retry);
+            return new OperatorException(kind, what, host, parts[0], parts.length == 2 ? parts[1] : retry);
         }
         var causes = tail.stream()
                 .filter(line -> !WITHOUT_CAUSE.matcher(line).matches())
@@ -98,7 +98,8 @@ private OperatorException failure(String what, String host, int exitCode, List<S
         var last = String.join(" | ", causes.subList(Math.max(0, causes.size() - TAIL), causes.size()));
         return new OperatorException(
                 FailureKind.COMMAND_FAILED,
-                what, host,
+                what,
+                host,
                 "the script ended with exit code " + exitCode + (last.isEmpty() ? "" : ": " + last),
                 retry);
     }

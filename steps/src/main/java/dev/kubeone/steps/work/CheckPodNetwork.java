@@ -68,7 +68,7 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
 
     @Override
     public Script script(String variant) {
-        return Script.of(name()).with("kubernetes/in-pod.sh");
+        return Script.of(name()).with("kubernetes/forwarding.sh", "kubernetes/in-pod.sh");
     }
 
     @Override

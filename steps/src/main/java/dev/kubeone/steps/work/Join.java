@@ -86,7 +86,8 @@ final class Join {
     }
 
     static Script script() {
-        return Script.file("kubernetes/join.sh").with("kubernetes/kubelet-says.sh", "kubernetes/earlier-node.sh");
+        return Script.file("kubernetes/join.sh")
+                .with("kubernetes/kubelet-says.sh", "kubernetes/static-pods.sh", "kubernetes/earlier-node.sh");
     }
 
     StepResult run(Inputs inputs) {

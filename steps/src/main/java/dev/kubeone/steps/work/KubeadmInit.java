@@ -68,6 +68,7 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
                         "kubernetes/encryption.sh",
                         "kubernetes/own-endpoint.sh",
                         "kubernetes/kubelet-says.sh",
+                        "kubernetes/static-pods.sh",
                         "kubernetes/earlier-node.sh");
     }
 

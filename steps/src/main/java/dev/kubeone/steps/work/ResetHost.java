@@ -96,7 +96,8 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
 
     @Override
     public Script script(String variant) {
-        return Script.onAnyFamily(name()).with("kubernetes/firewall.sh", "kubernetes/earlier-node.sh");
+        return Script.onAnyFamily(name())
+                .with("kubernetes/firewall.sh", "kubernetes/static-pods.sh", "kubernetes/earlier-node.sh");
     }
 
     @Override

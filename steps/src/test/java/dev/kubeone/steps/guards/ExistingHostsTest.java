@@ -395,12 +395,14 @@ class ExistingHostsTest {
 
     @Test
     void anEndpointThatNoMachineHasIsToldBeforeTheFirstControlPlaneWaitsForIt() {
-        var plan = plan(Example.manifest(), new Foreign(Kind.NOBODY, "https://192.0.2.10:6443", ""));
+        var nobody = List.of(new Foreign(Kind.NOBODY, "https://192.0.2.10:6443", "No route to host"));
+        var facts = Example.facts(
+                Example.manifest(), f -> f.toBuilder().foreign(nobody).build());
+        var plan = new Planner(OsCatalog.shipped()).plan(RunKind.INSTALL, Example.wanted(Example.manifest(), facts));
 
         assertThat(blockers(plan)).isEmpty();
         assertThat(plan.warnings())
-                .anyMatch(warning ->
-                        warning.startsWith("no machine has the address of the endpoint 192.0.2.10:6443 yet"));
+                .anyMatch(warning -> warning.startsWith("nothing answers at the endpoint 192.0.2.10:6443 yet"));
     }
 
     @Test
@@ -434,6 +436,58 @@ class ExistingHostsTest {
         assertThat(running.warnings())
                 .anySatisfy(warning -> assertThat(warning)
                         .startsWith("w-1: /etc/containerd/config.toml sets the runtime nvidia: it stays as it is"));
+    }
+
+    @Test
+    void anEndpointThatOneHostCannotUseIsRefused() {
+        assertThat(refusal(new Foreign(Kind.NOBODY, "https://192.0.2.10:6443", "no answer")))
+                .startsWith("w-1: the host cannot connect to the API endpoint 192.0.2.10:6443: no answer");
+        assertThat(refusal(new Foreign(Kind.NOT_THE_API, "https://192.0.2.10:6443", "ends TLS itself")))
+                .contains("ends TLS itself", "mode tcp");
+    }
+
+    @Test
+    void anAddressThatAProviderTranslatesIsNoNodes() {
+        assertThat(refusal(new Foreign(Kind.NOT_OWN_ADDRESS, "192.0.2.14", "10.0.0.4 (eth0)")))
+                .contains("10.0.0.4 (eth0)", "privateAddress");
+    }
+
+    @Test
+    void aNameServerInTheServiceNetworkWouldBeLost() {
+        assertThat(refusal(new Foreign(Kind.NEIGHBOUR, "10.100.0.2", "name server")))
+                .contains("name server is 10.100.0.2", "serviceSubnet");
+        assertThat(blockers(plan(Example.manifest(), new Foreign(Kind.NEIGHBOUR, "10.0.0.2", "name server"))))
+                .isEmpty();
+    }
+
+    @Test
+    void anSshdThatForwardsNothingIsRefusedOnAControlPlane() {
+        assertThat(blockers(planOf("cp-1", Example.manifest(), new Foreign(Kind.FORWARDING, "127.0.0.1:6443", ""))))
+                .singleElement()
+                .asString()
+                .contains("AllowTcpForwarding", "authorized_keys");
+    }
+
+    @Test
+    void aWorkerWithCgroupV1BesideNewerHostsIsToldAndItsKubeletStarts() {
+        var facts = Example.facts(
+                Example.manifest(),
+                f -> f.toBuilder()
+                        .machine(f.machine().toBuilder()
+                                .cgroupVersion(f.host().equals("w-1") ? 1 : 2)
+                                .build())
+                        .build());
+        var plan = new Planner(OsCatalog.shipped()).plan(RunKind.INSTALL, Example.wanted(Example.manifest(), facts));
+
+        assertThat(plan.warnings()).anyMatch(warning -> warning.startsWith("w-1: cgroup v1"));
+        assertThat(plan.steps().filter(step -> step.name().equals("KubeadmInit")))
+                .singleElement()
+                .satisfies(
+                        init -> assertThat(init.inputs().get("KUBEADM_CONFIG")).contains("failCgroupV1: false"));
+    }
+
+    private static String refusal(Foreign found) {
+        return String.join("\n", blockers(plan(Example.manifest(), found)));
     }
 
     /** With these things on the worker alone. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class SafetyGuardsTest {
     private static final List<Guard> GUARDS = List.of(
-            new ForeignCordons(),
+            new ForeignCordons(true),
             new EtcdHealthy(),
             new BudgetsCanBeMet(),
             new RemovedApisInUse(),

@@ -36,6 +36,7 @@ class UpgradeScriptTest {
                   cat "$answer"
                   [[ ! -s $answer ]]
                 }
+                spared_checks() { echo Spared; }
                 SETTING
                 upgrade apply v1.34.4 --yes
                 echo upgraded
@@ -50,7 +51,8 @@ class UpgradeScriptTest {
     @Test
     void aBusyClusterIsAskedAgain() throws IOException {
         assertThat(upgrade("", LATE, LATE, "")).endsWith("upgraded\n").doesNotContain("kubeone: failed");
-        assertThat(folder.resolve("calls")).hasContent("upgrade apply v1.34.4 --yes\n".repeat(3));
+        assertThat(folder.resolve("calls"))
+                .hasContent("upgrade apply v1.34.4 --yes --ignore-preflight-errors=Spared\n".repeat(3));
     }
 
     @Test
@@ -67,6 +69,6 @@ class UpgradeScriptTest {
                 .contains(
                         "kubeone: failed kubeadm upgrade ended with: error: ControlPlaneNodesReady: there are NotReady"
                                 + " control-planes; CreateJob: Job");
-        assertThat(folder.resolve("calls")).hasContent("upgrade apply v1.34.4 --yes");
+        assertThat(folder.resolve("calls")).hasContent("upgrade apply v1.34.4 --yes --ignore-preflight-errors=Spared");
     }
 }

@@ -1,22 +1,22 @@
 package dev.kubeone.steps.sequence;
 
-import java.util.stream.Stream;
-import dev.kubeone.catalog.os.OsCatalog;
-import dev.kubeone.steps.plan.Planner;
-import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.model.facts.Symptom;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.Foreign;
 import dev.kubeone.model.facts.Foreign.Kind;
+import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.manifest.Taint;
+import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.UpgradeExample;
+import dev.kubeone.steps.plan.Planner;
 import dev.kubeone.steps.planning.ClusterView;
 import dev.kubeone.steps.work.RenewPodRange;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What no status of a node or a pod shows, as a look at the host and at the API tells it. */
@@ -177,16 +177,18 @@ class BrokenNetworksTest {
 
     @Test
     void aSymptomIsAFindingWithItsCure() {
- assertThat(found(LOST, new Symptom("kubelet/w-1", "no kubelet", "open 10250"))).contains("cluster: no kubelet → open 10250");
-}
+        assertThat(found(LOST, new Symptom("kubelet/w-1", "no kubelet", "open 10250")))
+                .contains("cluster: no kubelet → open 10250");
+    }
 
-@Test
-void aPlanStaysApprovedWhileAPodGoesOnCrashing() {
- var plans = Stream.of("it has ended 3 times", "it has ended 4 times")
-  .map(what -> cluster(LOST, List.of(new Symptom("workload/coredns", what, "see its log")), node -> node))
-  .map(view -> new Planner(OsCatalog.shipped()).plan(RunKind.UPGRADE, view)).toList();
+    @Test
+    void aPlanStaysApprovedWhileAPodGoesOnCrashing() {
+        var plans = Stream.of("it has ended 3 times", "it has ended 4 times")
+                .map(what -> cluster(LOST, List.of(new Symptom("workload/coredns", what, "see its log")), node -> node))
+                .map(view -> new Planner(OsCatalog.shipped()).plan(RunKind.UPGRADE, view))
+                .toList();
 
- assertThat(plans.get(1).warnings()).contains("it has ended 4 times → see its log");
- assertThat(plans.get(1).hash()).isEqualTo(plans.get(0).hash());
-}
+        assertThat(plans.get(1).warnings()).contains("it has ended 4 times → see its log");
+        assertThat(plans.get(1).hash()).isEqualTo(plans.get(0).hash());
+    }
 }

@@ -11,6 +11,7 @@ import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.FindingsRequest;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.WorkerFacts;
+import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
@@ -98,7 +99,7 @@ final class ClusterObservation {
         var kind = run.kind() == RunKind.APPLY ? RunKind.APPLY : run.plan().kind();
         var facts = cluster();
         var left = plan(facts, kind);
-        for (var more = 0; more < MORE_LOOKS && !left.nothingToDo() && silent(facts); more++) {
+        for (var more = 0; more < MORE_LOOKS && ((!left.nothingToDo() && silent(facts)) || notReady(left)); more++) {
             Workflow.sleep(BETWEEN_LOOKS);
             facts = cluster();
             left = plan(facts, kind);
@@ -118,6 +119,18 @@ final class ClusterObservation {
                                         .anyMatch(step -> step.host().equals(host)))
                 // Runs of before took it for what they had left.
                 && Workflow.getVersion("silent-hosts-are-asked-again", Workflow.DEFAULT_VERSION, 1) == 1;
+    }
+
+    /** Whether a node that the run worked on is not Ready: its kubelet reports every ten seconds. */
+    private boolean notReady(Plan left) {
+        return left.findings().stream()
+                        .filter(finding -> finding.id().equals(finding.host() + "/" + Finding.NOT_READY))
+                        .anyMatch(finding -> !run.steps().quarantined().containsKey(finding.host())
+                                && run.plan()
+                                        .steps()
+                                        .anyMatch(step -> step.host().equals(finding.host())))
+                // Runs of before ended with that finding.
+                && Workflow.getVersion("repaired-nodes-are-asked-again", Workflow.DEFAULT_VERSION, 1) == 1;
     }
 
     /** Hosts that are to leave are known only when the cluster has named its nodes. */

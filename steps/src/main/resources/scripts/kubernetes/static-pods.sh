@@ -1,0 +1,61 @@
+#!/usr/bin/env bash
+# Purpose: functions about static pods: those of the control plane, and those of others, such as kube-vip or haproxy.
+# Inputs:  none
+# Effect:  none by itself
+
+control_plane=(etcd kube-apiserver kube-controller-manager kube-scheduler)
+
+# has_control_plane: whether the manifest of any part of it is here
+has_control_plane() {
+  local name
+  for name in "${control_plane[@]}"; do
+    if [[ -e /etc/kubernetes/manifests/$name.yaml ]]; then return 0; fi
+  done
+  return 1
+}
+
+# other_static_pods: their files, one a line. Copies of the control plane's are none.
+other_static_pods() {
+  local path name
+  for path in /etc/kubernetes/manifests/*; do
+    name=${path##*/}
+    if [[ -f $path && " ${control_plane[*]} " != *" ${name%.yaml} "* ]] &&
+      ! grep -qE '^  name: (etcd|kube-(apiserver|controller-manager|scheduler))$' "$path"; then echo "$path"; fi
+  done
+}
+
+# keep_static_pods <folder>: copies those of others there, before kubeadm empties their own
+keep_static_pods() {
+  local path
+  while read -r path; do
+    install -d -m 700 "$1"
+    cp -a "$path" "$1/"
+  done < <(other_static_pods)
+}
+
+# clear_attempt: what a kubeadm init or join of ours that did not end has left
+clear_attempt() {
+  local kept=$KUBEONE_STATE/others/manifests
+  echo "kubeone: clearing what an attempt that did not end left behind"
+  spare_others_in_etcd
+  keep_static_pods "$kept"
+  timeout 120 kubeadm reset --force --cleanup-tmp-dir >/dev/null 2>&1 || true
+  rm -rf /var/lib/etcd/member
+  if [[ -d $kept ]]; then
+    cp -a "$kept" /etc/kubernetes/
+    rm -rf "$kept"
+  fi
+}
+
+# last_error <part of the control plane>: what is wrong, as its newest log ends with it; nothing where it says nothing of that
+last_error() {
+  local log said
+  log=$(find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -1 | cut -d' ' -f2- || true)
+  if [[ -z $log ]]; then return 0; fi
+  said=$(tail -n 100 "$log" | cut -d' ' -f4- | grep -E '^([EF][0-9]{4} |Error|panic|fatal|\{"level":"(fatal|panic))' | tail -1 || true)
+  # What could not even start says it in the words of the runtime.
+  if [[ -z $said ]]; then said=$(tail -n 100 "$log" | cut -d' ' -f4- | grep -vE '^([IW][0-9]{4} |\{"level":"info|$)' | tail -1 || true); fi
+  said=${said#\{*\"msg\":}
+  said=${said%%,\"stacktrace\"*}
+  echo "${said:0:300}"
+}

@@ -17,8 +17,8 @@ import picocli.CommandLine.ParentCommand;
         name = "drift",
         description = {
             "Tells how a running cluster differs from its manifest.",
-            "For each difference: what is, what should be, since when, and what a fix would do. Changes nothing and "
-                    + "holds nothing. Exit code 25 if there is drift, 21 if something must be put right first."
+            "For each difference: what is, what should be, since when, and what a fix would do. Tries a pod on each "
+                    + "node, changes nothing else and holds nothing. Exit code 25 if there is drift, 21 if something must be put right first."
         },
         footer = {"", "Example:", "  kubeone-client drift prod -o json"})
 final class DriftCommand implements Callable<Integer> {

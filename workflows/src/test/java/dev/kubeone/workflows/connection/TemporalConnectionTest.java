@@ -64,6 +64,15 @@ class TemporalConnectionTest {
     }
 
     @Test
+    void aNameThatDoesNotResolveIsToldInOneSentence() {
+        assertThatThrownBy(
+                        () -> TemporalConnection.open(ServerProfile.plain("nosuch.invalid:7233"), RpcDeadlines.COMMAND))
+                .isInstanceOf(OperatorException.class)
+                .hasMessageContaining("nosuch.invalid")
+                .hasMessageNotContaining("\n");
+    }
+
+    @Test
     void aCertificateThatIsNotThereIsNamed() {
         var environment = new HashMap<>(environment("TEMPORAL_ADDRESS", "127.0.0.1:7233"));
         environment.put("TEMPORAL_TLS_CLIENT_CERT_PATH", "/nowhere/cert.pem");

@@ -160,6 +160,18 @@ class ClusterRunTest {
     }
 
     @Test
+    void aRepairedNodeHasAMinuteToBeReady() {
+        var world = new FakeWorld().wants("All", lane(step("cp-1", "A")));
+        world.foundLater.add(
+                Finding.of("cp-1/ready", DriftKind.nodes, "cp-1", List.of(Difference.because("not Ready")), "", 0));
+
+        assertThat(new Run(world).autoApproved().end().state()).isEqualTo(RunState.DRIFT_FOUND);
+        assertThat(world.looks)
+                .filteredOn(look -> look.host().displayName().equals("cp-1"))
+                .hasSize(6);
+    }
+
+    @Test
     void aHostThatIsSilentAtTheLastLookIsAskedAgain() {
         var world = new FakeWorld().wants("All", lane(step("cp-1", "A")));
         world.fails("cp-1/A", FailureKind.WAITING_FOR_DECISION);

@@ -290,6 +290,7 @@ class QuickInstallE2E {
 
     /** An old certificate that ends in two hours, and a name that the API endpoint gains. */
     @Test
+    @Tag("slow")
     @Order(8)
     void certificatesAreRenewedBeforeTheyEndAndGetNewNames() {
         var hosts = cluster.hosts();

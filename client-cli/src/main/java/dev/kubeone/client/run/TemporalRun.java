@@ -9,6 +9,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
+import dev.kubeone.workflows.connection.ServerFailures;
 import dev.kubeone.workflows.contract.RunEnd;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.HistoryEventFilterType;
@@ -247,6 +248,9 @@ public final class TemporalRun implements RunSource {
     }
 
     private OperatorException noSuchRun(WorkflowNotFoundException cause) {
+        if (cause.getCause() instanceof StatusRuntimeException said && ServerFailures.noSuchNamespace(said)) {
+            return ServerFailures.of("", said);
+        }
         return new OperatorException(
                 new Failure(
                         FailureKind.USAGE,

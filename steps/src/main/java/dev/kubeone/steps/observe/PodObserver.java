@@ -4,6 +4,7 @@ import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.facts.Foreign;
 import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
@@ -51,15 +52,16 @@ public final class PodObserver {
 
     /**
      * Nodes that are cordoned or not Ready are left out. Of nodes without a host in the manifest only the pod's start is seen.
-     *
-     * @throws OperatorException of kind KUBERNETES_API
      */
     public List<Symptom> observe(ClusterApi api, List<NodeFacts> nodes, ApiRequest request) {
         var usable = nodes.stream()
                 .filter(node -> node.ready() && node.schedulable())
                 .map(NodeFacts::name)
                 .toList();
-        if (usable.isEmpty()) {
+        // With an alarm etcd takes no writes, and a guard says so.
+        var alarm = request.hosts().stream()
+                .anyMatch(host -> !host.foreign(Foreign.Kind.ETCD_ALARM).isEmpty());
+        if (usable.isEmpty() || alarm) {
             return List.of();
         }
         try (var probes = api.probes()
@@ -78,6 +80,13 @@ public final class PodObserver {
                             "a new pod does not start: " + pod.getValue(),
                             "correct on the host what it names; journalctl -u containerd -u kubelet says more"));
             return together(Stream.concat(notStarted, network(api, probes, request).stream()));
+        } catch (OperatorException e) {
+            // An API that takes no writes still answers reads, and guards need those to name the cause.
+            return List.of(
+                    new Symptom(
+                            "probe",
+                            "new pods could not be tried: " + e.failure().why(),
+                            "see that the API servers and etcd take writes; their logs are under /var/log/pods on the control planes"));
         }
     }
 

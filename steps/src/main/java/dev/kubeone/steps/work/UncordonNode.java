@@ -67,7 +67,7 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
         });
         try (var api = context.api()) {
             var opened = api.nodes().uncordon(node);
-            return new StepResult(opened, opened ? "takes pods again" : "it was not this product that closed it", 0);
+            return new StepResult(opened, opened ? "takes pods again" : "left as it is: kubeone did not cordon it", 0);
         }
     }
 }

@@ -7,7 +7,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -79,6 +81,14 @@ class Fabric8KubeadmAddonsIT {
     static void start() throws Exception {
         server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder);
         client = server.client();
+        // The API server creates it a moment after it is ready.
+        Awaitility.await("the Service of the API")
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> client.services()
+                                .inNamespace("default")
+                                .withName("kubernetes")
+                                .get()
+                        != null);
     }
 
     @AfterAll

@@ -86,6 +86,19 @@ final class LocalModeIT {
     }
 
     @Test
+    void aNamespaceThatDoesNotExistIsNeitherAMissingRunNorAMissingServer() {
+        startWithoutWorker();
+        var address = LocalMode.of(around()).status().server().address();
+
+        assertThat(run("status", "prod", "--address", address, "--namespace", "platform"))
+                .isEqualTo(2);
+        assertThat(err()).contains("platform", "namespace create");
+        forget();
+        assertThat(run("list", "--address", address, "--namespace", "platform")).isEqualTo(2);
+        assertThat(err()).contains("platform", "namespace create");
+    }
+
+    @Test
     void withoutAWorkerEveryCommandAnswersSoonAndSaysWhatIsMissing() {
         startWithoutWorker();
         var began = System.nanoTime();

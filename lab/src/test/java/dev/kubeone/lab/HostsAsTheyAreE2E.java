@@ -166,12 +166,12 @@ class HostsAsTheyAreE2E {
     void taintsOfOthersStayAndADeletedNodeComesBackWithItsRole() {
         kubectl("taint node " + lab.worker(1) + " maintenance=disk:NoSchedule");
         kubectl("delete node " + first);
-        kubectl("delete clusterrolebinding kubeadm:node-autoapprove-certificate-rotation kubeadm:node-proxier");
+        kubectl("delete clusterrolebinding kubeadm:node-autoapprove-certificate-rotation system:coredns");
 
         run(process.plan(
                 RunKind.APPLY, manifest, RunOptions.NONE.withFix(EnumSet.of(DriftKind.labels, DriftKind.addons))));
 
-        kubectl("get clusterrolebinding kubeadm:node-autoapprove-certificate-rotation kubeadm:node-proxier");
+        kubectl("get clusterrolebinding kubeadm:node-autoapprove-certificate-rotation system:coredns");
 
         assertThat(kubectl("get node " + first + " --show-labels"))
                 .contains("node-role.kubernetes.io/control-plane=")

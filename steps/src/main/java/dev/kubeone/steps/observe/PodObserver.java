@@ -54,8 +54,13 @@ public final class PodObserver {
      * Nodes that are cordoned or not Ready are left out. Of nodes without a host in the manifest only the pod's start is seen.
      */
     public List<Symptom> observe(ClusterApi api, List<NodeFacts> nodes, ApiRequest request) {
+        // A node stays Ready for a while after its kubelet has ended; the look at its host has told that.
+        var stopped = request.hosts().stream()
+                .filter(host -> !host.foreign(Foreign.Kind.KUBELET).isEmpty())
+                .map(host -> host.cluster().nodeName())
+                .toList();
         var usable = nodes.stream()
-                .filter(node -> node.ready() && node.schedulable())
+                .filter(node -> node.ready() && node.schedulable() && !stopped.contains(node.name()))
                 .map(NodeFacts::name)
                 .toList();
         // With an alarm etcd takes no writes, and a guard says so.

@@ -10,7 +10,9 @@
 in_pod() { nsenter --net="/proc/$process/ns/net" "$@"; }
 in_url() { if [[ $1 == *:* ]]; then echo "[$1]"; else echo "$1"; fi; }
 
-reaches_api() { in_pod curl -ks --noproxy '*' --max-time 3 -o /dev/null "https://$(in_url "$API_ADDRESS")/livez"; }
+reaches_api() {
+  [[ $(in_pod curl -ks --noproxy '*' --max-time 3 -o /dev/null -w '%{http_code}' "https://$(in_url "$API_ADDRESS")/readyz") =~ ^(200|401|403)$ ]]
+}
 
 # records <server> <name>: prints how many addresses the server knows; fails without an answer. Over UDP, as programs ask, and by
 # hand (RFC 1035, 4.1): hosts need no DNS tools. dd makes one datagram of it.

@@ -1,4 +1,4 @@
-# A lab host: Debian with systemd and sshd, and without containerd, kubelet and kubeadm:
+# A lab host: Debian or Ubuntu with systemd and sshd, and without containerd, kubelet and kubeadm:
 # putting those on is the job of who installs.
 ARG SUITE
 FROM lab/host-rootfs:${SUITE}
@@ -6,6 +6,7 @@ COPY lab-init.sh /usr/local/sbin/lab-init
 COPY runc.sh /usr/local/sbin/runc
 RUN mkdir -p /etc/systemd/system.conf.d \
  && printf '[Manager]\nDefaultTimeoutStopSec=5s\n' >/etc/systemd/system.conf.d/lab.conf \
+ && echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab \
  && useradd --create-home --shell /bin/bash op \
  && echo 'op ALL=(ALL) NOPASSWD:ALL' >/etc/sudoers.d/op \
  && chmod 440 /etc/sudoers.d/op \

@@ -67,8 +67,8 @@ on_host() {
     "op@$(address_of "$name")" "$@"
 }
 
-create_host() { # NAME ADDRESS ROLE
-  local flags=() capability known its_image=$image
+create_host() { # NAME ADDRESS ROLE SYSTEM
+  local flags=() capability known its_image=lab/host:$4
   if [[ ${LAB_NAMES:-1} == 1 ]]; then
     while read -r known _; do flags+=(--add-host "$known:$subnet_prefix.2"); done < <(well_known_names)
     flags+=(-v "$cache/tls/ca.crt:/etc/lab/ca.crt:ro")
@@ -90,11 +90,11 @@ create_host() { # NAME ADDRESS ROLE
     "$its_image" >/dev/null
 }
 
-up() { # NAME [ADDRESS [ROLE]]
+up() { # NAME [ADDRESS [ROLE [HOW_MANY_CAME_BEFORE]]]
   if docker inspect "$1" >/dev/null 2>&1; then
     docker start "$1" >/dev/null
   else
-    create_host "$1" "${2:-$(free_address)}" "${3:-none}"
+    create_host "$1" "${2:-$(free_address)}" "${3:-none}" "${systems[${4:-0} % ${#systems[@]}]}"
   fi
   until_true 60 "SSH on $1 (see: docker logs $1)" on_host "$1" true
   say "$1 $(address_of "$1")"
@@ -130,12 +130,12 @@ cluster() { # CONTROL_PLANES WORKERS
   for ((i = 1; i <= $1; i++)); do
     n=$((n + 1))
     backends+=("$subnet_prefix.$n")
-    up "${prefix}cp-$i" "$subnet_prefix.$n" control-plane &
+    up "${prefix}cp-$i" "$subnet_prefix.$n" control-plane ${#pids[@]} &
     pids+=($!)
   done
   for ((i = 1; i <= $2; i++)); do
     n=$((n + 1))
-    up "${prefix}w-$i" "$subnet_prefix.$n" worker &
+    up "${prefix}w-$i" "$subnet_prefix.$n" worker ${#pids[@]} &
     pids+=($!)
   done
   if (($1 > 0)); then balancer "${prefix}lb" "$subnet_prefix.$first" "${backends[@]}"; fi
@@ -158,7 +158,8 @@ down() { # [NAME]
 list() {
   local name
   for name in $(docker ps -a --filter network="$network" --filter label=lab --format '{{.Names}}' | sort -V); do
-    docker inspect -f "{{.Name}} {{with index .NetworkSettings.Networks \"$network\"}}{{.IPAMConfig.IPv4Address}}{{end}} {{index .Config.Labels \"lab.role\"}} {{.State.Status}} {{index .Config.Labels \"lab.prefix\"}}" "$name"
+    docker inspect -f "{{.Name}} {{with index .NetworkSettings.Networks \"$network\"}}{{.IPAMConfig.IPv4Address}}{{end}} {{index .Config.Labels \"lab.role\"}} {{.State.Status}} {{index .Config.Labels \"lab.prefix\"}}" "$name" 2>/dev/null ||
+      continue # removed just now
   done | sed 's|^/||' | { if [[ -t 1 ]]; then column -t; else cat; fi; }
 }
 

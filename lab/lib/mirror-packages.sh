@@ -22,7 +22,7 @@ make_deb() {
     printf 'Section: admin\nPriority: optional\nDescription: %s, built for the lab\n' "$name"
   } >"$root/DEBIAN/control"
   if [[ -d $root/etc ]]; then (cd "$root" && find etc -type f -printf '/%p\n') >"$root/DEBIAN/conffiles"; fi
-  dpkg-deb --root-owner-group -Zgzip -z1 --build "$root" "$folder/amd64/${name}_${version}_amd64.deb" >/dev/null
+  dpkg-deb --root-owner-group -Zzstd -z1 --build "$root" "$folder/amd64/${name}_${version}_amd64.deb" >/dev/null
   rm -rf "$root"
 }
 
@@ -107,8 +107,9 @@ containerd_debs() {
 }
 
 # The same packages in the layout of the vendor's repository (with dists/ and pool/).
-vendor_layout() {
-  local root=$mirror/deb/docker.com/linux/debian pool=dists/$suite/pool/stable/amd64 binary=dists/$suite/stable/binary-amd64
+vendor_layout() { # <distribution> <suite>
+  local suite=$2
+  local root=$mirror/deb/docker.com/linux/$1 pool=dists/$suite/pool/stable/amd64 binary=dists/$suite/stable/binary-amd64
   if [[ -s $root/dists/$suite/InRelease && ! $mirror/deb/containerd/InRelease -nt $root/dists/$suite/InRelease ]]; then return; fi
   mkdir -p "$root/$pool" "$root/$binary"
   ln -f "$mirror"/deb/containerd/amd64/*.deb "$root/$pool/"

@@ -6,6 +6,7 @@
 #          mirror.sh check [VERSION…]    success when nothing is missing
 #          mirror.sh aws                 what clusters on the lab's AWS need beyond that
 #          mirror.sh cloud               the same for its AWS and its Hetzner
+#          mirror.sh systems [VERSION…]  packages for hosts with another system than Debian 12
 #          mirror.sh cluster-api         its controllers
 #          mirror.sh servers VERSION…    only the API servers of these
 # Inputs:  as in settings.sh; LAB_JOBS: parallel compilations (default: all cores);
@@ -18,6 +19,8 @@ set -euo pipefail
 . "$lab/lib/mirror-programs.sh"
 # shellcheck source=lab/lib/mirror-packages.sh
 . "$lab/lib/mirror-packages.sh"
+# shellcheck source=lab/lib/mirror-rpms.sh
+. "$lab/lib/mirror-rpms.sh"
 # shellcheck source=lab/lib/mirror-images.sh
 . "$lab/lib/mirror-images.sh"
 
@@ -79,13 +82,25 @@ build() {
   part "apt signing key" signing_key
   for version in "${versions[@]}"; do part "apt repository of $version" kubernetes_debs "$version"; done
   part "apt repository of containerd.io" containerd_debs
-  part "containerd.io in the vendor's layout" vendor_layout
+  part "containerd.io in the vendor's layout" vendor_layout debian "$suite"
   part "files at well-known places" well_known_files
   part "registry program" registry_program
   part "Debian base of images" base_image
   for version in "${versions[@]}"; do part "etcd and images of $version" kubernetes_images "$version"; done
   part "other images" extra_images
   # Signing has started an agent that would go on for ever.
+  gpgconf --homedir "$mirror/gnupg" --kill gpg-agent
+}
+
+other_systems() {
+  local system
+  for system in "${systems[@]}"; do
+    case $system in
+      trixie) vendor_layout debian "$system" ;;
+      jammy | noble) vendor_layout ubuntu "$system" ;;
+      dnf) part "rpm repositories" rpm_repositories ;;
+    esac
+  done
   gpgconf --homedir "$mirror/gnupg" --kill gpg-agent
 }
 
@@ -165,12 +180,13 @@ versions=("${versions[@]/#/v}")
 case ${1:-} in
   build) locked mirror build ;;
   check) check ;;
+  systems) locked mirror other_systems ;;
   aws) locked mirror aws ;;
   cloud) locked mirror cloud ;;
   cluster-api) locked mirror controllers ;;
   servers) locked mirror servers ;;
   *)
-    sed -n '5,11p' "$0" >&2
+    sed -n '5,12p' "$0" >&2
     exit 2
     ;;
 esac

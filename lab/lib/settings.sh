@@ -3,8 +3,8 @@
 # Inputs:  LAB_CACHE          where mirror, keys and state lie   (default /var/cache/kubeone-lab)
 #          LAB_NETWORK        name of the Docker network         (default lab)
 #          LAB_SUBNET         its addresses, a /24               (default 172.30.0.0/24)
-#          LAB_IMAGE          image of a lab host                (default lab/host:bookworm)
-#          LAB_CLOUD_IMAGE    the same with cloud-init           (default lab/host:bookworm-cloud)
+#          LAB_SYSTEMS        what new hosts run, in turn: bookworm, trixie, jammy, noble, dnf (default bookworm)
+#          LAB_CLOUD_IMAGE    image of a host with cloud-init    (default lab/host:bookworm-cloud)
 #          LAB_HTTP_PORT      files are served here              (default 8880)
 #          LAB_REGISTRY_PORT  images are served here             (default 5000)
 #          LAB_CLOUD_PORT     the lab's Hetzner Cloud answers here (default 8890)
@@ -16,7 +16,7 @@ cache=${LAB_CACHE:-/var/cache/kubeone-lab}
 network=${LAB_NETWORK:-lab}
 subnet=${LAB_SUBNET:-172.30.0.0/24}
 subnet_prefix=${subnet%.*}
-image=${LAB_IMAGE:-lab/host:bookworm}
+read -ra systems <<<"${LAB_SYSTEMS:-bookworm}"
 cloud_image=${LAB_CLOUD_IMAGE:-lab/host:bookworm-cloud}
 http_port=${LAB_HTTP_PORT:-8880}
 registry_port=${LAB_REGISTRY_PORT:-5000}

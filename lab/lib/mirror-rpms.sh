@@ -1,0 +1,62 @@
+# shellcheck shell=bash
+# Purpose: the mirror's packages once more as signed rpm repositories, in the layouts of the official ones.
+# Inputs:  variables of mirror.sh, which reads this file
+# Effect:  defines functions
+# shellcheck disable=SC2154 # assigned in mirror.sh
+set -euo pipefail
+
+# make_rpm <folder> <name> <version> <lines of its header> [Debian package with its files]
+make_rpm() {
+  local work=$mirror/build/rpm root=$mirror/build/rpm/root
+  rm -rf "$work"
+  mkdir -p "$root" "$1"
+  if [[ -n ${5:-} ]]; then dpkg-deb -x "$5" "$root"; fi
+  if [[ -d $root/etc/default ]]; then mv "$root/etc/default" "$root/etc/sysconfig"; fi
+  find "$root" -name 10-kubeadm.conf -exec sed -i 's|/etc/default/|/etc/sysconfig/|' {} +
+  {
+    printf '%s\n' "Name: $2" "Version: $3" 'Release: 1' "Summary: $2, built for the lab" 'License: Apache-2.0' 'AutoReqProv: no' "$4" \
+      %description "$2" %files
+    find "$root" -type f -printf '/%P\n' | sed 's|^/etc/|%config(noreplace) &|'
+  } >"$work/spec"
+  rpmbuild --quiet -bb --buildroot "$root" -D "_topdir $work" -D "_dbpath $work/db" -D "_rpmdir $1" -D '_binary_payload w1.zstdio' \
+    -D '_build_id_links none' "$work/spec"
+  GPG_TTY=none rpmsign --addsign -D "__gpg $(command -v gpg)" -D "_gpg_path $mirror/gnupg" -D '_gpg_name lab mirror' \
+    "$1/x86_64/$2-$3-1.x86_64.rpm" >/dev/null
+  rm -rf "$work"
+}
+
+# rpm_repository <folder> <Debian package…>
+rpm_repository() {
+  local folder=$1 package name version header
+  if [[ -s $folder/repodata/repomd.xml.key ]]; then return; fi
+  for package in "${@:2}"; do
+    IFS=_ read -r name version _ <<<"${package##*/}"
+    case $name in
+      kubelet) header='Requires: kubernetes-cni' ;;
+      containerd.io) header='Conflicts: containerd, runc' ;;
+      *) header= ;;
+    esac
+    make_rpm "$folder" "$name" "${version%-*}" "$header" "$package"
+  done
+  createrepo_c --quiet "$folder"
+  cp "$mirror/gnupg/public.asc" "$folder/repodata/repomd.xml.key"
+}
+
+rpm_repositories() {
+  local version vendor=$mirror/deb/docker.com/linux/rhel base=$mirror/deb/baseos
+  if ! { command -v rpmbuild && command -v createrepo_c; } >/dev/null; then
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends rpm createrepo-c >/dev/null
+  fi
+  for version in "${versions[@]}"; do
+    rpm_repository "$mirror/deb/core:/stable:/${version%.*}/rpm" "$mirror/deb/${version%.*}"/amd64/*.deb
+  done
+  rpm_repository "$vendor/9/x86_64/stable" "$mirror"/deb/containerd/amd64/*.deb
+  cp "$mirror/gnupg/public.asc" "$vendor/gpg"
+  # Of the distribution's own only the names: the plugin is in the image.
+  if [[ ! -d $base/repodata ]]; then
+    make_rpm "$base" python3-dnf-plugin-versionlock 4.3.1 ''
+    make_rpm "$base" runc 1.1.12 ''
+    make_rpm "$base" podman 4.9.4 'Requires: runc'
+    rpm_repository "$base"
+  fi
+}

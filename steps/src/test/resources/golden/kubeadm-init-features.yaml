@@ -1,6 +1,8 @@
 ---
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
+bootstrapTokens:
+- ttl: 1m0s
 localAPIEndpoint:
   advertiseAddress: 192.0.2.11
   bindPort: 6443

@@ -143,7 +143,7 @@ fi
 # ---- kubeadm's own reset: the etcd member, static pods, containers
 if has kubeadm && { [[ -e /etc/kubernetes/admin.conf || -e /etc/kubernetes/kubelet.conf ]] ||
   has_control_plane || holds /var/lib/kubelet || holds /var/lib/etcd; }; then
-  arguments=(--force --cleanup-tmp-dir)
+  arguments=(--force --cleanup-tmp-dir --cri-socket unix:///run/containerd/containerd.sock)
   if [[ $member != remove ]]; then arguments+=(--skip-phases=remove-etcd-member); fi
   if timeout 180 kubeadm reset "${arguments[@]}" </dev/null; then
     changed "kubeadm reset"
@@ -265,8 +265,8 @@ ours() { grep -qs '^# Written by kubeone' "$1"; }
 if ours /etc/containerd/config.toml; then remove_file /etc/containerd/config.toml || true; fi
 for folder in /etc/containerd/certs.d/*/; do
   if ours "$folder/hosts.toml"; then
-    rm -rf "$folder"
-    changed "$folder removed"
+    remove_file "${folder}hosts.toml"
+    rmdir --ignore-fail-on-non-empty "$folder" # certificates of others may lie there
   fi
 done
 rmdir /etc/containerd/certs.d /etc/containerd 2>/dev/null || true

@@ -29,6 +29,11 @@ if [[ -n ${PKI_ARCHIVE:-} ]]; then
   install -d -m 755 /etc/kubernetes/pki
   base64 -d <<<"$PKI_ARCHIVE" | tar -C /etc/kubernetes/pki -xf -
 fi
+# kubeadm gives all kubelets the file of the first control plane. A host that lacks it, having no systemd-resolved, starts no pod.
+resolver=/etc/resolv.conf
+if systemctl is-active --quiet systemd-resolved; then resolver=/run/systemd/resolve/resolv.conf; fi
+printf -v resolver '%s\n' 'apiVersion: kubelet.config.k8s.io/v1beta1' 'kind: KubeletConfiguration' "resolvConf: $resolver"
+write_file /etc/kubernetes/kubelet.conf.d/05-kubeone-resolver.conf 0600 "$resolver" || true
 config=/etc/kubernetes/kubeone/join.yaml
 write_file "$config" 0600 "$KUBEADM_CONFIG" || true
 # In memory only: it holds the token.

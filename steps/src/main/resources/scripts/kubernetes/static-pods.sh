@@ -39,7 +39,7 @@ clear_attempt() {
   echo "kubeone: clearing what an attempt that did not end left behind"
   spare_others_in_etcd
   keep_static_pods "$kept"
-  timeout 120 kubeadm reset --force --cleanup-tmp-dir >/dev/null 2>&1 || true
+  timeout 120 kubeadm reset --force --cleanup-tmp-dir --cri-socket unix:///run/containerd/containerd.sock >/dev/null 2>&1 || true
   rm -rf /var/lib/etcd/member
   if [[ -d $kept ]]; then
     cp -a "$kept" /etc/kubernetes/

@@ -17,7 +17,7 @@
 foreign() { say foreign "$1|${2//|/ }|${3:-}"; }
 
 foreign_things() {
-  local device flag flags path file line lines name port rules
+  local device flag flags path file line lines name port rules swap
   if declare -F foreign_packages >/dev/null; then
     foreign_packages
     if [[ ! -e /etc/kubernetes/kubelet.conf ]]; then before_packages; fi
@@ -41,8 +41,15 @@ foreign_things() {
   if [[ -r /proc/swaps ]]; then
     {
       read -r _ || true
-      while read -r device _; do foreign SWAP "$device" "$(swap_services | paste -sd ' ')"; done
+      while read -r device _; do
+        swap=true
+        foreign SWAP "$device" "$(swap_services | paste -sd ' ')"
+      done
     } </proc/swaps
+  fi
+  if [[ -z ${swap:-} && ! -e /etc/kubernetes/kubelet.conf ]]; then
+    line=$(swap_services | paste -sd ' ' || true)
+    if [[ -n $line ]] || grep -qsE '^[^#].*\sswap\s' /etc/fstab; then foreign SWAP "the next boot" "$line"; fi
   fi
 
   for file in /etc/default/kubelet /etc/sysconfig/kubelet; do
@@ -69,6 +76,7 @@ foreign_things() {
     while read -r path; do foreign OTHER_STATIC_POD "$path"; done < <(other_static_pods)
     while read -r line; do foreign NO_FORWARDING "$line"; done < <(forwarding_rules)
     drop_ins
+    users_of_containerd
     addresses
     routes_into_networks
     lacking
@@ -132,6 +140,13 @@ drop_ins() {
     if [[ ! -f $path || $path == */@(*kubeone*|10-kubeadm.conf) ]]; then continue; fi
     foreign DROP_IN "$path" "$(sed -nE 's/^(Environment="?)?([A-Za-z_]+)=.*/\2/p' "$path" | sort -u | paste -sd ' ')"
   done
+}
+
+# users_of_containerd: Docker, and whoever has configured registries
+users_of_containerd() {
+  local path
+  if command -v dockerd >/dev/null; then foreign SHARES_CONTAINERD Docker; fi
+  while read -r path; do foreign REGISTRY_FILE "$path"; done < <(grep -sL '^# Written by kubeone' /etc/containerd/certs.d/*/hosts.toml || true)
 }
 
 # addresses: its own, and those that it cannot do without
@@ -443,5 +458,6 @@ refused_by() {
 # swap_services: enabled services that make swap when the host starts. Their links are read: to list all its units takes
 # systemd half a second of processor time.
 swap_services() {
-  find /etc/systemd/system/*.{wants,requires}/ -name '*.service' -printf '%f\n' 2>/dev/null | grep -E 'swap|zram' | sort -u
+  find /etc/systemd/system/*.{wants,requires}/ -name '*.service' -printf '%f\n' 2>/dev/null |
+    grep -E '(^|[-_])((mk|z)?swap|zram)' | grep -vE 'off|disable|no-swap' | sort -u
 }

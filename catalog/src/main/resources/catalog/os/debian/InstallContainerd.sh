@@ -4,6 +4,7 @@
 # Effect:  package containerd.io installed and held
 
 finish_packages
+if [[ -z $(apt-mark showhold containerd.io) ]]; then remember unheld containerd.io; fi
 installed=$(installed_version containerd.io)
 if [[ $installed != "$CONTAINERD_VERSION"[.-]* ]]; then
   unhold containerd.io

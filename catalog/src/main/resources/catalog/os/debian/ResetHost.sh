@@ -7,7 +7,7 @@
 remove_packages() {
   local package path flags=/etc/default/kubelet kept=
   local -a installed=()
-  unhold containerd.io
+  if [[ -n $(remembered unheld) ]]; then unhold containerd.io; fi
   for package in "$@"; do
     if dpkg-query -W "$package" >/dev/null 2>&1; then installed+=("$package"); fi
   done

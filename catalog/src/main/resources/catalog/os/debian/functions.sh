@@ -3,6 +3,9 @@
 # Inputs:  KUBERNETES_VERSION   wanted, where a script has it
 # Effect:  none by itself
 
+# After apt, Ubuntu's needrestart would restart every service with an old library: the operator's, and this job.
+export NEEDRESTART_SUSPEND=1
+
 # Where it is told who is waited for, also from within functions whose output is read.
 exec {progress}>&1
 

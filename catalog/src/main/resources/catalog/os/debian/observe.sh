@@ -29,9 +29,10 @@ foreign_packages() {
     foreign SOURCES_BROKEN "$(sed -n "s|$others|$parts|g; s/^E: //p" <<<"$read" | head -1)"
   fi
   if [[ $(dpkg-query -W -f '${db:Status-Status}' containerd.io 2>/dev/null) != installed ]]; then
+    # By pattern: for a name that none of its sources has, apt would refuse the whole question.
     while read -r _ package _; do
       foreign RUNTIME "$package"
-    done < <(apt-get -o "Dir::Etc::sourceparts=$others" -qq -s remove containerd runc 2>/dev/null | grep '^Remv ' || true)
+    done < <(apt-get -o "Dir::Etc::sourceparts=$others" -qq -s remove '?installed ?name("^(containerd|runc)$")' 2>/dev/null | grep '^Remv ' || true)
     if ! read=$(apt-get -o "Dir::Etc::sourceparts=$others" check 2>&1) && [[ $read == *'unmet dependencies:'* ]]; then
       foreign UNMET "$(sed -n '/unmet dependencies:/{n; s/^ *//; s/ : / /; s/  */ /g; p; q}' <<<"$read")"
     fi

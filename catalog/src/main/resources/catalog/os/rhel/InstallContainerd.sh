@@ -3,10 +3,12 @@
 # Inputs:  CONTAINERD_VERSION   a prefix: "2.2"
 # Effect:  package containerd.io installed and version-locked
 
+if ! grep -qs containerd.io /etc/dnf/plugins/versionlock.list; then remember unheld containerd.io; fi
 installed=$(rpm -q --qf '%{VERSION}' containerd.io 2>/dev/null || true)
 if [[ $installed != "$CONTAINERD_VERSION"[.-]* ]]; then
   dnf -q versionlock delete containerd.io >/dev/null 2>&1 || true
-  dnf -q -y install "containerd.io-$CONTAINERD_VERSION.*"
+  # What conflicts with it goes: a plan with such packages runs only where the manifest says so.
+  dnf -q -y install --allowerasing "containerd.io-$CONTAINERD_VERSION.*"
   changed "containerd.io $(rpm -q --qf '%{VERSION}' containerd.io)"
 fi
 if [[ $(dnf -q versionlock list) != *containerd.io* ]]; then

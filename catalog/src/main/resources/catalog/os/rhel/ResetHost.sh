@@ -7,7 +7,7 @@
 remove_packages() {
   local package
   local -a installed=()
-  dnf -q versionlock delete containerd.io >/dev/null 2>&1 || true
+  if [[ -n $(remembered unheld) ]]; then dnf -q versionlock delete containerd.io >/dev/null 2>&1 || true; fi
   for package in "$@"; do
     if rpm -q "$package" >/dev/null 2>&1; then installed+=("$package"); fi
   done

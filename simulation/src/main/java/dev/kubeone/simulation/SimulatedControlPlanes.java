@@ -23,4 +23,9 @@ record SimulatedControlPlanes(ClusterStore store) implements ControlPlanes {
     public String kubeadmConfiguration() {
         return "";
     }
+
+    @Override
+    public String kubeletConfiguration() {
+        return "";
+    }
 }

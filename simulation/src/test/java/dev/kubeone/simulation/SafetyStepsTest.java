@@ -213,7 +213,7 @@ class SafetyStepsTest {
         assertThat(run(new CheckWorkloads(), step("CheckWorkloads", inputs), "run-1")
                         .message())
                 .contains("2 times in a row");
-        assertThat(said).anyMatch(line -> line.contains("well 1 of 2 times"));
+        assertThat(said).anyMatch(line -> line.contains("passed 1 of 2 checks in a row"));
     }
 
     @Test

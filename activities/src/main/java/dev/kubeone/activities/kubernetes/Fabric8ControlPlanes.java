@@ -18,14 +18,23 @@ record Fabric8ControlPlanes(ApiCalls api) implements ControlPlanes {
 
     @Override
     public String kubeadmConfiguration() {
-        return api.call("read ConfigMap kube-system/kubeadm-config", client -> {
+        return configMap("kubeadm-config", "ClusterConfiguration");
+    }
+
+    @Override
+    public String kubeletConfiguration() {
+        return configMap("kubelet-config", "kubelet");
+    }
+
+    private String configMap(String name, String key) {
+        return api.call("read ConfigMap kube-system/" + name, client -> {
             var found = client.configMaps()
                     .inNamespace("kube-system")
-                    .withName("kubeadm-config")
+                    .withName(name)
                     .get();
             return found == null || found.getData() == null
                     ? ""
-                    : found.getData().getOrDefault("ClusterConfiguration", "");
+                    : found.getData().getOrDefault(key, "");
         });
     }
 }

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,26 +45,31 @@ public final class TunnelledApis implements ClusterApis {
     public ClusterApi connect(List<HostConfig> controlPlanes) {
         connections.values().forEach(ApiConnection::expire);
         Failure last = null;
-        for (var host : controlPlanes) {
-            try {
-                var connection =
-                        connections.compute(HostAddresses.of(host), (address, shared) -> acquired(shared, host));
-                if (connection != null) {
-                    return new Fabric8ClusterApi(connection);
+        var reachable = new ArrayList<>(controlPlanes);
+        // Where no API server is ready, the first one says why.
+        for (var onlyReady : controlPlanes.size() > 1 ? List.of(true, false) : List.of(false)) {
+            for (var host : List.copyOf(reachable)) {
+                try {
+                    var connection = connections.compute(
+                            HostAddresses.of(host), (address, shared) -> acquired(shared, host, onlyReady));
+                    if (connection != null) {
+                        return new Fabric8ClusterApi(connection);
+                    }
+                } catch (HostException e) {
+                    reachable.remove(host);
+                    last = HostFailures.of("reach the Kubernetes API", e);
                 }
-            } catch (HostException e) {
-                last = HostFailures.of("reach the Kubernetes API", e);
             }
         }
         throw last != null ? new OperatorException(last) : none("reach the Kubernetes API");
     }
 
-    /** The shared connection if it is any good, else a new one; null where the host has no credentials. */
-    private @Nullable ApiConnection acquired(@Nullable ApiConnection shared, HostConfig host) {
+    /** The shared connection if it is any good, else a new one; null where the host hands out no credentials. */
+    private @Nullable ApiConnection acquired(@Nullable ApiConnection shared, HostConfig host, boolean onlyReady) {
         if (shared != null && shared.acquire()) {
             return shared;
         }
-        var kubeconfig = read(host);
+        var kubeconfig = read(host, onlyReady);
         if (kubeconfig.reveal().isBlank()) {
             return null;
         }
@@ -77,7 +83,7 @@ public final class TunnelledApis implements ClusterApis {
         Failure last = null;
         for (var host : controlPlanes) {
             try {
-                var kubeconfig = read(host);
+                var kubeconfig = read(host, false);
                 if (!kubeconfig.reveal().isBlank()) {
                     return kubeconfig;
                 }
@@ -88,12 +94,12 @@ public final class TunnelledApis implements ClusterApis {
         throw last != null ? new OperatorException(last) : none("read the admin kubeconfig");
     }
 
-    private Secret read(HostConfig host) {
+    private Secret read(HostConfig host, boolean onlyReady) {
         var result = hosts.session(HostAddresses.of(host))
                 .run(new Command(
                         "read-kubeconfig",
                         Script.file("kubernetes/read-kubeconfig.sh").text(),
-                        Map.of(),
+                        Map.of("ONLY_READY", Boolean.toString(onlyReady)),
                         READ));
         return new Secret(result.succeeded() ? result.stdout() : "");
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.ParentCommand;
         name = "plan",
         description = {
             "Shows what an install, an upgrade or a reset would do and why, per host.",
-            "Changes and holds nothing."
+            "Holds nothing and changes nothing; --upgrade tries a pod on each node."
         },
         footer = {"", "Example:", "  kubeone-client plan -m kubeone.yaml -o json"})
 final class PlanCommand implements Callable<Integer> {

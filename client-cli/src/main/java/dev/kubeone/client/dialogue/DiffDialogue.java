@@ -2,11 +2,11 @@ package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.console.Ink;
 import dev.kubeone.client.manifest.ManifestFile;
-import dev.kubeone.client.text.Words;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.comparing.Effect;
 import dev.kubeone.model.manifest.comparing.ManifestDifference;
 import dev.kubeone.model.manifest.comparing.ManifestDifferences;
+import dev.kubeone.model.plan.Count;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,7 +48,7 @@ public final class DiffDialogue {
                 some.forEach(difference -> lines.addAll(lines(difference)));
             }
         }
-        lines.add(differences.isEmpty() ? "No difference." : Words.count(differences.size(), "difference") + ".");
+        lines.add(differences.isEmpty() ? "No difference." : Count.of(differences.size(), "difference") + ".");
         return lines;
     }
 

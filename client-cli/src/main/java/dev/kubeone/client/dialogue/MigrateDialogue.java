@@ -2,7 +2,6 @@ package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.console.Surroundings;
 import dev.kubeone.client.manifest.ManifestText;
-import dev.kubeone.client.text.Words;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.migration.ManifestVersion;
 import dev.kubeone.model.manifest.migration.Migrated;
@@ -10,6 +9,7 @@ import dev.kubeone.model.manifest.migration.Migration;
 import dev.kubeone.model.manifest.migration.MigrationRefusedException;
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.manifest.reading.Problem;
+import dev.kubeone.model.plan.Count;
 
 /** Brings a manifest to a newer version: the text to standard output or into its file, words to standard error. */
 public final class MigrateDialogue {
@@ -61,7 +61,7 @@ public final class MigrateDialogue {
         var problems = ManifestReader.of(text).named(file).read().problems();
         problems.forEach(problem -> say("problem: " + problem.text()));
         if (!problems.isEmpty()) {
-            say(Words.count(problems.size(), "problem") + " left to solve before a cluster can be made of it");
+            say(Count.of(problems.size(), "problem") + " left to solve before a cluster can be made of it");
         }
     }
 

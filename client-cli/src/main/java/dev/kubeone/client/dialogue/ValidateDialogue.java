@@ -1,12 +1,12 @@
 package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.manifest.ManifestSource;
-import dev.kubeone.client.text.Words;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.MissingPodNetwork;
 import dev.kubeone.model.manifest.gaps.Gaps;
 import dev.kubeone.model.manifest.reading.Problem;
 import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.terraform.TerraformFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ public final class ValidateDialogue {
                 document.valid()
                         ? document.file() + " is good"
                         : document.file() + " has "
-                                + Words.count(document.problems().size(), "problem"));
+                                + Count.of(document.problems().size(), "problem"));
         return lines;
     }
 }

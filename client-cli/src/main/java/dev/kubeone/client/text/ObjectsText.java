@@ -2,6 +2,7 @@ package dev.kubeone.client.text;
 
 import dev.kubeone.client.console.Ink;
 import dev.kubeone.model.messages.ObjectSource;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class ObjectsText {
                         .distinct()
                         .count());
         if (differing == 0) {
-            return step.reason() + "; " + Words.count(all, "object");
+            return step.reason() + "; " + Count.of(all, "object");
         }
         var told = new ArrayList<String>();
         if (!leaving.isEmpty()) {
@@ -50,7 +51,7 @@ final class ObjectsText {
         if (changes.size() > 1) {
             told.add("and " + (changes.size() - 1) + " more");
         }
-        return differing + " of " + Words.count(all, "object") + (differing == 1 ? " differs: " : " differ: ")
+        return differing + " of " + Count.of(all, "object") + (differing == 1 ? " differs: " : " differ: ")
                 + String.join("; ", told);
     }
 

@@ -1,6 +1,7 @@
 package dev.kubeone.client.text;
 
 import dev.kubeone.client.console.Ink;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Lane;
 import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.Plan;
@@ -190,7 +191,7 @@ public final class PlanText {
 
     private String summary() {
         if (plan.nothingToDo() && !plan.findings().isEmpty()) {
-            return Words.count(plan.findings().size(), "finding") + ", and no steps.";
+            return Count.of(plan.findings().size(), "finding") + ", and no steps.";
         }
         if (plan.nothingToDo() && !plan.quarantined().isEmpty()) {
             return "Nothing to do on the other hosts. Quarantined: "
@@ -209,11 +210,11 @@ public final class PlanText {
                 .filter(host -> !host.equals(PlannedStep.CLUSTER))
                 .distinct()
                 .count();
-        return Words.count(steps, "step") + " on " + Words.count(hosts, "host") + ", "
-                + Words.count(plan.kept().size(), "thing") + " already right"
+        return Count.of(steps, "step") + " on " + Count.of(hosts, "host") + ", "
+                + Count.of(plan.kept().size(), "thing") + " already right"
                 + (plan.blockers().isEmpty()
                         ? ""
-                        : ", " + Words.count(plan.blockers().size(), "blocker"))
+                        : ", " + Count.of(plan.blockers().size(), "blocker"))
                 + ". Plan " + Words.shortHash(plan.hash()) + ".";
     }
 }

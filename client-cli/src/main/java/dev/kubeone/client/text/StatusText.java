@@ -1,6 +1,7 @@
 package dev.kubeone.client.text;
 
 import dev.kubeone.client.console.Ink;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
@@ -80,7 +81,7 @@ public final class StatusText {
         return status.steps().isEmpty()
                 ? ""
                 : " " + status.percent() + "% (" + status.doneSteps() + " of "
-                        + Words.count(status.steps().size(), "step") + ")";
+                        + Count.of(status.steps().size(), "step") + ")";
     }
 
     private static long end(RunStatus status, long nowMs) {
@@ -130,7 +131,7 @@ public final class StatusText {
     private static String others(List<HostRow> rows, List<HostRow> shown) {
         var others = rows.stream().filter(row -> !shown.contains(row)).toList();
         var done = others.stream().filter(row -> row.done() == row.total()).count();
-        return (shown.isEmpty() ? "" : "and ") + Words.count(others.size(), "host") + ": " + done + " done, "
+        return (shown.isEmpty() ? "" : "and ") + Count.of(others.size(), "host") + ": " + done + " done, "
                 + (others.size() - done) + " not (--all names them)";
     }
 }

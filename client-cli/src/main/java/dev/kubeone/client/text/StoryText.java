@@ -1,5 +1,6 @@
 package dev.kubeone.client.text;
 
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.run.Decision;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
@@ -28,7 +29,7 @@ public final class StoryText {
                     status.endedAtMs(),
                     Words.of(status.state())
                             + failure(status)
-                            + (rest == 0 ? "" : "; " + Words.count(rest, "step") + " not started")));
+                            + (rest == 0 ? "" : "; " + Count.of(rest, "step") + " not started")));
         }
         return events.stream()
                 .sorted(Comparator.comparingLong(Event::atMs))

@@ -8,11 +8,6 @@ import java.util.Locale;
 public final class Words {
     private Words() {}
 
-    /** "1 step", "2 steps". */
-    public static String count(long number, String what) {
-        return number + " " + what + (number == 1 ? "" : "s");
-    }
-
     /** Enough of a digest for people to tell two apart. */
     public static String shortHash(String hash) {
         return hash.length() > 12 ? hash.substring(0, 12) : hash;

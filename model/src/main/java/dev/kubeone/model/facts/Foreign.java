@@ -74,6 +74,10 @@ public record Foreign(Kind kind, String what, String detail) {
         NO_EXEC,
         /** containerd's configuration file, where somebody else has written it. */
         CONTAINERD_FILE,
+        /** A registry's hosts.toml that somebody else has written, on a host that is no node. */
+        REGISTRY_FILE,
+        /** A program that keeps its containers in the containerd that the node will use: Docker. */
+        SHARES_CONTAINERD,
         /** A runtime or a folder that somebody has set in containerd's configuration; its detail is the file. */
         CONTAINERD,
         /** The API endpoint, where an API server answers there before the cluster has one. */

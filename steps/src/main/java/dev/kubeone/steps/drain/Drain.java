@@ -5,6 +5,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.DrainPolicy;
 import dev.kubeone.model.manifest.DrainPolicy.Then;
 import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.steps.drain.Obstacles.Refusal;
 import dev.kubeone.steps.kubernetes.Budget;
 import dev.kubeone.steps.kubernetes.ClusterApi;
@@ -196,7 +197,8 @@ public final class Drain {
 
     private String message(Cordon cordon) {
         var parts = new StringBuilder();
-        parts.append(moved.isEmpty() && deleted.isEmpty() ? "no pod had to move" : moved.size() + " pods moved");
+        parts.append(
+                moved.isEmpty() && deleted.isEmpty() ? "no pod had to move" : Count.of(moved.size(), "pod") + " moved");
         if (!deleted.isEmpty()) {
             parts.append(", ").append(deleted.size()).append(" deleted past their budgets, forced by ");
             parts.append(policy.forcedBy());

@@ -28,9 +28,9 @@ public final class EtcdAlarm extends HostGuard {
      * @param alarm as etcd names it: NOSPACE, CORRUPT
      */
     static String cure(String node, String alarm) {
-        return (alarm.contains("NOSPACE")
-                        ? "delete objects that nobody needs, compact and defragment etcd"
-                        : "replace the corrupt member")
-                + ", then: " + Etcdctl.on(node) + " alarm disarm";
+        return alarm.contains("NOSPACE")
+                ? "delete objects that nobody needs, then run these one by one: endpoint status -w json (tells the revision), compact REVISION, defrag --cluster, alarm disarm; each behind: "
+                        + Etcdctl.on(node)
+                : "replace the corrupt member, then: " + Etcdctl.on(node) + " alarm disarm";
     }
 }

@@ -31,6 +31,6 @@ public final class KubeadmEditedByHand implements Guard {
                         "kubeadm's configuration in the cluster has what the manifest does not ask for, and the upgrade"
                                 + " takes it out: " + String.join(", ", lost)
                                 + "; to keep names write them under apiEndpoint.alternativeNames, flags under"
-                                + " controlPlaneComponents");
+                                + " controlPlaneComponents, settings of kubelets under kubeletConfig");
     }
 }

@@ -10,6 +10,7 @@ import dev.kubeone.steps.render.ContainerdConfig;
 import dev.kubeone.steps.render.HostFiles;
 import dev.kubeone.steps.render.MovedAside;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
  * docs/existing-hosts.md has the rules.
  */
 public final class TakenOver implements Guard {
+
+    private static final Set<String> PACKAGES = Set.of("containerd.io", "kubelet", "kubeadm", "kubectl");
+
     @Override
     public String name() {
         return "TakenOver";
@@ -31,8 +35,9 @@ public final class TakenOver implements Guard {
     public List<String> warnings(ClusterView view) {
         return view.hosts().stream()
                 .filter(host -> host.facts().reachable() && !host.member())
-                .flatMap(host -> host.facts().foreign().stream()
-                        .flatMap(found -> told(found, host, view.manifest()))
+                .flatMap(host -> Stream.concat(
+                                host.facts().foreign().stream().flatMap(found -> told(found, host, view.manifest())),
+                                holds(host))
                         .distinct()
                         .map(sentence -> host.name() + ": " + sentence))
                 .toList();
@@ -58,6 +63,16 @@ public final class TakenOver implements Guard {
                 Stream.of(found.what()
                         + " is somebody's own: it is replaced until a reset; what nodes need of it belongs into "
                         + ContainerdConfig.FOLDER + " or containerRuntime.containerd");
+            case REGISTRY_FILE ->
+                Stream.of(found.what()
+                        + (host.facts().files().containsKey(found.what())
+                                ? " is somebody's own: the manifest's settings of that registry replace it until a reset"
+                                : " is somebody's own: it stays and takes effect"));
+            case SHARES_CONTAINERD ->
+                host.facts().foreign(Foreign.Kind.RUNTIME).isEmpty()
+                        ? Stream.of(found.what()
+                                + " stays, and shares containerd with the node: containerd is configured and restarted")
+                        : Stream.of();
             case INTERFACES ->
                 Stream.of("interfaces of an earlier pod network are removed before it joins: " + found.what());
             case EARLIER_KUBELET ->
@@ -76,6 +91,17 @@ public final class TakenOver implements Guard {
             // Guards of their own tell of the others.
             default -> Stream.of();
         };
+    }
+
+    /** On a host that a run has prepared already they are ours. */
+    private static Stream<String> holds(HostView host) {
+        var held = host.facts().software().held().stream()
+                .filter(PACKAGES::contains)
+                .toList();
+        return held.isEmpty() || !host.facts().cluster().owner().isEmpty()
+                ? Stream.of()
+                : Stream.of("held packages are brought to the versions of the manifest, and held there: "
+                        + String.join(", ", held));
     }
 
     private static Stream<String> hiding(Foreign found, HostView host, KubeOneCluster manifest) {

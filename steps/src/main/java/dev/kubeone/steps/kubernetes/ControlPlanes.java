@@ -19,4 +19,7 @@ public interface ControlPlanes {
 
     /** kubeadm's ClusterConfiguration as the cluster keeps it, a YAML document; "" if there is none. */
     String kubeadmConfiguration();
+
+    /** The KubeletConfiguration that kubeadm gives all nodes, a YAML document; "" if there is none. */
+    String kubeletConfiguration();
 }

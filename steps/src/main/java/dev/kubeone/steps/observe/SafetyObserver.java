@@ -90,7 +90,9 @@ public final class SafetyObserver {
     /** What kubeadm itself could not read is none of ours to explain: it refuses the upgrade with its own words. */
     private static List<String> kubeadmSettings(ClusterApi api) {
         try {
-            return KubeadmSettings.of(api.controlPlanes().kubeadmConfiguration());
+            return KubeadmSettings.of(
+                    api.controlPlanes().kubeadmConfiguration(),
+                    api.controlPlanes().kubeletConfiguration());
         } catch (IllegalArgumentException e) {
             return List.of();
         }

@@ -57,7 +57,8 @@ public final class KubeadmConfig {
     /** What {@link KubeadmSettings} finds in the configuration that an upgrade writes. */
     public List<String> settings() {
         return KubeadmSettings.of(
-                Yaml.documents(List.of(cluster(manifest.versions().kubernetes()))));
+                Yaml.documents(List.of(cluster(manifest.versions().kubernetes()))),
+                Yaml.documents(List.of(KubeletDocument.of(manifest))));
     }
 
     /**
@@ -118,6 +119,8 @@ public final class KubeadmConfig {
         return Yaml.fields()
                 .put("apiVersion", api)
                 .put("kind", "InitConfiguration")
+                // kubeadm always makes one, for a day by default. Nobody uses it: each join has its own.
+                .put("bootstrapTokens", List.of(Map.of("ttl", "1m0s")))
                 .put("localAPIEndpoint", localEndpoint(host))
                 .put("nodeRegistration", registration(host))
                 .put(

@@ -8,6 +8,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.addons.Components;
 import dev.kubeone.steps.addons.ObjectSet;
@@ -148,7 +149,7 @@ final class AppliedObjects {
     }
 
     private static StepResult result(int changed) {
-        return new StepResult(changed > 0, changed + " objects applied", 0);
+        return new StepResult(changed > 0, Count.of(changed, "object") + " applied", 0);
     }
 
     private static String digest(List<ObjectSet> sets) {

@@ -3,6 +3,7 @@ package dev.kubeone.steps.work;
 import dev.kubeone.catalog.components.Component;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.kubernetes.ClusterApi;
@@ -89,7 +90,7 @@ public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs
                             LIMIT,
                             () -> waiting(api, nodes, inputs.controllers()));
         }
-        return new StepResult(false, nodes.size() + " nodes initialised", 0);
+        return new StepResult(false, Count.of(nodes.size(), "node") + " initialised", 0);
     }
 
     /** Which nodes wait, and what of the controller does not run. */

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.work;
 
 import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.kubernetes.ClusterApi;
@@ -83,8 +84,8 @@ public final class CheckComponents implements ClusterStep<CheckComponents.Inputs
         }
         return new StepResult(
                 false,
-                nodes.size() + " nodes Ready, " + inputs.controlPlanes().size()
-                        + " healthy etcd members, CoreDNS available",
+                Count.of(nodes.size(), "node") + " Ready, "
+                        + inputs.controlPlanes().size() + " healthy etcd members, CoreDNS available",
                 0);
     }
 

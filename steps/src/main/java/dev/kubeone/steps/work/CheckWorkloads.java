@@ -122,7 +122,7 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
             seen = watched.size();
             var broken = watched.stream().filter(workload -> !workload.whole()).toList();
             passed = broken.isEmpty() ? passed + 1 : 0;
-            last = broken.isEmpty() ? "well " + passed + " of " + wanted + " times" : text(broken);
+            last = broken.isEmpty() ? "passed " + passed + " of " + wanted + " checks in a row" : text(broken);
             return passed >= wanted ? Optional.empty() : Optional.of(last);
         }
 

@@ -47,6 +47,6 @@ final class ConsecutivePasses {
     private void passed() {
         passed++;
         failingSince = null;
-        last = "well " + passed + " of " + wanted + " times";
+        last = "passed " + passed + " of " + wanted + " checks in a row";
     }
 }

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.work;
 
 import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.planning.ClusterView;
@@ -58,7 +59,7 @@ public final class PublishCertificates implements ClusterStep<PublishCertificate
         try (var api = context.api()) {
             var changed = api.objects().apply(List.of(ConfigMaps.inKubeSystem(NAME, KEY, inputs.caBundle())));
             api.applied().add(NAME, inputs.digest());
-            return new StepResult(changed > 0, changed + " objects applied", 0);
+            return new StepResult(changed > 0, Count.of(changed, "object") + " applied", 0);
         }
     }
 }

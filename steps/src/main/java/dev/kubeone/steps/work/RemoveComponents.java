@@ -1,6 +1,7 @@
 package dev.kubeone.steps.work;
 
 import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.addons.ObjectSet;
@@ -64,7 +65,7 @@ public final class RemoveComponents implements ClusterStep<RemoveComponents.Inpu
                 removed += api.sets().remove(name);
                 api.applied().remove(name);
             }
-            return new StepResult(removed > 0, removed + " objects removed", 0);
+            return new StepResult(removed > 0, Count.of(removed, "object") + " removed", 0);
         }
     }
 }

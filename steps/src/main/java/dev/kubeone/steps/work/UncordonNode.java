@@ -38,7 +38,9 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         if (DRAIN.needed(view, host).isPresent()) {
-            return planned(host, "it was drained");
+            var byOthers = host.node() != null && !host.node().schedulable() && !cordonedByUs(host);
+            return planned(
+                    host, byOthers ? "only waits until it is Ready: somebody else's cordon stays" : "it was drained");
         }
         return cordonedByUs(host) ? planned(host, "an earlier run left it cordoned") : Optional.empty();
     }

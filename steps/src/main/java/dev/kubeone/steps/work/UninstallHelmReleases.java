@@ -1,6 +1,7 @@
 package dev.kubeone.steps.work;
 
 import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.planning.ClusterView;
@@ -59,7 +60,7 @@ public final class UninstallHelmReleases implements ClusterStep<UninstallHelmRel
                 var slash = release.indexOf('/');
                 api.releases().uninstall(release.substring(0, slash), release.substring(slash + 1));
             }
-            return new StepResult(true, inputs.releases().size() + " releases uninstalled", 0);
+            return new StepResult(true, Count.of(inputs.releases().size(), "release") + " uninstalled", 0);
         }
     }
 }

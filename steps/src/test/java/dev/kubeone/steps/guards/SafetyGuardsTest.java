@@ -48,6 +48,17 @@ class SafetyGuardsTest {
               extraArgs: [{name: profiling, value: "false"}, {name: oidc-client-secret, value: hunter2}]
             scheduler:
               extraArgs: {v: "4"}
+              extraVolumes: [{name: profiles, hostPath: /etc/profiles}]
+            """;
+
+    private static final String KUBELET_EDITED_BY_HAND = """
+            cgroupDriver: systemd
+            cpuManagerPolicy: static
+            healthzPort: 10248
+            logging: {verbosity: 0, options: {text: {infoBufferSize: "0"}}}
+            maxPods: 200
+            serializeImagePulls: false
+            syncFrequency: 0s
             """;
 
     @Test
@@ -101,7 +112,7 @@ class SafetyGuardsTest {
                         List.of("webhook pods.example.com of ValidatingWebhookConfiguration gone (service gone/hook)"),
                         List.of(
                                 "webhook own.example.com of ValidatingWebhookConfiguration own (service own/hook) on node w-1"),
-                        KubeadmSettings.of(EDITED_BY_HAND),
+                        KubeadmSettings.of(EDITED_BY_HAND, KUBELET_EDITED_BY_HAND),
                         "pods \"kubeone-dry-run\" is forbidden: violates PodSecurity \"restricted:latest\": hostNetwork",
                         Map.of("w-1", List.of("drain.unmanaged: refuse keeps shop/debug"))),
                 Map.of("old.yaml", """

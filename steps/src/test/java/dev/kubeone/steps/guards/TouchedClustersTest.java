@@ -135,7 +135,7 @@ class TouchedClustersTest {
                                         facts.toBuilder().foreign(List.of(full)).build())))
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.next())
-                        .contains("defragment etcd, then: kubectl -n kube-system exec etcd-"));
+                        .contains("defrag --cluster, alarm disarm; each behind: kubectl -n kube-system exec etcd-"));
     }
 
     @Test

@@ -15,9 +15,9 @@ class ConsecutivePassesTest {
 
     @Test
     void itWantsPassesInARowAndNotInAll() {
-        assertThat(row.look(Optional::empty)).contains("well 1 of 2 times");
+        assertThat(row.look(Optional::empty)).contains("passed 1 of 2 checks in a row");
         assertThat(after(5, ConsecutivePassesTest::bad)).contains("it answers 503, since 2027-01-01T00:00:05Z");
-        assertThat(after(5, Optional::empty)).contains("well 1 of 2 times");
+        assertThat(after(5, Optional::empty)).contains("passed 1 of 2 checks in a row");
         assertThat(after(5, Optional::empty)).isEmpty();
     }
 
@@ -27,7 +27,7 @@ class ConsecutivePassesTest {
         assertThat(after(4, () -> {
                     throw new AssertionError("it rests");
                 }))
-                .contains("well 1 of 2 times");
+                .contains("passed 1 of 2 checks in a row");
         assertThat(after(1, Optional::empty)).isEmpty();
     }
 

@@ -7,10 +7,45 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.errordetails.v1.NamespaceNotFoundFailure;
 import io.temporal.serviceclient.StatusUtils;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What a failed call to a Temporal server means for the operator. */
 public final class ServerFailures {
+    private record Cure(Pattern sign, String next) {
+        Cure(String sign, String next) {
+            this(Pattern.compile(sign), next);
+        }
+    }
+
+    /** The first that fits. */
+    private static final List<Cure> CURES = List.of(
+            new Cure(
+                    "NotSslRecord",
+                    "the server does not speak TLS there: set TEMPORAL_TLS=false (an API key switches it on), or correct the port"),
+            new Cure(
+                    "No subject alternative|No name matching",
+                    "the server's certificate is for another name: use that one, or set TEMPORAL_TLS_SERVER_NAME"),
+            new Cure(
+                    "CertificateExpired|CertificateNotYetValid",
+                    "renew the server's certificate, or correct this machine's clock"),
+            new Cure("CertPath", "name the authority of the server's certificate in TEMPORAL_TLS_SERVER_CA_CERT_PATH"),
+            new Cure(
+                    "SSL[A-Za-z]*Exception",
+                    "check the client certificate: TEMPORAL_TLS_CLIENT_CERT_PATH, TEMPORAL_TLS_CLIENT_KEY_PATH"),
+            new Cure(
+                    "ProxyConnect",
+                    "let the proxy pass, or go past it: GRPC_PROXY_EXP, -Dhttps.proxyHost and -Dhttp.nonProxyHosts of the JVM"),
+            new Cure(
+                    "Network closed|Connection reset|first 5 bytes: 1503",
+                    "it accepts connections and closes them: set TEMPORAL_TLS=true if it wants TLS, else check that the port is the frontend's (7233) and that a server stands behind it"),
+            new Cure(
+                    "Http2Exception|HTTP status code",
+                    "what answers there speaks no gRPC, as the Web UI or an HTTP proxy: name the port of Temporal's frontend, usually 7233"));
+
     private ServerFailures() {}
 
     /**
@@ -37,12 +72,7 @@ public final class ServerFailures {
                                 address,
                                 cause,
                                 "check TEMPORAL_API_KEY or the client certificate, and the namespace")
-                        : failure(
-                                FailureKind.HOST_UNREACHABLE,
-                                address,
-                                cause,
-                                "check the address and that the server runs; a client without an address starts a"
-                                        + " local server"),
+                        : failure(FailureKind.HOST_UNREACHABLE, address, cause, cure(cause.getStatus())),
                 cause);
     }
 
@@ -50,6 +80,21 @@ public final class ServerFailures {
     public static boolean noSuchNamespace(StatusRuntimeException cause) {
         return cause.getStatus().getCode() == Status.Code.NOT_FOUND
                 && StatusUtils.hasFailure(cause, NamespaceNotFoundFailure.class);
+    }
+
+    /** gRPC has one code for nearly all of them; only the exceptions below it differ. */
+    private static String cure(Status status) {
+        var said = status.getDescription() + " " + causes(status).toList();
+        return CURES.stream()
+                .filter(cure -> cure.sign().matcher(said).find())
+                .map(Cure::next)
+                .findFirst()
+                .orElse(
+                        "check the address and that the server runs; a client without an address starts a local server");
+    }
+
+    private static Stream<Throwable> causes(Status status) {
+        return Stream.iterate(status.getCause(), Objects::nonNull, Throwable::getCause);
     }
 
     private static boolean rejected(Status status) {
@@ -63,6 +108,13 @@ public final class ServerFailures {
     private static String reason(Status status) {
         var text =
                 status.getDescription() == null ? "" : status.getDescription().split("\n", 2)[0];
+        var cause = causes(status)
+                .map(Throwable::getMessage)
+                .filter(Objects::nonNull)
+                .reduce((outer, inner) -> inner);
+        if (text.endsWith(" exception") && cause.isPresent()) {
+            text = cause.get().split("\n|\\. Hex dump|: [0-9a-f]{16}", 2)[0];
+        }
         var code = status.getCode().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         return text.isEmpty() ? code : text + " (" + code + ")";
     }

@@ -1,6 +1,7 @@
 package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Plan;
@@ -79,7 +80,9 @@ final class RunLine {
     }
 
     private Plan observe() {
-        enter(RunState.OBSERVING, "facts of " + run.request().manifest().hosts().size() + " hosts");
+        enter(
+                RunState.OBSERVING,
+                "facts of " + Count.of(run.request().manifest().hosts().size(), "host"));
         var facts = observation.cluster();
         enter(RunState.PLANNING, "the plan");
         return observation.plan(facts, run.kind());

@@ -21,7 +21,10 @@ import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.testserver.TestServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +37,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TemporalConnectionTest {
@@ -70,6 +74,36 @@ class TemporalConnectionTest {
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("nosuch.invalid")
                 .hasMessageNotContaining("\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, HTTP/1.1 400 Bad Request, speaks no gRPC",
+        "true, HTTP/1.1 400 Bad Request, TEMPORAL_TLS=false",
+        "false, '', TEMPORAL_TLS=true"
+    })
+    void whatAnswersInPlaceOfAServerHasItsOwnCure(String tls, String answer, String cure) throws IOException {
+        try (var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            var answered =
+                    CompletableFuture.runAsync(() -> answerOnce(server, answer), work -> new Thread(work).start());
+            var environment = new HashMap<>(environment("TEMPORAL_ADDRESS", "127.0.0.1:" + server.getLocalPort()));
+            environment.put("TEMPORAL_TLS", tls);
+
+            assertThatThrownBy(() -> TemporalConnection.open(ServerProfile.read(environment), RpcDeadlines.COMMAND))
+                    .hasMessageContaining(cure);
+            answered.join();
+        }
+    }
+
+    private static void answerOnce(ServerSocket server, String answer) {
+        try (var client = server.accept()) {
+            assertThat(client.getInputStream().read()).isNotNegative();
+            client.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
+            client.shutdownOutput();
+            client.getInputStream().readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

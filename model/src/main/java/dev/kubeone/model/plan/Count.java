@@ -1,0 +1,11 @@
+package dev.kubeone.model.plan;
+
+/** A number of things in a sentence. */
+public final class Count {
+    private Count() {}
+
+    /** "1 step", "2 steps". */
+    public static String of(long number, String what) {
+        return number + " " + what + (number == 1 ? "" : "s");
+    }
+}

@@ -17,6 +17,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,12 +25,14 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Hosts with a life of their own, behind a load balancer that takes its time: told in the plan, left alone by the install,
  * as before after the reset. See docs/existing-hosts.md.
  */
-@OnLabHosts
+@OnLabHosts.SideBySide
+@ResourceLock(LabHosts.USUAL)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostsAsTheyAreE2E {
     private static final String DOCKER = "/etc/apt/sources.list.d/docker.list";
@@ -56,13 +59,13 @@ class HostsAsTheyAreE2E {
             echo 'KUBELET_EXTRA_ARGS=--container-runtime=remote' >/etc/default/kubelet
             """;
 
-    /** For 25 seconds, as apt-get update does at the first start of a cloud image. */
+    /** As apt-get update does at the first start of a cloud image. */
     private static final String SOMEBODY_USES_APT = """
             systemd-run -q --unit somebody perl -MFcntl -e '
               open(my $lists, ">", "/var/lib/apt/lists/lock") or die;
               my $whole = pack("s s x4 q q i x4", F_WRLCK, 0, 0, 0, 0);
               fcntl($lists, F_SETLK, $whole) or die;
-              sleep 25'
+              sleep'
             """;
 
     /** All that is the operator's, as one text. */
@@ -87,13 +90,13 @@ class HostsAsTheyAreE2E {
         process = new InProcess("theirs", folder);
         manifest = process.manifest(lab.manifest("theirs"));
         first = lab.controlPlane(1);
-        slowBalancer(manifest);
+        balancer(600);
         lab.onHost(first, LIFE);
     }
 
-    /** A server is used after half a minute of good checks. */
-    private static void slowBalancer(KubeOneCluster manifest) {
-        var environment = new HashMap<>(Map.of("LAB_BALANCER_RISE", "30"));
+    /** @param checks how many good ones it wants, one a second, before it uses a server */
+    private static void balancer(int checks) {
+        var environment = new HashMap<>(Map.of("LAB_BALANCER_RISE", Integer.toString(checks)));
         environment.putAll(lab.environment());
         Program.run(
                         environment,
@@ -147,14 +150,14 @@ class HostsAsTheyAreE2E {
     void theClusterComesUpAllTheSame() {
         lab.onHost(first, SOMEBODY_USES_APT);
 
-        run(process.plan(RunKind.INSTALL, manifest));
+        var install = CompletableFuture.runAsync(
+                () -> run(process.plan(RunKind.INSTALL, manifest)), work -> new Thread(work).start());
 
-        assertThat(process.said())
-                .as("apt's lock")
-                .anyMatch(line -> line.contains("waiting") && line.contains("/var/lib/apt/lists/lock"))
-                .as("the balancer")
-                .anyMatch(line ->
-                        line.contains("waiting for " + manifest.apiEndpoint().host() + ":6443 to lead to"));
+        awaitWaiting(install, "/var/lib/apt/lists/lock");
+        lab.onHost(first, "systemctl stop somebody");
+        awaitWaiting(install, manifest.apiEndpoint().host() + ":6443 to lead to");
+        balancer(1);
+        install.join();
         assertThat(process.plan(RunKind.INSTALL, manifest).steps().filter(step -> !step.gate()))
                 .isEmpty();
         assertThat(lab.onHost(first, "apt-get -qq indextargets --format '$(SITE)' && sysctl -n net.ipv4.ip_forward"))
@@ -172,6 +175,9 @@ class HostsAsTheyAreE2E {
                 RunKind.APPLY, manifest, RunOptions.NONE.withFix(EnumSet.of(DriftKind.labels, DriftKind.addons))));
 
         kubectl("get clusterrolebinding kubeadm:node-autoapprove-certificate-rotation system:coredns");
+        assertThat(lab.onHost(first, "kubeadm token list | awk '{print $2}'"))
+                .as("join tokens that hold for hours")
+                .doesNotContainPattern("[0-9]h");
 
         assertThat(kubectl("get node " + first + " --show-labels"))
                 .contains("node-role.kubernetes.io/control-plane=")
@@ -202,6 +208,15 @@ class HostsAsTheyAreE2E {
 
         assertThat(found()).noneMatch(what -> what.contains("kubelet"));
         kubectl("wait --for=condition=Ready --timeout=60s node " + worker);
+    }
+
+    private static void awaitWaiting(CompletableFuture<Void> install, String what) {
+        Awaitility.await("a step that waits for " + what)
+                .atMost(Duration.ofMinutes(5))
+                .failFast(() -> {
+                    assertThat(install).isNotDone();
+                })
+                .until(() -> process.said().stream().anyMatch(line -> line.contains("waiting") && line.contains(what)));
     }
 
     private static List<String> found() {

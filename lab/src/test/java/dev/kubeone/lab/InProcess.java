@@ -27,6 +27,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.sequence.Sequences;
@@ -95,6 +96,11 @@ final class InProcess implements AutoCloseable {
                 .source(ObjectSource.of(step, manifest, addons))
                 .build();
         return Sequences.step(step.name()).run(new StepContext(input, services, this::hear));
+    }
+
+    /** As a step reaches it. Close it. */
+    ClusterApi api(KubeOneCluster manifest) {
+        return services.apis().connect(manifest.controlPlane().hosts());
     }
 
     /** Everything that steps have said so far. */

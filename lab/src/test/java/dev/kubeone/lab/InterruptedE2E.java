@@ -17,13 +17,15 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * An install during which one host lost its power while packages were written, another reboots, a connection is cut and the
  * worker is killed. Afterwards the files beside its manifest do on the real control planes what they say. Then an upgrade to
  * the next minor release, the worker killed in the middle of its steps.
  */
-@OnLabHosts
+@OnLabHosts.SideBySide
+@ResourceLock(LabHosts.SECOND)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class InterruptedE2E {
     private static final String FROM = "1.33.4";
@@ -95,13 +97,16 @@ class InterruptedE2E {
             dpkg-query -W -f '${db:Status-Eflag}' kubectl
             """;
 
-    /** A name for the API server's certificate, a zone of the operator's own, and settings of CoreDNS and kube-proxy. */
+    /** A name for the API server's certificate, a zone of the operator's own, and settings of kubelets, CoreDNS and kube-proxy. */
     private static final String CHANGE_BY_HAND = """
             export KUBECONFIG=/etc/kubernetes/admin.conf
             kubectl -n kube-system get configmap kubeadm-config -o yaml |
               sed 's/^\\( *\\)certSANs:$/&\\n\\1- admin.example.test/' | kubectl replace -f -
             kubectl -n kube-system get configmap coredns -o yaml |
               sed 's/^\\( *\\)Corefile: |$/&\\n\\1  corp.test:53 {\\n\\1      errors\\n\\1  }/' | kubectl replace -f -
+            kubectl -n kube-system get configmap kubelet-config -o yaml |
+              sed 's/^\\( *\\)cgroupDriver: .*/&\\n\\1maxPods: 200/' | kubectl replace -f -
+            echo 'registryPullQPS: 7' >>/var/lib/kubelet/config.yaml
             kubectl -n kube-system set resources deployment coredns --limits=memory=512Mi
             kubectl -n kube-system get configmap kube-proxy -o yaml |
               sed 's/metricsBindAddress: .*/metricsBindAddress: 0.0.0.0:10249/' | kubectl replace -f -
@@ -118,7 +123,7 @@ class InterruptedE2E {
 
     @BeforeAll
     static void hosts() {
-        cluster = new LabCluster(2, 1, Map.of());
+        cluster = new LabCluster(LabHosts.second(2, 1), Map.of());
         LabCluster.write(cluster.folder().resolve("audit.yaml"), POLICY);
         LabCluster.write(cluster.folder().resolve("limits.yaml"), LIMITS);
         LabCluster.write(cluster.folder().resolve("selectors.yaml"), SELECTORS);
@@ -164,12 +169,12 @@ class InterruptedE2E {
         hosts.onHost(hosts.worker(1), OLD_KUBELET);
 
         try (var client = cluster.startInstall(manifest)) {
-            await(client, "packages on the worker", () -> hosts.runs(hosts.worker(1), "dpkg"));
+            await(client, "packages on the worker", () -> hosts.runsSoon(hosts.worker(1), "dpkg"));
             hosts.lab("reboot", hosts.worker(1));
-            await(client, "kubeadm init", () -> hosts.runs(hosts.controlPlane(1), "kubeadm"));
+            await(client, "kubeadm init", () -> hosts.runsSoon(hosts.controlPlane(1), "kubeadm"));
             replaceWorker();
             hosts.lab("net", "cut", hosts.controlPlane(1), "30");
-            await(client, "kubeadm join", () -> hosts.runs(hosts.controlPlane(2), "kubeadm"));
+            await(client, "kubeadm join", () -> hosts.runsSoon(hosts.controlPlane(2), "kubeadm"));
             replaceWorker();
             client.await(Duration.ofMinutes(8)).mustSucceed();
         }
@@ -228,10 +233,12 @@ class InterruptedE2E {
                 {"apiVersion":"v1","kind":"Event","metadata":{"generateName":"e-","namespace":"default"},\
                 "involvedObject":{"kind":"Pod","name":"a","namespace":"default"}}""";
 
-        var refused = onLeader("for n in $(seq 12); do echo '" + event + "' | " + KUBECTL
-                + "create --raw /api/v1/namespaces/default/events -f - 2>&1 | grep -c 'limit reached' || true; done");
+        var said =
+                onLeader("yes '" + event + "' | head -n 30 | " + KUBECTL + "create --validate=false -f - 2>&1 || true");
 
-        assertThat(refused.lines().filter("1"::equals)).hasSizeGreaterThan(2);
+        assertThat(said.lines().filter(line -> line.contains("limit reached")))
+                .as(said)
+                .hasSizeGreaterThan(2);
     }
 
     @Test
@@ -312,7 +319,8 @@ class InterruptedE2E {
         hosts.onHost(hosts.controlPlane(1), CHANGE_BY_HAND);
         assertThat(cluster.client("plan", "--upgrade", "-m", wanted.toString()).output())
                 .as("what an upgrade would lose, and nothing that the manifest asks for")
-                .contains("takes it out: apiServer.certSANs: admin.example.test; to keep");
+                .contains("takes it out: apiServer.certSANs: admin.example.test, kubelet.maxPods: 200; to keep")
+                .containsPattern("takes back what was changed by hand: .*registryPullQPS: 7");
         assertThat(hosts.onHost(hosts.worker(1), CUT_OFF_KUBECTL)).isEqualTo("reinstreq");
         try (var client = cluster.startUpgrade(wanted)) {
             killWhenItHasBegun(client, hosts.controlPlane(1), "KubeadmUpgradeApply");

@@ -41,8 +41,13 @@ final class LabCluster implements AutoCloseable {
 
     /** @param more environment of the worker, beyond what connects it */
     LabCluster(int controlPlanes, int workerNodes, Map<String, String> more) {
+        this(new LabHosts(controlPlanes, workerNodes), more);
+    }
+
+    /** @param hosts closed with it */
+    LabCluster(LabHosts hosts, Map<String, String> more) {
+        this.hosts = hosts;
         temporal = Checkout.temporal();
-        hosts = new LabHosts(controlPlanes, workerNodes);
         folder = newFolder();
         environment = new HashMap<>(more);
         environment.put("TEMPORAL_ADDRESS", "127.0.0.1:" + port);

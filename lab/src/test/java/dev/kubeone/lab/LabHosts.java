@@ -16,16 +16,40 @@ import java.util.Map;
 /** Hosts of one test class, with a prefix and addresses of their own; gone when closed. */
 final class LabHosts implements AutoCloseable {
     static final String PREFIX = System.getenv().getOrDefault("LAB_PREFIX", "e2e-");
-    private static final Map<String, String> ADDRESSES =
-            Map.of("LAB_PREFIX", PREFIX, "LAB_FIRST", System.getenv().getOrDefault("LAB_FIRST", "60"));
+    private static final int FIRST = Integer.parseInt(System.getenv().getOrDefault("LAB_FIRST", "60"));
+
+    /** The lock of the hosts that the constructor starts. */
+    static final String USUAL = "the usual hosts";
+
+    /** The lock of those that {@link #second} starts. */
+    static final String SECOND = "the second hosts";
 
     /** Held as long as this process lives. */
     private static FileLock ours;
 
+    private final String prefix;
+    private final Map<String, String> settings;
+
     LabHosts(int controlPlanes, int workers) {
+        this(controlPlanes, workers, "");
+    }
+
+    /** @param systems what they run, in turn, as LAB_SYSTEMS names them; "" for Debian 12 */
+    LabHosts(int controlPlanes, int workers, String systems) {
+        this(PREFIX, FIRST, systems, controlPlanes, workers);
+    }
+
+    private LabHosts(String prefix, int first, String systems, int controlPlanes, int workers) {
+        this.prefix = prefix;
+        settings = Map.of("LAB_PREFIX", prefix, "LAB_FIRST", Integer.toString(first), "LAB_SYSTEMS", systems);
         claimPrefix();
         close(); // what an aborted run has left
         lab("up", Integer.toString(controlPlanes), Integer.toString(workers));
+    }
+
+    /** With other names and addresses than the usual ones. */
+    static LabHosts second(int controlPlanes, int workers) {
+        return new LabHosts(PREFIX + "b-", FIRST + 20, "", controlPlanes, workers);
     }
 
     /** Hosts of this prefix are removed at will, so they must not be those of another run. */
@@ -47,16 +71,16 @@ final class LabHosts implements AutoCloseable {
     }
 
     String controlPlane(int number) {
-        return PREFIX + "cp-" + number;
+        return prefix + "cp-" + number;
     }
 
     String worker(int number) {
-        return PREFIX + "w-" + number;
+        return prefix + "w-" + number;
     }
 
     /** What tells a lab script that these hosts are meant. */
     Map<String, String> environment() {
-        return ADDRESSES;
+        return settings;
     }
 
     /** A manifest for these hosts. */
@@ -71,13 +95,13 @@ final class LabHosts implements AutoCloseable {
 
     /** The same with more environment. */
     String lab(Map<String, String> more, String... arguments) {
-        var environment = new HashMap<>(ADDRESSES);
+        var environment = new HashMap<>(settings);
         environment.putAll(more);
         return run(environment, arguments).mustSucceed().output();
     }
 
     Ended tryLab(String... arguments) {
-        return run(ADDRESSES, arguments);
+        return run(settings, arguments);
     }
 
     private static Ended run(Map<String, String> environment, String... arguments) {
@@ -100,9 +124,21 @@ final class LabHosts implements AutoCloseable {
         return tryOnHost(host, "pgrep -x " + program).code() == 0;
     }
 
+    /** The same within five seconds. */
+    boolean runsSoon(String host, String program) {
+        return soon(host, "pgrep -x " + program);
+    }
+
+    /** Whether a shell line succeeds within five seconds. The host repeats it: docker exec takes much of a processor. */
+    boolean soon(String host, String line) {
+        return tryOnHost(host, "until " + line + "; do ((SECONDS < 5)) || exit; sleep 0.1; done")
+                        .code()
+                == 0;
+    }
+
     /** When the load balancer took an API server out and back in, and why. */
     String balancerLog() {
-        return Program.run(Map.of(), "docker", "logs", "--timestamps", PREFIX + "lb")
+        return Program.run(Map.of(), "docker", "logs", "--timestamps", prefix + "lb")
                 .output();
     }
 

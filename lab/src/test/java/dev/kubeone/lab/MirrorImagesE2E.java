@@ -15,9 +15,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Images are copied between places of a real registry; the lab's stands for all that are public. */
-@OnLabHosts
+@OnLabHosts.SideBySide
+@ResourceLock(LabHosts.USUAL)
 class MirrorImagesE2E {
     private static final String REGISTRY = "127.0.0.1:" + System.getenv().getOrDefault("LAB_REGISTRY_PORT", "5000");
     private static final String MANIFEST = "application/vnd.docker.distribution.manifest.v2+json";

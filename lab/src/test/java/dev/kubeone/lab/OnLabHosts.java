@@ -8,12 +8,20 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.parallel.Isolated;
 
-/** A test that needs real hosts; skipped, and loudly so, unless KUBEONE_LAB=1. */
+/** A test that needs real hosts; skipped, and loudly so, unless KUBEONE_LAB=1. No other test runs beside it. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(OnLabHosts.Condition.class)
+@Isolated
 @interface OnLabHosts {
+
+    /** The same for a test that waits much of its time. Beside it runs one that locks other hosts: see {@link LabHosts#USUAL}. */
+    @Target(ElementType.TYPE)
+    @Retention(RetentionPolicy.RUNTIME)
+    @ExtendWith(OnLabHosts.Condition.class)
+    @interface SideBySide {}
 
     /** Says on standard error what is not tested. */
     final class Condition implements ExecutionCondition {

@@ -127,14 +127,14 @@ class QuickInstallE2E {
     }
 
     @Test
-    @Order(2)
+    @Order(4)
     void aSecondRunHasNothingToDoAndSaysSoInSeconds() {
         var before = cluster.hosts().journal(cluster.hosts().controlPlane(1)).lines();
 
         kubectl("wait --for=condition=Ready pods --all --all-namespaces --timeout=180s");
         // Right after the install the cluster's own start takes both cores, and each try takes some of them.
         Awaitility.await("a run that takes less than eight seconds")
-                .pollDelay(Duration.ofSeconds(20))
+                .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(15))
                 .atMost(Duration.ofMinutes(4))
                 .untilAsserted(() -> {
@@ -181,6 +181,20 @@ class QuickInstallE2E {
                 .hasSize(3)
                 .allMatch(line -> line.startsWith("Finished defragmenting etcd member"));
         kubectl("-n kube-system delete job/defrag");
+    }
+
+    @Test
+    @Order(3)
+    void anotherApiServerIsAskedWhereTheFirstDoesNotAnswer() {
+        var hosts = cluster.hosts();
+        var rule = "INPUT -d 127.0.0.1 -p tcp --syn --dport 6443 -j REJECT";
+        hosts.onHost(hosts.controlPlane(1), "iptables -I " + rule);
+        try (var process = new InProcess("quick", cluster.folder());
+                var api = process.api(process.manifest(hosts.manifest("quick")))) {
+            assertThat(api.nodes().whyNotReady(hosts.worker(1))).isEmpty();
+        } finally {
+            hosts.onHost(hosts.controlPlane(1), "iptables -D " + rule);
+        }
     }
 
     private static String kubectl(String arguments) {

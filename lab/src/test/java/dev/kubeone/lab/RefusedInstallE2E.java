@@ -9,9 +9,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What goes wrong before anything may run has its own exit code and says what to do; nothing is changed. */
-@OnLabHosts
+@OnLabHosts.SideBySide
+@ResourceLock(LabHosts.USUAL)
 class RefusedInstallE2E {
     private static final int ACCESS_REFUSED = 13;
     private static final int UNREACHABLE = 14;

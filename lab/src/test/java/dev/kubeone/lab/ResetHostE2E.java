@@ -8,9 +8,11 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.steps.work.ResetHost;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The step that clears a host, on a real one: what is the cluster's goes, what is somebody else's stays. */
-@OnLabHosts
+@OnLabHosts.SideBySide
+@ResourceLock(LabHosts.USUAL)
 class ResetHostE2E {
     private static final String LEFT_BEHIND = """
             set -e

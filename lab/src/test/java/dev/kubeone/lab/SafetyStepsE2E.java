@@ -127,7 +127,7 @@ class SafetyStepsE2E {
                 .until(() -> steps.said().stream().anyMatch(line -> line.contains("then the owners are told")));
         kubectl("scale deployment/web --replicas=3");
 
-        assertThat(drain.get(100, TimeUnit.SECONDS).message()).startsWith("1 pods moved");
+        assertThat(drain.get(100, TimeUnit.SECONDS).message()).startsWith("1 pod moved");
         assertThat(kubectl("get pods -A --field-selector spec.nodeName=" + node + " -o name"))
                 .doesNotContain("pod/web");
         assertThat(unschedulable()).isEqualTo("true");
@@ -180,7 +180,7 @@ class SafetyStepsE2E {
         assertThat(unschedulable()).isEmpty();
         cluster.hosts().lab("start", other);
 
-        assertThat(drain.get(100, TimeUnit.SECONDS).message()).contains("pods moved");
+        assertThat(drain.get(100, TimeUnit.SECONDS).message()).containsPattern("pods? moved");
     }
 
     private static String controlPlane() {

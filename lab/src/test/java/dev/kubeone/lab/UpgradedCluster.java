@@ -16,9 +16,7 @@ final class UpgradedCluster {
         await(
                 client,
                 step + " on " + host,
-                () -> hosts.tryOnHost(host, "grep -qi ' start [^ ]*" + step + "' /var/lib/kubeone/journal")
-                                .code()
-                        == 0);
+                () -> hosts.soon(host, "grep -qi ' start [^ ]*" + step + "' /var/lib/kubeone/journal"));
     }
 
     private static void await(Program client, String what, Callable<Boolean> condition) {

@@ -11,12 +11,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A worker as it is delivered ends when systemd or Kubernetes ask it to, whatever handlers its native code has set. */
 @EnabledIfEnvironmentVariable(
         named = "KUBEONE_LAB",
         matches = "1",
         disabledReason = "SKIPPED: only the lab brings the program of the Temporal server by itself")
+@ResourceLock(LabHosts.USUAL)
 class WorkerEndIT {
     @TempDir
     private Path folder;

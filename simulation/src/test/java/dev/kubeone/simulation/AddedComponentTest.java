@@ -117,7 +117,7 @@ class AddedComponentTest {
         var drifted = step(plan(RunKind.RECONCILE));
         assertThat(drifted.differences()).containsExactly(Difference.missing("Deployment tracing/collector"));
         assertThat(drifted.reason()).isEqualTo("Deployment tracing/collector is missing");
-        assertThat(run(drifted).message()).startsWith("1 objects applied");
+        assertThat(run(drifted).message()).startsWith("1 object applied");
         assertThat(plan(RunKind.RECONCILE).nothingToDo()).isTrue();
     }
 

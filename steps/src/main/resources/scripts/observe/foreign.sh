@@ -142,7 +142,7 @@ drop_ins() {
   done
 }
 
-# users_of_containerd: Docker, and whoever has configured registries
+# users_of_containerd: Docker, and hosts.toml files that we did not write
 users_of_containerd() {
   local path
   if command -v dockerd >/dev/null; then foreign SHARES_CONTAINERD Docker; fi

@@ -175,7 +175,7 @@ class HostsAsTheyAreE2E {
                 RunKind.APPLY, manifest, RunOptions.NONE.withFix(EnumSet.of(DriftKind.labels, DriftKind.addons))));
 
         kubectl("get clusterrolebinding kubeadm:node-autoapprove-certificate-rotation system:coredns");
-        assertThat(lab.onHost(first, "kubeadm token list | awk '{print $2}'"))
+        assertThat(lab.onHost(first, "set -o pipefail; kubeadm token list | awk '{print $2}'"))
                 .as("join tokens that hold for hours")
                 .doesNotContainPattern("[0-9]h");
 

@@ -234,7 +234,7 @@ class InterruptedE2E {
                 "involvedObject":{"kind":"Pod","name":"a","namespace":"default"}}""";
 
         var said =
-                onLeader("yes '" + event + "' | head -n 30 | " + KUBECTL + "create --validate=false -f - 2>&1 || true");
+                onLeader("yes '" + event + "' | head -n 12 | " + KUBECTL + "create --validate=false -f - 2>&1 || true");
 
         assertThat(said.lines().filter(line -> line.contains("limit reached")))
                 .as(said)

@@ -42,9 +42,18 @@ final class PodTrouble {
 
     /** Of the first pod that has a reason; empty while all of them only start. */
     Optional<String> of(String namespace, LabelSelector selector) {
+        return first(client.pods().inNamespace(namespace).withLabelSelector(selector).list().getItems().stream());
+    }
+
+    /** The same of a node's pods in the host's network. They need no pod network, and one of them brings it. */
+    Optional<String> inHostNetwork(String node) {
+        return first(client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems().stream()
+                .filter(pod -> Boolean.TRUE.equals(pod.getSpec().getHostNetwork()) && !ProbePods.ended(pod)));
+    }
+
+    private Optional<String> first(Stream<Pod> pods) {
         var started = Instant.now().minus(starts);
-        return client.pods().inNamespace(namespace).withLabelSelector(selector).list().getItems().stream()
-                .filter(pod -> !ready(pod) && notReadySince(pod).isBefore(started))
+        return pods.filter(pod -> !ready(pod) && notReadySince(pod).isBefore(started))
                 .flatMap(pod -> why(pod).stream())
                 .findFirst()
                 .map(PodTrouble::brief);

@@ -113,13 +113,7 @@ class PodTroubleIT {
                         + " state: {waiting: {reason: ContainerCreating}}}]}");
         assertThat(trouble("new")).isEmpty();
 
-        client.resource(yaml(
-                        "{apiVersion: v1, kind: Event, metadata: {name: new-1, namespace: default}, type: Warning,"
-                                + " reason: FailedCreatePodSandBox, message: 'cni0 already has an IP address',"
-                                + " involvedObject: {kind: Pod, namespace: default, name: new, uid: "
-                                + pod.getMetadata().getUid() + "}}",
-                        Event.class))
-                .create();
+        warn(pod, "FailedCreatePodSandBox", "cni0 already has an IP address");
 
         assertThat(trouble("new")).contains("new: FailedCreatePodSandBox: cni0 already has an IP address");
         assertThat(new PodTrouble(client, Duration.ofMinutes(1)).of("default", selector("new")))
@@ -134,6 +128,38 @@ class PodTroubleIT {
             assertThat(probes.failed()).containsExactly(Map.entry("w-7", "the pod is Pending"));
         }
         assertThat(client.pods().inNamespace("kube-system").list().getItems()).isEmpty();
+    }
+
+    @Test
+    void whereANodeHasNoPodNetworkItsOwnPodIsAskedWhy() {
+        var probe = pod("waits", "", "w-8", "{phase: Pending}");
+        warn(probe, "NetworkNotReady", "cni plugin not initialized");
+        assertThat(new ProbePods(client).state(probe)).isEqualTo("the pod is Pending (cni plugin not initialized)");
+
+        var network = client.resource(yaml(
+                        "{apiVersion: v1, kind: Pod, metadata: {name: flannel, namespace: default},"
+                                + " spec: {nodeName: w-8, hostNetwork: true, containers: [{name: main, image: x}]}}",
+                        Pod.class))
+                .create();
+        network.setStatus(yaml(
+                "{conditions: [{type: Ready, status: 'False', lastTransitionTime: '2020-01-01T00:00:00Z'}]}",
+                PodStatus.class));
+        warn(client.resource(network).updateStatus(), "FailedCreatePodSandBox", "no resolv.conf");
+
+        assertThat(new ProbePods(client).state(probe))
+                .isEqualTo(
+                        "the pod is Pending (no pod network yet; flannel on w-8: FailedCreatePodSandBox: no resolv.conf)");
+    }
+
+    private static void warn(Pod pod, String reason, String message) {
+        var name = pod.getMetadata().getName();
+        client.resource(yaml(
+                        "{apiVersion: v1, kind: Event, metadata: {name: " + name
+                                + ", namespace: default}, type: Warning, reason: " + reason + ", message: '" + message
+                                + "', involvedObject: {kind: Pod, namespace: default, name: " + name + ", uid: "
+                                + pod.getMetadata().getUid() + "}}",
+                        Event.class))
+                .create();
     }
 
     @Test

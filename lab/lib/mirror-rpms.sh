@@ -53,10 +53,12 @@ rpm_repositories() {
   rpm_repository "$vendor/9/x86_64/stable" "$mirror"/deb/containerd/amd64/*.deb
   cp "$mirror/gnupg/public.asc" "$vendor/gpg"
   # Of the distribution's own only the names: the plugin is in the image.
-  if [[ ! -d $base/repodata ]]; then
+  if [[ ! -d $base/repodata || ! -e $base/x86_64/toolbox-0.1-1.x86_64.rpm ]]; then
+    rm -rf "$base"
     make_rpm "$base" python3-dnf-plugin-versionlock 4.3.1 ''
     make_rpm "$base" runc 1.1.12 ''
     make_rpm "$base" podman 4.9.4 'Requires: runc'
+    make_rpm "$base" toolbox 0.1 'Requires: podman'
     rpm_repository "$base"
   fi
 }

@@ -10,9 +10,17 @@ held_packages() {
 
 # foreign_packages: what goes when containerd's package comes. Two repositories of the same address are no conflict to dnf.
 foreign_packages() {
-  local package
+  local package at
+  local -a going=()
   if rpm -q containerd.io >/dev/null 2>&1; then return; fi
   for package in docker moby-engine podman-docker podman buildah containerd runc; do
-    if rpm -q "$package" >/dev/null 2>&1; then foreign RUNTIME "$package"; fi
+    if rpm -q "$package" >/dev/null 2>&1; then going+=("$package"); fi
+  done
+  # With each goes what needs it. For "no package requires…" rpm prints a sentence.
+  for ((at = 0; at < ${#going[@]}; at++)); do
+    foreign RUNTIME "${going[at]}"
+    while read -r package; do
+      if [[ $package != *' '* && " ${going[*]} " != *" $package "* ]]; then going+=("$package"); fi
+    done < <(rpm -q --qf '%{NAME}\n' --whatrequires "${going[at]}" || true)
   done
 }

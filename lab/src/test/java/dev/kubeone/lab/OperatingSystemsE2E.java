@@ -85,7 +85,7 @@ class OperatingSystemsE2E {
         hosts.onHost(hosts.controlPlane(1), UFW);
         hosts.onHost(hosts.worker(1), DOCKER);
         hosts.onHost(hosts.worker(2), OWN_RUNTIME);
-        hosts.onHost(hosts.worker(3), "dnf -q -y install podman && firewall-cmd --state");
+        hosts.onHost(hosts.worker(3), "dnf -q -y install toolbox && firewall-cmd --state");
         before = theirs();
     }
 
@@ -104,7 +104,7 @@ class OperatingSystemsE2E {
         assertThat(refused.output())
                 .contains(
                         "w-2: the package of containerd would remove runc",
-                        "w-3: the package of containerd would remove podman, runc");
+                        "w-3: the package of containerd would remove podman, runc, toolbox");
 
         assertThat(cluster.client("plan", "-m", manifest(FROM, REPLACE).toString())
                         .mustSucceed()

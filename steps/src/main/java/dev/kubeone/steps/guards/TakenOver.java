@@ -47,10 +47,7 @@ public final class TakenOver implements Guard {
         var policy = manifest.hostPolicy();
         return switch (found.kind()) {
             case HIDING -> hiding(found, host, manifest);
-            case RUNTIME ->
-                found.what().startsWith("/")
-                        ? hiding(found, host, manifest)
-                        : Stream.of(found.what() + " is removed: containerd's package conflicts with it");
+            case RUNTIME -> found.what().startsWith("/") ? hiding(found, host, manifest) : removed(found, policy);
             case FIREWALL -> Stream.of(found.what() + " is active: " + firewall(policy));
             case SELINUX -> Stream.of("SELinux is enforcing: " + selinux(policy));
             case SWAP -> Stream.of("swap on " + found.what() + " is switched off until a reset" + makers(found));
@@ -107,6 +104,13 @@ public final class TakenOver implements Guard {
     private static Stream<String> hiding(Foreign found, HostView host, KubeOneCluster manifest) {
         return MovedAside.hiding(manifest, host).contains(found.what())
                 ? Stream.of(found.what() + " comes before the package's own: it is moved aside until a reset")
+                : Stream.of();
+    }
+
+    /** Else {@link OtherContainerRuntimes} refuses the plan. */
+    private static Stream<String> removed(Foreign runtime, HostPolicy policy) {
+        return policy.containerRuntimes() == HostPolicy.ContainerRuntimes.replace
+                ? Stream.of(runtime.what() + " is removed: containerd's package conflicts with it")
                 : Stream.of();
     }
 

@@ -281,6 +281,8 @@ final class LabCluster implements AutoCloseable {
                 .ifPresent(this::keepHistories);
         workers.forEach(Program::close);
         server.close();
-        hosts.close();
+        try (hosts) {
+            hosts.keepJournals(folder);
+        }
     }
 }

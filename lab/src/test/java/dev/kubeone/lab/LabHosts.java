@@ -12,6 +12,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Hosts of one test class, with a prefix and addresses of their own; gone when closed. */
 final class LabHosts implements AutoCloseable {
@@ -28,6 +30,7 @@ final class LabHosts implements AutoCloseable {
     private static FileLock ours;
 
     private final String prefix;
+    private final List<String> names;
     private final Map<String, String> settings;
 
     LabHosts(int controlPlanes, int workers) {
@@ -41,9 +44,13 @@ final class LabHosts implements AutoCloseable {
 
     private LabHosts(String prefix, int first, String systems, int controlPlanes, int workers) {
         this.prefix = prefix;
+        names = Stream.concat(
+                        IntStream.rangeClosed(1, controlPlanes).mapToObj(this::controlPlane),
+                        IntStream.rangeClosed(1, workers).mapToObj(this::worker))
+                .toList();
         settings = Map.of("LAB_PREFIX", prefix, "LAB_FIRST", Integer.toString(first), "LAB_SYSTEMS", systems);
         claimPrefix();
-        close(); // what an aborted run has left
+        lab("down"); // what an aborted run has left
         lab("up", Integer.toString(controlPlanes), Integer.toString(workers));
     }
 
@@ -144,6 +151,13 @@ final class LabHosts implements AutoCloseable {
 
     JobJournal journal(String host) {
         return JobJournal.parse(onHost(host, "cat /var/lib/kubeone/journal"));
+    }
+
+    /** Writes the end of each host's journal there, or why it cannot be read. */
+    void keepJournals(Path folder) {
+        names.forEach(host -> LabCluster.write(
+                folder.resolve(host + ".journal"),
+                tryOnHost(host, "timeout 10 journalctl --no-pager -n 5000").output()));
     }
 
     @Override

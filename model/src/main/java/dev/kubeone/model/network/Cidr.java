@@ -38,4 +38,11 @@ public record Cidr(IpAddress address, int prefix) {
         int lowest = address.value().getLowestSetBit();
         return lowest < 0 || lowest >= address.bits() - prefix;
     }
+
+    /** The address so many behind the first of this IPv4 network, in dotted form. */
+    public String ipv4At(int offset) {
+        int free = address.bits() - prefix;
+        long value = (address.value().longValue() >> free << free) + offset;
+        return (value >> 24) + "." + ((value >> 16) & 255) + "." + ((value >> 8) & 255) + "." + (value & 255);
+    }
 }

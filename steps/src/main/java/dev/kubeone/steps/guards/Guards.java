@@ -93,7 +93,7 @@ public final class Guards {
                 new WebhooksAnswer(),
                 new ControlPlanePodsAllowed(),
                 new KubeadmEditedByHand(),
-                new StaticPodsEditedByHand());
+                new FilesEditedByHand());
         return around(catalog, Stream.concat(nodes, bare));
     }
 

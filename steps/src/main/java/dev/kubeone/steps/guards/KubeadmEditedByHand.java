@@ -31,6 +31,7 @@ public final class KubeadmEditedByHand implements Guard {
                         "kubeadm's configuration in the cluster has what the manifest does not ask for, and the upgrade"
                                 + " takes it out: " + String.join(", ", lost)
                                 + "; to keep names write them under apiEndpoint.alternativeNames, flags under"
-                                + " controlPlaneComponents, settings of kubelets under kubeletConfig");
+                                + " controlPlaneComponents, settings of kubelets under "
+                                + FilesEditedByHand.KUBELET_CURE);
     }
 }

@@ -58,7 +58,7 @@ public final class KubeadmConfig {
     public List<String> settings() {
         return KubeadmSettings.of(
                 Yaml.documents(List.of(cluster(manifest.versions().kubernetes()))),
-                Yaml.documents(List.of(KubeletDocument.of(manifest))));
+                Yaml.documents(List.of(KubeletDocument.withDns(manifest))));
     }
 
     /**

@@ -4,24 +4,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * What people add by hand to the configuration that kubeadm keeps in the cluster: names for the API server's certificate; flags,
- * volumes and variables of the control plane; settings of kubelets. Texts are told by their names alone: they may be secrets.
+ * volumes and variables of the control plane; settings of kubelets. What may be a secret is told by its name alone.
  */
 public final class KubeadmSettings {
 
-    /** What kubeadm fills in by itself (its componentconfigs/kubelet.go). */
+    /** What kubeadm fills in by itself in every cluster (its componentconfigs/kubelet.go). */
     private static final Set<String> OF_KUBEADM = Set.of(
-            "authorization",
-            "clusterDNS",
-            "clusterDomain",
-            "containerRuntimeEndpoint",
-            "healthzBindAddress",
-            "healthzPort",
-            "resolvConf",
-            "staticPodPath");
+            "kubelet.authentication.webhook.enabled: true",
+            "kubelet.authentication.x509.clientCAFile: /etc/kubernetes/pki/ca.crt",
+            "kubelet.authorization.mode: Webhook",
+            "kubelet.containerRuntimeEndpoint: unix:///run/containerd/containerd.sock",
+            "kubelet.healthzBindAddress: 127.0.0.1",
+            "kubelet.healthzPort: 10248",
+            "kubelet.resolvConf: /run/systemd/resolve/resolv.conf",
+            "kubelet.staticPodPath: /etc/kubernetes/manifests");
+
+    /** May hold credentials; or durations of the manifest, which Go writes in another form. */
+    private static final Pattern BY_NAME = Pattern.compile("kubelet\\.(staticPodURL.*|image\\w+GCAge)");
 
     /** As Go writes a field that nobody has set. */
     private static final Set<String> UNSET = Set.of("", "0", "0s", "null");
@@ -45,23 +49,24 @@ public final class KubeadmSettings {
                         Stream.of(".extraArgs", ".extraVolumes", ".extraEnvs").map(component::concat))
                 .flatMap(
                         list -> flags(document.at("/" + list.replace('.', '/'))).map(name -> list + ": " + name));
-        return Stream.of(names, flags, kubelet(Yaml.read(kubeletConfiguration)))
+        return Stream.of(names, flags, leaves("kubelet", Yaml.read(kubeletConfiguration)))
                 .flatMap(part -> part)
+                .filter(setting -> !OF_KUBEADM.contains(setting))
                 .distinct()
                 .toList();
     }
 
-    private static Stream<String> kubelet(JsonNode document) {
-        return document.propertyStream()
-                .filter(field -> !OF_KUBEADM.contains(field.getKey()) && isSet(field.getValue()))
-                .map(field -> "kubelet." + field.getKey()
-                        + (field.getValue().isNumber() || field.getValue().isBoolean() ? ": " + field.getValue() : ""));
-    }
-
-    private static boolean isSet(JsonNode value) {
-        return value.isContainerNode()
-                ? value.valueStream().anyMatch(KubeadmSettings::isSet)
-                : !UNSET.contains(value.asText());
+    private static Stream<String> leaves(String path, JsonNode value) {
+        if (value.isObject()) {
+            return value.propertyStream().flatMap(field -> leaves(path + "." + field.getKey(), field.getValue()));
+        }
+        if (value.isArray()) {
+            return value.valueStream().flatMap(each -> leaves(path, each));
+        }
+        if (UNSET.contains(value.asText())) {
+            return Stream.of();
+        }
+        return Stream.of(BY_NAME.matcher(path).matches() ? path : path + ": " + value.asText());
     }
 
     /** Before v1beta4 they were a mapping, since then a list of names and values. */

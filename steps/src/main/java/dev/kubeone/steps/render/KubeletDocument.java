@@ -1,6 +1,8 @@
 package dev.kubeone.steps.render;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.network.Cidr;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -47,5 +49,15 @@ final class KubeletDocument {
         // later.
         document.put("failCgroupV1", false);
         return document.map();
+    }
+
+    /** With what kubeadm derives from the cluster's network: its domain, and the tenth address of its Services. */
+    static Map<String, Object> withDns(KubeOneCluster manifest) {
+        var network = manifest.clusterNetwork();
+        var document = new LinkedHashMap<>(of(manifest));
+        document.put("clusterDomain", network.serviceDomainName());
+        Cidr.parse(network.serviceSubnet())
+                .ifPresent(services -> document.putIfAbsent("clusterDNS", services.ipv4At(10)));
+        return document;
     }
 }

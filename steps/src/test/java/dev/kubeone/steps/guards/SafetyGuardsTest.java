@@ -53,7 +53,12 @@ class SafetyGuardsTest {
 
     private static final String KUBELET_EDITED_BY_HAND = """
             cgroupDriver: systemd
+            clusterDNS: [10.96.0.10, 169.254.25.10]
+            clusterDomain: cluster.local
+            containerLogMaxSize: 1Gi
             cpuManagerPolicy: static
+            evictionHard: {memory.available: 1Gi}
+            staticPodURLHeader: {Authorization: [hunter2]}
             healthzPort: 10248
             logging: {verbosity: 0, options: {text: {infoBufferSize: "0"}}}
             maxPods: 200

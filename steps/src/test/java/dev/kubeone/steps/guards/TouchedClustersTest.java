@@ -157,7 +157,7 @@ class TouchedClustersTest {
     void aFlagThatAnUpgradeTakesBackIsNamed() {
         var flag = new FileDrift(FileDrift.Kind.changed, MANIFEST, "- --max-requests-inflight=777", "");
 
-        assertThat(new StaticPodsEditedByHand()
+        assertThat(new FilesEditedByHand()
                         .warnings(cluster(
                                 "cp-1",
                                 facts -> facts.toBuilder()

@@ -6,13 +6,16 @@ import dev.kubeone.steps.planning.ClusterView;
 import java.util.List;
 
 /** An upgrade replaces the control plane's static pods and each kubelet's configuration: what people added there is lost. */
-public final class StaticPodsEditedByHand implements Guard {
+public final class FilesEditedByHand implements Guard {
+    static final String KUBELET_CURE =
+            "kubeletConfig or, where that has no such field, into a file /etc/kubernetes/kubelet.conf.d/50-own.conf on each node";
+
     private static final String MANIFESTS = "/etc/kubernetes/manifests/";
     private static final String KUBELET = "/var/lib/kubelet/config.yaml";
 
     @Override
     public String name() {
-        return "StaticPodsEditedByHand";
+        return "FilesEditedByHand";
     }
 
     @Override
@@ -29,9 +32,7 @@ public final class StaticPodsEditedByHand implements Guard {
                                         || drift.path().equals(KUBELET)))
                         .map(drift -> host.name() + ": the upgrade takes back what was changed by hand: "
                                 + drift.difference().sentence() + "; to keep it write it under "
-                                + (drift.path().equals(KUBELET)
-                                        ? "kubeletConfig, or kubelet of the host"
-                                        : "controlPlaneComponents")))
+                                + (drift.path().equals(KUBELET) ? KUBELET_CURE : "controlPlaneComponents")))
                 .toList();
     }
 }

@@ -39,10 +39,10 @@ final class Leftovers {
         return left;
     }
 
+    /** containerd is known for ours by its repository. The package, and a hold of it, may be somebody else's. */
     private static List<Difference> binaries(HostView host) {
         var software = host.facts().software();
         if (!software.kubelet().isEmpty()
-                || software.held().contains("containerd.io")
                 || !software.kubeadm().isEmpty()
                 || !software.kubectl().isEmpty()) {
             return because("Kubernetes' programs are installed");

@@ -16,7 +16,8 @@ final class Failures {
 
     /** {@code cp-1 (op@10.0.0.1:22)}. */
     static String where(HostAddress at) {
-        return at.name() + " (" + at.user() + "@" + at.host() + ":" + at.port() + ")";
+        var login = at.user() + "@" + at.host() + ":" + at.port();
+        return at.name().equals(at.host()) ? login : at.name() + " (" + login + ")";
     }
 
     static HostException unreachable(HostAddress at, String what, Throwable cause) {

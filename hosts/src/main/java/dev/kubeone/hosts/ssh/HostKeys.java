@@ -76,7 +76,8 @@ final class HostKeys {
                 at,
                 Failures.where(at) + " shows the key " + came.fingerprint() + ", but no key of it is known: none is"
                         + " pinned and " + file.path() + " has no line for it.",
-                "Pin the key in the manifest, add it to known_hosts, or switch on accepting new host keys.",
+                "Pin the key (sshHostPublicKey or bastionHostPublicKey; ssh_hosts_keys in Terraform), add it to known_hosts,"
+                        + " or start the worker with KUBEONE_ACCEPT_NEW_HOST_KEYS=true.",
                 null);
     }
 

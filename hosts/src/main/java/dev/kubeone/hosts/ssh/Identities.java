@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import net.schmizz.sshj.userauth.method.AuthMethod;
 import net.schmizz.sshj.userauth.method.AuthPublickey;
 
-/** What we show to a host to be let in: the key file of its address, then the keys of its agent. */
+/** What we show to a host to be let in: the key file of its address, then the keys of its agent. As with ssh, one of the two that cannot be used does not keep the other from being shown. */
 final class Identities {
     /** sshd's MaxAuthTries is 6 unless it is set; the last try is not to be its last word. */
     private static final int A_CONNECTION = 5;
@@ -18,18 +18,21 @@ final class Identities {
     private final List<AgentMethod> ofAgent = new ArrayList<>();
     private final List<String> names = new ArrayList<>();
 
+    private final List<HostException> unusable = new ArrayList<>();
+
     private Identities() {}
 
-    /** @throws HostException if a file, passphrase or socket named in the address cannot be used */
+    /** @throws HostException if nothing that the address names can be used */
     static Identities of(HostAddress at) {
         var identities = new Identities();
         if (!at.privateKeyFile().isBlank()) {
-            identities.methods.add(new AuthPublickey(KeyFile.read(at)));
-            identities.names.add("the key " + at.privateKeyFile()
-                    + (at.certificateFile().isBlank() ? "" : " and the certificate " + at.certificateFile()));
+            identities.ifUsable(() -> identities.addFile(at));
         }
         if (!at.agentSocket().isBlank()) {
-            identities.addAgent(at);
+            identities.ifUsable(() -> identities.addAgent(at));
+        }
+        if (identities.methods.isEmpty() && !identities.unusable.isEmpty()) {
+            throw identities.unusable.get(0);
         }
         if (identities.methods.isEmpty()) {
             throw Failures.credentials(
@@ -41,6 +44,20 @@ final class Identities {
                     null);
         }
         return identities;
+    }
+
+    private void ifUsable(Runnable add) {
+        try {
+            add.run();
+        } catch (HostException e) {
+            unusable.add(e);
+        }
+    }
+
+    private void addFile(HostAddress at) {
+        methods.add(new AuthPublickey(KeyFile.read(at)));
+        names.add("the key " + at.privateKeyFile()
+                + (at.certificateFile().isBlank() ? "" : " and the certificate " + at.certificateFile()));
     }
 
     private void addAgent(HostAddress at) {
@@ -58,6 +75,11 @@ final class Identities {
                 .map(group -> group * A_CONNECTION)
                 .mapToObj(first -> methods.subList(first, Math.min(methods.size(), first + A_CONNECTION)))
                 .toList();
+    }
+
+    /** Why the key file or the agent was left out, if one was. */
+    Optional<HostException> leftOut() {
+        return unusable.stream().findFirst();
     }
 
     /** Why the agent would not sign, if that is what happened. */

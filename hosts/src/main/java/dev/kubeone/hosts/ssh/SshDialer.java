@@ -162,7 +162,11 @@ final class SshDialer {
         return Failures.of(
                 Kind.AUTHENTICATION_REJECTED,
                 at,
-                Failures.where(at) + " does not let us in with " + identities + ".",
+                Failures.where(at) + " does not let us in with " + identities + "."
+                        + identities
+                                .leftOut()
+                                .map(why -> " " + why.getMessage())
+                                .orElse(""),
                 "Check the user name, that the public key is in its authorized_keys on the host"
                         + " and, for a certificate, that the host trusts its authority and it has not expired."
                         + " sshd's log on the host names other causes: a home or .ssh that others may write to, AllowUsers, PermitRootLogin, a locked account.",

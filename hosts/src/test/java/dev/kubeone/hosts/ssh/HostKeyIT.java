@@ -37,7 +37,7 @@ class HostKeyIT extends SshTestBase {
         try (var strict = new SshHosts(strict())) {
             assertRefused(strict, server.address(), Kind.HOST_KEY_MISMATCH)
                     .withMessageContaining("no key of it is known")
-                    .matches(failure -> failure.next().contains("accepting new host keys"));
+                    .matches(failure -> failure.next().contains("KUBEONE_ACCEPT_NEW_HOST_KEYS"));
         }
     }
 

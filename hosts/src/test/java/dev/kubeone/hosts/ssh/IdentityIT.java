@@ -175,6 +175,32 @@ class IdentityIT extends SshTestBase {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"env:KUBEONE_NOT_SET", "/no/such.sock"})
+    void aKeyFileIsShownAlthoughTheAgentIsNotThere(String socket) throws Exception {
+        assertThat(run(at().agent(socket).build(), "echo in").stdout()).isEqualTo("in\n");
+
+        SshServer.keygen(directory, "unknown", "-t", "ed25519", "-N", "");
+        assertRefused(at().key(directory.resolve("unknown")).agent(socket).build(), Kind.AUTHENTICATION_REJECTED)
+                .withMessageContainingAll("does not let us in with the key", socket.replace("env:", ""));
+    }
+
+    @Test
+    void anAgentSignsAlthoughTheKeyFileIsLocked() throws Exception {
+        SshServer.keygen(directory, "locked", "-t", "ed25519", "-N", MARKER);
+        SshServer.keygen(directory, "held", "-t", "ed25519", "-N", "");
+        server.authorize(directory.resolve("held.pub"));
+        try (var agent = new Agent(directory)) {
+            var address = at().key(directory.resolve("locked"))
+                    .agent(agent.socket.toString())
+                    .build();
+            assertRefused(address, Kind.CREDENTIALS).withMessageContaining("locked");
+
+            agent.add(directory.resolve("held"));
+            assertThat(run(address, "echo in").stdout()).isEqualTo("in\n");
+        }
+    }
+
     @Test
     void saysThatTheAgentIsNotThere() {
         assertRefused(

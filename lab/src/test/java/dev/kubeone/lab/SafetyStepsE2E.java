@@ -161,6 +161,20 @@ class SafetyStepsE2E {
 
     @Test
     @Order(6)
+    void aPodThatNothingStartsAgainIsNamedAndNotCountedAsMoved() {
+        kubectl("run by-hand --image=registry.k8s.io/pause:3.10.1 --overrides='{\"spec\": {\"nodeName\": \"" + node
+                + "\"}}'");
+        var inputs = new TreeMap<>(PATIENT);
+        inputs.putAll(Map.of("NODE", node, "UNMANAGED", "evict"));
+
+        assertThat(steps.run(new DrainNode(), node, inputs).message())
+                .startsWith("0 pods moved")
+                .endsWith("gone, with no controller to start them again: default/by-hand");
+        steps.run(new UncordonNode(), node, Map.of("NODE", node));
+    }
+
+    @Test
+    @Order(7)
     void noPodLeavesWhileTheNodeWithTheOthersIsDead() throws Exception {
         kubectl("delete poddisruptionbudget web");
         var inputs = new TreeMap<>(PATIENT);

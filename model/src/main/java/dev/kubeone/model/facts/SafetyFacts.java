@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * @param webhooksOnOneNode such webhooks that check the pods that serve them, all of which are on one node
  * @param kubeadmSettings names and flags that kubeadm's own configuration of the cluster has: "apiServer.extraArgs: v"
  * @param refusedPods what the API says against pods like those of the control plane in kube-system, or ""
- * @param forbiddenPods by node, pods that the drain policy does not let go: "drain.unmanaged: refuse keeps shop/debug, …"
+ * @param forbiddenPods by node, pods that the drain policy does not let go: "no controller would start shop/debug again, …"
  */
 public record SafetyFacts(
         List<BudgetFacts> budgets,

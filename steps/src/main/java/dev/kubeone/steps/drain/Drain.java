@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ public final class Drain {
     private final Set<String> moved = new LinkedHashSet<>();
     private final Set<String> deleted = new LinkedHashSet<>();
     private final Set<String> dropped = new HashSet<>();
+    private final Map<String, NodePod> lost = new LinkedHashMap<>();
     private boolean told;
     private int staying;
 
@@ -68,7 +70,7 @@ public final class Drain {
         var ladder = new Ladder(policy, cordon.since());
         var limit = Duration.ofSeconds(context.input().step().policy().timeoutSeconds());
         context.progress().await("node " + node + " to be empty", limit, () -> look(ladder));
-        var changed = !moved.isEmpty() || !deleted.isEmpty() || cordon.now();
+        var changed = anyLeft() || cordon.now();
         return new StepResult(changed, message(cordon), 0);
     }
 
@@ -111,6 +113,7 @@ public final class Drain {
             var before = refusals.get(pod.uid());
             if (forced) {
                 api.drains().delete(pod, false);
+                noteIfLost(pod);
                 deleted.add(pod.uid());
                 refusals.remove(pod.uid());
             } else if (before == null || due(before, pod, budgets, rung, now)) {
@@ -137,9 +140,17 @@ public final class Drain {
         var eviction = api.drains().evict(pod);
         if (eviction.granted()) {
             moved.add(pod.uid());
+            noteIfLost(pod);
             refusals.remove(pod.uid());
         } else {
             refusals.put(pod.uid(), new Refusal(eviction.why(), before == null ? now : before.since(), now));
+        }
+    }
+
+    private void noteIfLost(NodePod pod) {
+        if (PodsToMove.irreplaceable(pod)) {
+            lost.put(pod.uid(), pod);
+            moved.remove(pod.uid());
         }
     }
 
@@ -195,15 +206,22 @@ public final class Drain {
                         + context.input().step().id());
     }
 
+    private boolean anyLeft() {
+        return !moved.isEmpty() || !deleted.isEmpty() || !lost.isEmpty();
+    }
+
     private String message(Cordon cordon) {
         var parts = new StringBuilder();
-        parts.append(
-                moved.isEmpty() && deleted.isEmpty() ? "no pod had to move" : Count.of(moved.size(), "pod") + " moved");
+        parts.append(anyLeft() ? Count.of(moved.size(), "pod") + " moved" : "no pod had to move");
         if (!deleted.isEmpty()) {
             parts.append(", ").append(deleted.size()).append(" deleted past their budgets, forced by ");
             parts.append(policy.forcedBy());
         }
         parts.append(", ").append(staying).append(" stay with the node");
+        if (!lost.isEmpty()) {
+            parts.append("; gone, with no controller to start them again: ")
+                    .append(Obstacles.named(List.copyOf(lost.values())));
+        }
         parts.append(cordon.ours() ? "" : "; it was cordoned before and will stay so");
         return parts.toString();
     }

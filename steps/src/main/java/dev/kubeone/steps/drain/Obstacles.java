@@ -58,11 +58,10 @@ final class Obstacles {
         var withData = pods.stream().filter(pod -> !PodsToMove.unmanaged(pod)).toList();
         var parts = new ArrayList<String>();
         if (!unmanaged.isEmpty()) {
-            parts.add("drain.unmanaged: refuse keeps " + named(unmanaged)
-                    + ", which nothing would start again elsewhere");
+            parts.add("no controller would start " + named(unmanaged) + " again, and drain.unmanaged is refuse");
         }
         if (!withData.isEmpty()) {
-            parts.add("drain.emptyDir: refuse keeps " + named(withData) + " with data in emptyDir volumes");
+            parts.add(named(withData) + " would lose data in emptyDir volumes, and drain.emptyDir is refuse");
         }
         return parts;
     }

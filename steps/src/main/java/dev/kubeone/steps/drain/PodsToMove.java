@@ -53,6 +53,11 @@ record PodsToMove(List<NodePod> toAsk, List<NodePod> leaving, List<NodePod> forb
         return pod.namespace().equals("kube-system") && pod.name().startsWith(Probes.NAME);
     }
 
+    /** Whether somebody's work ends for good when it leaves. */
+    static boolean irreplaceable(NodePod pod) {
+        return unmanaged(pod) && !pod.finished() && !ours(pod);
+    }
+
     static boolean unmanaged(NodePod pod) {
         return pod.owner().isEmpty();
     }

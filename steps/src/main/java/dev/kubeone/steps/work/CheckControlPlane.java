@@ -2,6 +2,7 @@ package dev.kubeone.steps.work;
 
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.kubernetes.ClusterApi;
@@ -125,7 +126,9 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
         var first = new TreeMap<String, String>();
         progress.await("leaders at work", LIMIT, asking(context, inputs, api -> notLed(api, first)));
         return new StepResult(
-                false, "API, " + all + " etcd members and leaders are well, seen from " + names(witnesses), 0);
+                false,
+                "API, " + Count.of(all, "etcd member") + " and leaders are well, seen from " + names(witnesses),
+                0);
     }
 
     /**

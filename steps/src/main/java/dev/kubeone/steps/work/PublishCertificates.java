@@ -47,7 +47,7 @@ public final class PublishCertificates implements ClusterStep<PublishCertificate
         if (digest.equals(applied)) {
             return Optional.empty();
         }
-        return Need.of(this, Applied.differences("the certificates", applied, digest, List.of()))
+        return Need.of(this, Applied.differences("the CA bundle", applied, digest, List.of()))
                 .about(Subject.component(NAME))
                 .inputs(new Inputs(digest, certificates.content()))
                 .policy(300, 6, true)

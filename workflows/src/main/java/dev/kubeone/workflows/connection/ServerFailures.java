@@ -32,7 +32,9 @@ public final class ServerFailures {
             new Cure(
                     "CertificateExpired|CertificateNotYetValid",
                     "renew the server's certificate, or correct this machine's clock"),
-            new Cure("CertPath", "name the authority of the server's certificate in TEMPORAL_TLS_SERVER_CA_CERT_PATH"),
+            new Cure(
+                    "CertPath",
+                    "the server's certificate is not trusted: name its authority in TEMPORAL_TLS_SERVER_CA_CERT_PATH"),
             new Cure(
                     "SSL[A-Za-z]*Exception",
                     "check the client certificate: TEMPORAL_TLS_CLIENT_CERT_PATH, TEMPORAL_TLS_CLIENT_KEY_PATH"),

@@ -83,6 +83,7 @@ class OperatingSystemsE2E {
         cluster = new LabCluster(hosts, Map.of());
         workers = List.of(hosts.worker(1), hosts.worker(2), hosts.worker(3));
         hosts.onHost(hosts.controlPlane(1), UFW);
+        hosts.onHost(hosts.controlPlane(1), "sed -i '1i MaxSessions 1' /etc/ssh/sshd_config && systemctl restart ssh");
         hosts.onHost(hosts.worker(1), DOCKER);
         hosts.onHost(hosts.worker(2), OWN_RUNTIME);
         hosts.onHost(hosts.worker(3), "dnf -q -y install toolbox && firewall-cmd --state");

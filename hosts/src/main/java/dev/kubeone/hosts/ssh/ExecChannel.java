@@ -1,5 +1,6 @@
 package dev.kubeone.hosts.ssh;
 
+import dev.kubeone.hosts.HostException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -7,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHException;
+import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +17,9 @@ import org.slf4j.LoggerFactory;
 final class ExecChannel implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ExecChannel.class);
     private static final int SECONDS_UNTIL_EXIT_STATUS = 15;
+
+    /** So many in a row, while no session of ours runs, mean that the host grants none. */
+    private static final int REFUSALS = 10;
 
     private final SshConnection connection;
     private final Executor threads;
@@ -35,7 +40,15 @@ final class ExecChannel implements AutoCloseable {
         try {
             var channel = connection.opened(client -> exec(connection, threads, client, commandLine));
             opened = true;
+            connection.granted();
             return channel;
+        } catch (OpenFailException e) {
+            throw Failures.of(
+                    HostException.Kind.UNREACHABLE,
+                    connection.address(),
+                    Failures.where(connection.address()) + " lets us in and refuses every session.",
+                    "Set MaxSessions to 1 or more in its sshd_config; sshd's log on the host names other causes.",
+                    e);
         } catch (IOException e) {
             throw Failures.unreachable(connection.address(), "does not open a session", e);
         } finally {
@@ -55,12 +68,27 @@ final class ExecChannel implements AutoCloseable {
 
     private static ExecChannel exec(SshConnection connection, Executor threads, SSHClient client, String commandLine)
             throws IOException {
-        var session = client.startSession();
+        var session = session(connection, client);
         try {
             return new ExecChannel(connection, threads, session, session.exec(commandLine));
         } catch (IOException e) {
             threads.execute(() -> close(session));
             throw e;
+        }
+    }
+
+    /** A host may allow fewer sessions than usual (MaxSessions), and sshd counts one for a moment after it has ended. */
+    private static Session session(SshConnection connection, SSHClient client) throws IOException {
+        var refusals = 0;
+        while (true) {
+            try {
+                return client.startSession();
+            } catch (OpenFailException e) {
+                refusals = connection.awaitEndOfSession() ? 0 : refusals + 1;
+                if (refusals == REFUSALS) {
+                    throw e;
+                }
+            }
         }
     }
 

@@ -11,6 +11,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.transport.TransportException;
@@ -27,6 +29,8 @@ final class SshConnection implements AutoCloseable {
 
     private final Semaphore sessions = new Semaphore(SESSIONS, true);
 
+    private final AtomicInteger running = new AtomicInteger();
+    private final Semaphore ended = new Semaphore(0, true);
     private final Set<PortForward> tunnels = ConcurrentHashMap.newKeySet();
     private final HostAddress address;
     private final SshDialer dialer;
@@ -51,10 +55,33 @@ final class SshConnection implements AutoCloseable {
         return sessions;
     }
 
-    /** A session has ended. */
+    /** The host has granted a session. */
+    void granted() {
+        running.incrementAndGet();
+    }
+
+    /** A session that was granted has ended. */
     void released() {
         usedAtNanos = System.nanoTime();
+        running.decrementAndGet();
         sessions.release();
+        if (ended.hasQueuedThreads()) {
+            ended.release();
+        }
+    }
+
+    /**
+     * Waits for a session to end: a second at most, a tenth of it if none runs.
+     *
+     * @return whether there was one to wait for
+     */
+    boolean awaitEndOfSession() {
+        var any = running.get() > 0;
+        try {
+            return ended.tryAcquire(any ? 1000 : 100, TimeUnit.MILLISECONDS) || any;
+        } catch (InterruptedException e) {
+            throw Failures.interrupted(address, "waiting for a free session", e);
+        }
     }
 
     /** Closed together with this. */

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -252,6 +253,28 @@ class CommandIT extends SshTestBase {
         try (var other = SshServer.start(directory.resolve("two"), "AuthenticationMethods publickey,publickey")) {
             assertRefused(other.address(), Kind.AUTHENTICATION_REJECTED)
                     .withMessageContaining("does not let a key alone in");
+        }
+    }
+
+    @Test
+    void commandsTakeTurnsWhereAHostAllowsOneSession() throws Exception {
+        try (var other = SshServer.start(directory.resolve("one"), "MaxSessions 1")) {
+            var all = Stream.of("sleep 2", "sleep 2", "true", "true")
+                    .map(script -> CompletableFuture.supplyAsync(
+                            () -> run(other.address(), script), work -> new Thread(work).start()))
+                    .toList();
+
+            for (var each : all) {
+                assertThat(each.get(60, TimeUnit.SECONDS).exitCode()).isZero();
+            }
+        }
+    }
+
+    @Test
+    void saysThatAHostAllowsNoSession() throws Exception {
+        try (var other = SshServer.start(directory.resolve("none"), "MaxSessions 0")) {
+            assertRefused(other.address(), Kind.UNREACHABLE)
+                    .matches(failure -> failure.next().contains("MaxSessions"));
         }
     }
 }

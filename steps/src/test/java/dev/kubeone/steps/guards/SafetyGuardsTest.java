@@ -119,7 +119,9 @@ class SafetyGuardsTest {
                                 "webhook own.example.com of ValidatingWebhookConfiguration own (service own/hook) on node w-1"),
                         KubeadmSettings.of(EDITED_BY_HAND, KUBELET_EDITED_BY_HAND),
                         "pods \"kubeone-dry-run\" is forbidden: violates PodSecurity \"restricted:latest\": hostNetwork",
-                        Map.of("w-1", List.of("no controller would start shop/debug again"))),
+                        Map.of(
+                                "w-1",
+                                List.of("no controller would start shop/debug again, and drain.unmanaged is refuse"))),
                 Map.of("old.yaml", """
                         apiVersion: v1
                         kind: Namespace

@@ -159,11 +159,13 @@ class SafetyStepsE2E {
         kubectl("uncordon " + node);
     }
 
+    /** Its finalizer keeps no drain waiting. */
     @Test
     @Order(6)
     void aPodThatNothingStartsAgainIsNamedAndNotCountedAsMoved() {
-        kubectl("run by-hand --image=registry.k8s.io/pause:3.10.1 --overrides='{\"spec\": {\"nodeName\": \"" + node
-                + "\"}}'");
+        kubectl(
+                "run by-hand --image=registry.k8s.io/pause:3.10.1 --overrides='{\"metadata\": {\"finalizers\": [\"example.test/keep\"]}, \"spec\": {\"nodeName\": \""
+                        + node + "\"}}'");
         var inputs = new TreeMap<>(PATIENT);
         inputs.putAll(Map.of("NODE", node, "UNMANAGED", "evict"));
 

@@ -58,7 +58,6 @@ final class PodReading {
         var controller = Optional.ofNullable(meta.getOwnerReferences()).orElse(List.of()).stream()
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()))
                 .findFirst();
-        var phase = pod.getStatus().getPhase();
         return new NodePod(
                 meta.getNamespace(),
                 meta.getName(),
@@ -68,11 +67,17 @@ final class PodReading {
                 controller.map(OwnerReference::getKind).orElse(""),
                 nonNull(meta.getAnnotations()).containsKey(MIRROR),
                 pod.getSpec().getVolumes().stream().anyMatch(volume -> volume.getEmptyDir() != null),
-                "Succeeded".equals(phase) || "Failed".equals(phase),
+                finished(pod),
                 pod.getStatus().getConditions().stream()
                         .anyMatch(condition -> condition.getType().equals("Ready")
                                 && condition.getStatus().equals("True")),
                 instant(meta.getDeletionTimestamp()));
+    }
+
+    /** The kubelet reports a deleted pod's last phase first, and sets its grace period to 0 when it has unmounted its volumes. */
+    private static boolean finished(Pod pod) {
+        var grace = pod.getMetadata().getDeletionGracePeriodSeconds();
+        return ProbePods.ended(pod) && (grace == null || grace == 0);
     }
 
     /** A Deployment's ReplicaSet is called after it and its template; nobody thinks of pods as the ReplicaSet's. */

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.kubernetes.Budget;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is read of a PodDisruptionBudget, much of which the API server may leave out. */
 class PodReadingTest {
@@ -66,5 +69,26 @@ class PodReadingTest {
                         .build())
                 .endStatus()
                 .build());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, false", "0, true"})
+    void aDeletedPodIsFinishedWhenItsKubeletIsDoneWithIt(long grace, boolean finished) {
+        var pod = new PodBuilder()
+                .withNewMetadata()
+                .withNamespace("shop")
+                .withName("db-0")
+                .withUid("1")
+                .withDeletionTimestamp("2026-01-01T00:00:00Z")
+                .withDeletionGracePeriodSeconds(grace)
+                .endMetadata()
+                .withNewSpec()
+                .endSpec()
+                .withNewStatus()
+                .withPhase("Succeeded")
+                .endStatus()
+                .build();
+
+        assertThat(PodReading.pod(pod).finished()).isEqualTo(finished);
     }
 }

@@ -27,7 +27,7 @@ record PodsToMove(List<NodePod> toAsk, List<NodePod> leaving, List<NodePod> forb
             if (pod.mirror() || (pod.ownerKind().equals("DaemonSet") && !pod.finished())) {
                 staying++;
             } else if (pod.ending().isPresent()) {
-                // One whose containers have ended is there for a finalizer alone, which is its owner's affair.
+                // One that its kubelet is done with is there for a finalizer alone, which is its owner's affair.
                 if (!pod.finished()) {
                     leaving.add(pod);
                 }

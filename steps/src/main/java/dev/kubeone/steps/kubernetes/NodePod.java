@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param ownerKind kind of its controller, or ""
  * @param mirror it shows a static pod of the kubelet's
  * @param emptyDir it holds data that are lost with it
- * @param finished it runs no more
+ * @param finished it runs no more and, if it is being deleted, its kubelet is done with it
  * @param goneBy when it should have ended, or null if nobody has asked it to
  */
 public record NodePod(

@@ -38,7 +38,7 @@ public final class Drain {
     private final DrainPolicy policy;
     private final boolean forcedNow;
     private final Map<String, Refusal> refusals = new HashMap<>();
-    private final Set<String> moved = new LinkedHashSet<>();
+    private final Set<String> evicted = new LinkedHashSet<>();
     private final Set<String> deleted = new LinkedHashSet<>();
     private final Set<String> dropped = new HashSet<>();
     private final Map<String, NodePod> lost = new LinkedHashMap<>();
@@ -70,7 +70,7 @@ public final class Drain {
         var ladder = new Ladder(policy, cordon.since());
         var limit = Duration.ofSeconds(context.input().step().policy().timeoutSeconds());
         context.progress().await("node " + node + " to be empty", limit, () -> look(ladder));
-        var changed = anyLeft() || cordon.now();
+        var changed = !evicted.isEmpty() || !deleted.isEmpty() || cordon.now();
         return new StepResult(changed, message(cordon), 0);
     }
 
@@ -139,7 +139,7 @@ public final class Drain {
     private void evict(ClusterApi api, NodePod pod, @Nullable Refusal before, Instant now) {
         var eviction = api.drains().evict(pod);
         if (eviction.granted()) {
-            moved.add(pod.uid());
+            evicted.add(pod.uid());
             noteIfLost(pod);
             refusals.remove(pod.uid());
         } else {
@@ -150,7 +150,6 @@ public final class Drain {
     private void noteIfLost(NodePod pod) {
         if (PodsToMove.irreplaceable(pod)) {
             lost.put(pod.uid(), pod);
-            moved.remove(pod.uid());
         }
     }
 
@@ -206,13 +205,10 @@ public final class Drain {
                         + context.input().step().id());
     }
 
-    private boolean anyLeft() {
-        return !moved.isEmpty() || !deleted.isEmpty() || !lost.isEmpty();
-    }
-
     private String message(Cordon cordon) {
         var parts = new StringBuilder();
-        parts.append(anyLeft() ? Count.of(moved.size(), "pod") + " moved" : "no pod had to move");
+        var moved = (int) evicted.stream().filter(uid -> !lost.containsKey(uid)).count();
+        parts.append(evicted.isEmpty() && deleted.isEmpty() ? "no pod had to move" : Count.of(moved, "pod") + " moved");
         if (!deleted.isEmpty()) {
             parts.append(", ").append(deleted.size()).append(" deleted past their budgets, forced by ");
             parts.append(policy.forcedBy());

@@ -1,4 +1,5 @@
 {{- $network := .Config.ClusterNetwork }}
+{{- $dualStack := contains "IPv6" $network.IPFamily }}
 {{- $calico := list "projectcalico.org" "crd.projectcalico.org" | toJson }}
 apiVersion: v1
 kind: ServiceAccount
@@ -24,6 +25,8 @@ rules:
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
   - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [list, watch]}
   - {apiGroups: [policy.networking.k8s.io], resources: [clusternetworkpolicies], verbs: [list, watch]}
+  # Felix lists these even where KubeVirt is not installed, and stays unready while the API server responds "forbidden".
+  - {apiGroups: [kubevirt.io], resources: [virtualmachineinstancemigrations], verbs: [get, list, watch]}
   - apiGroups: {{ $calico }}
     resources:
       - bgpconfigurations
@@ -33,6 +36,8 @@ rules:
       - caliconodestatuses
       - clusterinformations
       - felixconfigurations
+      - globalbgpconfigs
+      - globalfelixconfigs
       - globalnetworkpolicies
       - globalnetworksets
       - hostendpoints
@@ -47,7 +52,9 @@ rules:
       - tiers
     verbs: [get, list, watch]
   - {apiGroups: {{ $calico }}, resources: [tiers], verbs: [create]}
-  - {apiGroups: {{ $calico }}, resources: [bgpconfigurations, clusterinformations, felixconfigurations, ippools], verbs: [create, update]}
+  - apiGroups: {{ $calico }}
+    resources: [bgpconfigurations, bgppeers, clusterinformations, felixconfigurations, ippools]
+    verbs: [create, update]
   - {apiGroups: {{ $calico }}, resources: [caliconodestatuses], verbs: [update]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -70,9 +77,13 @@ metadata: {name: calico-kube-controllers}
 rules:
   - {apiGroups: [""], resources: [nodes, pods, namespaces], verbs: [get, list, watch]}
   - {apiGroups: [""], resources: [services, services/status], verbs: [get, list, watch, update]}
+  - {apiGroups: [apps], resources: [daemonsets, deployments], verbs: [get, list, watch]}
+  - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [get, list, watch]}
+  - {apiGroups: [kubevirt.io], resources: [virtualmachineinstances, virtualmachines], verbs: [get, list, watch]}
+  - {apiGroups: [crd.projectcalico.org], resources: ["*"], verbs: [get, list, watch]}
   - {apiGroups: {{ $calico }}, resources: [ippools, ipreservations], verbs: [list, watch]}
   - apiGroups: {{ $calico }}
-    resources: [blockaffinities, hostendpoints, ipamblocks, ipamconfigs, ipamhandles, tiers]
+    resources: [blockaffinities, hostendpoints, ipamblocks, ipamconfigs, ipamconfigurations, ipamhandles, tiers]
     verbs: [get, list, watch, create, update, delete]
   - apiGroups: {{ $calico }}
     resources: [clusterinformations, kubecontrollersconfigurations, kubecontrollersconfigurations/status]
@@ -123,7 +134,11 @@ data:
           "mtu": __CNI_MTU__,
           "log_level": "info",
           "log_file_path": "/var/log/calico/cni/cni.log",
+          {{- if $dualStack }}
+          "ipam": {"type": "host-local", "ranges": [[{"subnet": "usePodCidr"}], [{"subnet": "usePodCidrIPv6"}]]},
+          {{- else }}
           "ipam": {"type": "host-local", "subnet": "usePodCidr"},
+          {{- end }}
           "policy": {"type": "k8s"},
           "kubernetes": {"kubeconfig": "__KUBECONFIG_FILEPATH__"}
         },
@@ -131,7 +146,11 @@ data:
       ]
     }
   net-conf.json: |
+    {{- if $dualStack }}
+    {"Network": "{{ $network.PodSubnet }}", "EnableIPv6": true, "IPv6Network": "{{ $network.PodSubnetIPv6 }}", "Backend": {"Type": "vxlan"}}
+    {{- else }}
     {"Network": "{{ $network.PodSubnet }}", "Backend": {"Type": "vxlan"}}
+    {{- end }}
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -186,7 +205,11 @@ spec:
             - {name: FELIX_DEFAULTENDPOINTTOHOSTACTION, value: ACCEPT}
             - {name: FELIX_IPTABLESBACKEND, value: "{{ .Params.iptablesBackend | default "Auto" }}"}
             - {name: FELIX_IPTABLESREFRESHINTERVAL, value: "60"}
-            - {name: FELIX_IPV6SUPPORT, value: "false"}
+            - {name: FELIX_IPV6SUPPORT, value: "{{ $dualStack }}"}
+            {{- if $dualStack }}
+            - {name: IP6, value: autodetect}
+            - {name: CALICO_IPV6POOL_CIDR, value: "{{ $network.PodSubnetIPv6 }}"}
+            {{- end }}
             - {name: FELIX_HEALTHENABLED, value: "true"}
           securityContext: {privileged: true}
           resources:
@@ -269,7 +292,7 @@ spec:
           image: "{{ .Images.controllers }}"
           env:
             - {name: DATASTORE_TYPE, value: kubernetes}
-            - {name: ENABLED_CONTROLLERS, value: node}
+            - {name: ENABLED_CONTROLLERS, value: "node,loadbalancer"}
           securityContext: {runAsNonRoot: true}
           livenessProbe:
             exec: {command: [/usr/bin/check-status, -l]}

@@ -5,6 +5,7 @@ kubeone: cni-canal
 title: deploy the pod network Canal
 gives: a pod network with network policies
 wanted: clusterNetwork.cni.canal
+enforcesNetworkPolicies: true
 namespace: kube-system
 ready: [DaemonSet/canal, Deployment/calico-kube-controllers]
 images:

@@ -6,6 +6,7 @@ kubeone: cni-cilium
 title: deploy the pod network Cilium
 gives: a pod network with network policies, on eBPF
 wanted: clusterNetwork.cni.cilium
+enforcesNetworkPolicies: true
 namespace: kube-system
 ready: [DaemonSet/cilium, DaemonSet/cilium-envoy, Deployment/cilium-operator]
 images:

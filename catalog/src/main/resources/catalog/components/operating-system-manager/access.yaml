@@ -84,7 +84,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: operating-system-manager, namespace: default}
 rules:
-  - {apiGroups: [""], resources: [endpoints], resourceNames: [kubernetes], verbs: [get]}
+  # The API server's address, where cluster-info cannot be read.
+  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, watch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
  * @param after components that are applied before it where they are wanted too
  * @param needs components that are applied before it, and wanted because it is
  * @param reads what its pods read of what the operator gives for the provider; a change of that restarts them
+ * @param enforcesNetworkPolicies whether it is a pod network that enforces NetworkPolicy objects
  * @param namespace where it runs
  * @param ready kind and name of what must be available in its namespace for it to be ready: "DaemonSet/flannel"
  * @param images by the names that its templates use
@@ -32,6 +33,7 @@ public record Component(
         List<String> after,
         List<String> needs,
         List<CloudInput> reads,
+        boolean enforcesNetworkPolicies,
         String namespace,
         List<String> ready,
         Map<String, VersionedImage> images,

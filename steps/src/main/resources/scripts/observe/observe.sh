@@ -240,6 +240,8 @@ foreign_things
 
 # ---- what the host reaches, all at once
 if [[ ! -e $kubernetes/kubelet.conf ]]; then ask_endpoint & fi
+# The same lookup as "hostname -f", which minimal images lack.
+if [[ -z $node ]]; then say machine.fqdn "$(timeout 3 getent ahosts "$hostname" | awk 'NR == 1 {print $3}' || true)" & fi
 if [[ $kubelet != "$WANTED" ]] && command -v curl >/dev/null; then ask_sources & fi
 wait
 if [[ $kubelet != "$WANTED" || ! -e $kubernetes/kubelet.conf ]]; then

@@ -52,6 +52,8 @@ final class Observation {
         say("machine.freeDiskMb", "40000");
         say("machine.swap", model.swap());
         say("machine.hostname", model.hostname());
+        // Only AWS names nodes after the FQDN, so this is an EC2 resource name.
+        say("machine.fqdn", "i-" + uuid("instance").replace("-", "").substring(0, 17) + ".ec2.internal");
         say("machine.machineId", uuid("machine").replace("-", ""));
         say("machine.bootId", uuid("boot " + host.reboots()));
         say("machine.kernel", "6.1.0-simulated");

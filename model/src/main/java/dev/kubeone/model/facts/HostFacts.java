@@ -96,6 +96,8 @@ public record HostFacts(
      * @param freeDiskMb free space under /var in MiB
      * @param swap whether any swap is on
      * @param clockSkewMs host's clock minus the worker's, in milliseconds
+     * @param fqdn the canonical name that {@code hostname} resolves to; "" if it could not be resolved, and for a host whose
+     *     kubelet certificate already names its node
      * @param bootId changes with each boot
      * @param root whether commands can run as root
      * @param listeningPorts TCP ports that something listens on, among those a cluster needs
@@ -111,6 +113,7 @@ public record HostFacts(
             boolean swap,
             long clockSkewMs,
             String hostname,
+            String fqdn,
             String machineId,
             String bootId,
             String kernel,
@@ -120,9 +123,11 @@ public record HostFacts(
             List<String> modules,
             Map<String, String> sysctl) {
         public static final Machine UNKNOWN =
-                new Machine("", 0, 0, 0, false, 0, "", "", "", "", 0, false, List.of(), List.of(), Map.of());
+                new Machine("", 0, 0, 0, false, 0, "", "", "", "", "", 0, false, List.of(), List.of(), Map.of());
 
         public Machine {
+            // Absent from facts in older histories.
+            fqdn = fqdn == null ? "" : fqdn;
             listeningPorts = List.copyOf(listeningPorts);
             modules = List.copyOf(modules);
             sysctl = Collections.unmodifiableMap(new TreeMap<>(sysctl));

@@ -60,6 +60,7 @@ final class HostFactsParser {
                 .swap(flag("machine.swap"))
                 .clockSkewMs(skew)
                 .hostname(text("machine.hostname"))
+                .fqdn(text("machine.fqdn"))
                 .machineId(text("machine.machineId"))
                 .bootId(text("machine.bootId"))
                 .kernel(text("machine.kernel"))

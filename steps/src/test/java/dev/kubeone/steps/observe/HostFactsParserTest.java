@@ -14,6 +14,7 @@ class HostFactsParserTest {
                 machine.cpus=2
                 machine.memoryMb=4000
                 machine.root=true
+                machine.fqdn=cp-1.example.com
                 machine.listening=6443
                 machine.listening=10250
                 sysctl.net.ipv4.ip_forward=1
@@ -26,6 +27,7 @@ class HostFactsParserTest {
         assertThat(facts.machine().sysctl()).containsEntry("net.ipv4.ip_forward", "1");
         assertThat(facts.files()).containsEntry("/etc/a", "b=c");
         assertThat(facts.unreachableSources()).containsExactly("https://example.com");
+        assertThat(facts.machine().fqdn()).isEqualTo("cp-1.example.com");
         assertThat(facts.machine().root()).isTrue();
         assertThat(facts.machine().swap()).isFalse();
     }

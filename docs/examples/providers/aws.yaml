@@ -12,26 +12,24 @@ cloudProvider:
 apiEndpoint:
   host: k8s.example.com
 
+# Hosts have no hostname here: each node is named after its instance's private DNS name, by which AWS' cloud controller
+# manager finds it. If the VPC has a custom DHCP domain, set hostname to the private DNS name or the instance ID.
 controlPlane:
   hosts:
     - &access
       publicAddress: 203.0.113.11
       privateAddress: 192.168.0.11
-      hostname: cp-1
       sshUsername: ops
       sshPrivateKeyFile: ~/.ssh/id_ed25519
     - <<: *access
       publicAddress: 203.0.113.12
       privateAddress: 192.168.0.12
-      hostname: cp-2
     - <<: *access
       publicAddress: 203.0.113.13
       privateAddress: 192.168.0.13
-      hostname: cp-3
 
 staticWorkers:
   hosts:
     - <<: *access
       publicAddress: 203.0.113.21
       privateAddress: 192.168.0.21
-      hostname: worker-1

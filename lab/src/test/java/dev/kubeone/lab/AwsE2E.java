@@ -46,14 +46,10 @@ class AwsE2E {
         for (var host : List.of(cluster.hosts().controlPlane(1), cluster.hosts().worker(1))) {
             var address = cluster.hosts().onHost(host, "hostname -i").strip();
             addresses.add(address);
-            text = text.replace("hostname: " + host + "\n", "hostname: " + nameOf(address) + "\n");
-            // AWS gives instances their names. There is no metadata service here, and nothing may look for one
-            // elsewhere.
-            cluster.hosts()
-                    .onHost(
-                            host,
-                            "hostnamectl set-hostname " + nameOf(address)
-                                    + "; ip route add unreachable 169.254.169.254/32");
+            text = text.replace("      hostname: " + host + "\n", "");
+            nameLikeAnUbuntuInstance(host, address);
+            // There is no metadata service here, and nothing may look for one elsewhere.
+            cluster.hosts().onHost(host, "ip route add unreachable 169.254.169.254/32");
         }
         api = addresses.get(0).replaceFirst("\\d+$", "1");
         manifest = cluster.write("aws", text.replace("  none: {}\n", cloud(startAws(addresses))) + """
@@ -62,6 +58,16 @@ class AwsE2E {
                 machineController: {deploy: false}
                 operatingSystemManager: {deploy: false}
                 """);
+    }
+
+    /** The kernel has the short name, and only the resolver knows the private DNS name. */
+    private static void nameLikeAnUbuntuInstance(String host, String address) {
+        var fqdn = nameOf(address);
+        var hostname = fqdn.substring(0, fqdn.indexOf('.'));
+        cluster.hosts()
+                .onHost(
+                        host,
+                        "hostnamectl set-hostname %s; echo '%s %s %1$s' >>/etc/hosts".formatted(hostname, address, fqdn));
     }
 
     /** @return network and subnet */
@@ -142,6 +148,7 @@ class AwsE2E {
                 .hasSize(2)
                 .allMatch(line -> line.matches("aws:///us-east-1a/i-\\w+ .*us-east-1a"))
                 .noneMatch(line -> line.contains("uninitialized"));
+        assertThat(kubectl("get nodes -o name").lines()).allMatch(node -> node.matches("node/ip-.*[.]ec2[.]internal"));
         assertThat(plan().output()).contains("othing to do");
     }
 

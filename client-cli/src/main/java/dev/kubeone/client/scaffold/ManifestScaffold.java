@@ -72,6 +72,12 @@ final class ManifestScaffold {
                   hostname: worker-1
             """;
 
+    private static final String AWS_NODE_NAMES = """
+
+            # Hosts have no hostname here: each node is named after its instance's private DNS name, by which AWS' cloud controller
+            # manager finds it. If the VPC has a custom DHCP domain, set hostname to the private DNS name or the instance ID.
+            """;
+
     private static final String FROM_TERRAFORM = """
 
             # Hosts, API endpoint and worker sets come from Terraform: give -t . to every command.
@@ -92,7 +98,11 @@ final class ManifestScaffold {
         var block = wish.provider().equals("kubevirt") ? "{infraNamespace: tenant-a}" : "{}";
         var head = HEAD.formatted(
                 wish.terraform() ? " -t ." : "", wish.cluster(), wish.version(), wish.provider(), block, config);
-        return head + (wish.terraform() ? FROM_TERRAFORM : HOSTS);
+        return head + (wish.terraform() ? FROM_TERRAFORM : hosts(wish.provider()));
+    }
+
+    private static String hosts(String provider) {
+        return provider.equals("aws") ? HOSTS.replaceAll(" +hostname: .*\n", "") + AWS_NODE_NAMES : HOSTS;
     }
 
     /** What is wrong with the wish, in the words of the manifest that would be written. */

@@ -84,6 +84,18 @@ final class InitTest {
     }
 
     @Test
+    void nodesOnAwsAreLeftToTheirPrivateDnsNames() {
+        assertThat(run("", "init", "--provider", "aws", "aws")).isZero();
+        assertThat(run("", "init", "--provider", "hetzner", "hetzner")).isZero();
+
+        assertThat(folder.resolve("aws/kubeone.yaml"))
+                .content()
+                .contains("private DNS name")
+                .doesNotContain("hostname:");
+        assertThat(folder.resolve("hetzner/kubeone.yaml")).content().contains("hostname: cp-1");
+    }
+
+    @Test
     void nothingIsOverwrittenAndNothingIsWrittenThen() throws IOException {
         Files.createDirectory(folder.resolve("new"));
         Files.writeString(folder.resolve("new/variables.tf"), "mine");

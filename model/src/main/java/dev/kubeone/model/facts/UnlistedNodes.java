@@ -82,7 +82,7 @@ public final class UnlistedNodes {
         var name = host.hostname().isEmpty()
                 ? facts.host(host.displayName())
                         .filter(HostFacts::reachable)
-                        .map(seen -> seen.machine().hostname())
+                        .map(seen -> DefaultNodeName.of(manifest.cloudProvider(), seen, facts.api()))
                         .orElse("")
                 : host.hostname();
         return name.toLowerCase(Locale.ROOT);

@@ -122,6 +122,7 @@ public final class Guards {
                 new SourcesReachable(),
                 new SshForwarding(),
                 new NodeIdentity(),
+                new AwsNodeNames(),
                 new MovedNodes(),
                 new PortsOpen(),
                 new EndpointAddress(),

@@ -3,6 +3,7 @@ package dev.kubeone.steps.planning;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.DefaultNodeName;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.UnlistedNodes;
 import dev.kubeone.model.failure.Failure;
@@ -209,8 +210,9 @@ public final class ClusterView {
     private HostView view(HostConfig host, Role role) {
         var seen = facts.host(host.displayName()).orElseGet(() -> notLookedAt(host));
         var family = catalog.familyOf(seen.os().id()).orElse(null);
-        var view = new HostView(host, seen, role, family, null);
-        return new HostView(host, seen, role, family, node(view.nodeName()));
+        var defaultName = DefaultNodeName.of(manifest().cloudProvider(), seen, facts.api());
+        var view = new HostView(host, seen, role, family, defaultName, null);
+        return new HostView(host, seen, role, family, defaultName, node(view.nodeName()));
     }
 
     private @Nullable NodeFacts node(String name) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * One host as planning sees it: what is wanted of it beside what it is.
  *
  * @param family its family of operating systems; null where it is not supported, which a guard reports
+ * @param defaultNodeName the name of its Node if the manifest has no {@code hostname} for it
  * @param node its Node object, or null
  */
 public record HostView(
@@ -22,6 +23,7 @@ public record HostView(
         HostFacts facts,
         Role role,
         @Nullable OsFamily family,
+        String defaultNodeName,
         @Nullable NodeFacts node) {
 
     public String name() {
@@ -29,7 +31,7 @@ public record HostView(
     }
 
     HostView with(NodeFacts other) {
-        return new HostView(config, facts, role, family, other);
+        return new HostView(config, facts, role, family, defaultNodeName, other);
     }
 
     /** Only a {@linkplain #supported supported} host has one. */
@@ -47,8 +49,7 @@ public record HostView(
         if (!facts.cluster().nodeName().isEmpty()) {
             return facts.cluster().nodeName();
         }
-        var name = config.hostname().isEmpty() ? facts.machine().hostname() : config.hostname();
-        return name.toLowerCase(Locale.ROOT);
+        return config.hostname().isEmpty() ? defaultNodeName : config.hostname().toLowerCase(Locale.ROOT);
     }
 
     public boolean controlPlane() {

@@ -1,5 +1,9 @@
 package dev.kubeone.catalog.releases;
 
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+
 /**
  * A minor release of Kubernetes.
  *
@@ -8,15 +12,37 @@ package dev.kubeone.catalog.releases;
  *     release goes to it
  * @param supportedUntil the last day on which Kubernetes corrects faults in it: {@code 2026-10-27}
  * @param kubeadmApi apiVersion of kubeadm's configuration: {@code kubeadm.k8s.io/v1beta4}
- * @param pause tag of the pause image
- * @param etcd tag of the etcd image
- * @param coreDns tag of the CoreDNS image
+ * @param imageTags in ascending order of patch versions; not empty
  */
 public record KubernetesRelease(
-        String minor,
-        String newest,
-        String supportedUntil,
-        String kubeadmApi,
-        String pause,
-        String etcd,
-        String coreDns) {}
+        String minor, String newest, String supportedUntil, String kubeadmApi, List<ImageTags> imageTags) {
+
+    public KubernetesRelease {
+        imageTags = List.copyOf(imageTags);
+    }
+
+    public boolean supportedOn(LocalDate day) {
+        return !day.isAfter(LocalDate.parse(supportedUntil));
+    }
+
+    /** The image tags of a version of this release, or those of the nearest patch version whose tags are known. */
+    public ImageTags imageTagsOf(String version) {
+        return imageTags.stream()
+                .min(Comparator.comparingInt(tags -> tags.distanceTo(patch(version))))
+                .orElseThrow();
+    }
+
+    /** Whether {@link #imageTagsOf} returns the tags of this very version. */
+    public boolean knowsImageTagsOf(String version) {
+        return imageTagsOf(version).distanceTo(patch(version)) == 0;
+    }
+
+    /** The tag of the etcd image of the {@link #newest} patch version. */
+    public String etcd() {
+        return imageTagsOf(newest).etcd();
+    }
+
+    private static int patch(String version) {
+        return Integer.parseInt(version.substring(version.lastIndexOf('.') + 1));
+    }
+}

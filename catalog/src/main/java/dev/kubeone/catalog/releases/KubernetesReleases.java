@@ -7,9 +7,10 @@ import java.util.Optional;
  * The releases of Kubernetes that can be installed.
  *
  * @param programs what is installed beside them
+ * @param machineSupport which of them the bundled machine controllers support
  * @param releases oldest first
  */
-public record KubernetesReleases(Programs programs, List<KubernetesRelease> releases) {
+public record KubernetesReleases(Programs programs, MachineSupport machineSupport, List<KubernetesRelease> releases) {
     /** Where Kubernetes publishes its images. */
     public static final String REGISTRY = "registry.k8s.io";
 
@@ -27,12 +28,22 @@ public record KubernetesReleases(Programs programs, List<KubernetesRelease> rele
         String plain = version.startsWith("v") ? version.substring(1) : version;
         return releases.stream()
                 .filter(release -> plain.startsWith(release.minor() + ".")
-                        && plain.substring(release.minor().length() + 1).matches("[0-9]+"))
+                        && plain.substring(release.minor().length() + 1).matches("[0-9]{1,9}"))
                 .findFirst();
     }
 
     public boolean supports(String version) {
         return of(version).isPresent();
+    }
+
+    /** The version of new clusters and of examples: the newest that every bundled component supports. */
+    public String defaultVersion() {
+        return releases.get(minors().indexOf(machineSupport.newestMinor())).newest();
+    }
+
+    /** Whether the bundled machine-controller and operating-system-manager support the release. */
+    public boolean machinesSupport(KubernetesRelease release) {
+        return releases.indexOf(release) <= minors().indexOf(machineSupport.newestMinor());
     }
 
     /** {@code 1.33}, {@code 1.34}, … */
@@ -56,7 +67,7 @@ public record KubernetesReleases(Programs programs, List<KubernetesRelease> rele
      */
     public String pauseImage(String version, String registry) {
         return (registry.isEmpty() ? REGISTRY : registry) + "/pause:"
-                + known(version).pause();
+                + known(version).imageTagsOf(version).pause();
     }
 
     /** The same from Kubernetes' own registry. */

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
             "",
             "Example:",
             "  kubeone-client mirror-images registry.example.com/kubernetes -m kubeone.yaml",
-            "  kubeone-client mirror-images registry.example.com --kubernetes-version 1.34.4 --dry-run"
+            "  kubeone-client mirror-images registry.example.com --kubernetes-version 1.36.3 --dry-run"
         })
 final class MirrorImagesCommand implements Callable<Integer> {
     private static final int MOST_AT_ONCE = 50;
@@ -99,7 +99,9 @@ final class MirrorImagesCommand implements Callable<Integer> {
 
     private List<ImageCopy> copies() {
         if (version.isEmpty()) {
-            return ImagesOfManifest.copies(manifest.read(root.around()), registry);
+            var file = manifest.read(root.around());
+            warnOfUnknownTags(file.manifest().versions().kubernetes());
+            return ImagesOfManifest.copies(file, registry);
         }
         var given = spec.commandLine().getParseResult();
         if (given.hasMatchedOption("-m") || given.hasMatchedOption("-t")) {
@@ -107,9 +109,15 @@ final class MirrorImagesCommand implements Callable<Integer> {
                     spec.commandLine(), "--kubernetes-version takes the place of a manifest: give one of the two");
         }
         try {
+            warnOfUnknownTags(version);
             return ClusterImages.copiesOfVersion(version, registry);
         } catch (IllegalArgumentException unknown) {
             throw new ParameterException(spec.commandLine(), "--kubernetes-version: " + unknown.getMessage(), unknown);
         }
+    }
+
+    private void warnOfUnknownTags(String kubernetes) {
+        ClusterImages.unknownTagsWarning(kubernetes)
+                .ifPresent(warning -> root.around().err().println("warning: " + warning));
     }
 }

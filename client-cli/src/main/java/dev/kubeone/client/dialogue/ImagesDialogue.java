@@ -1,8 +1,8 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.images.ClusterImage;
 import dev.kubeone.model.images.ClusterImage.Part;
+import dev.kubeone.model.images.ClusterImages;
 import java.util.List;
 
 /** Lists the images of a cluster. */
@@ -28,11 +28,7 @@ public final class ImagesDialogue {
     public int run(List<ClusterImage> images, String version, Filter filter, List<String> warnings) {
         var err = screen.around().err();
         warnings.forEach(warning -> err.println("warning: " + warning));
-        var known = KubernetesReleases.bundled().of(version).orElseThrow().newest();
-        if (!known.equals(version.startsWith("v") ? version.substring(1) : version)) {
-            err.println("warning: the tags of etcd and CoreDNS are those of " + known
-                    + "; another patch version may want others, which its kubeadm knows: kubeadm config images list");
-        }
+        ClusterImages.unknownTagsWarning(version).ifPresent(warning -> err.println("warning: " + warning));
         var listed = images.stream().filter(image -> filter.takes(image.part())).toList();
         screen.answer(listed, listed.stream().map(ClusterImage::image).toList());
         return 0;

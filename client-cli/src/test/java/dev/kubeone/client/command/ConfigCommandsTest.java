@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What asks no server. */
 final class ConfigCommandsTest {
@@ -297,11 +299,42 @@ final class ConfigCommandsTest {
     }
 
     @Test
+    void theEtcdOfThePatchVersionIsMirrored() throws IOException {
+        write("kubeone.yaml", CommandCase.MANIFEST.replace("1.34.4", "1.33.4"));
+
+        assertThat(run("mirror-images", "reg.example.com", "--dry-run")).isZero();
+
+        assertThat(out())
+                .contains("registry.k8s.io/etcd:3.5.21-0 -> reg.example.com/etcd:3.5.21-0\n")
+                .doesNotContain("3.5.24-0");
+        assertThat(err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "config images list",
+                "config images list --kubernetes-version v1.34.99",
+                "mirror-images reg.example.com --dry-run",
+                "mirror-images reg.example.com --dry-run --kubernetes-version 1.34.99 -o json"
+            })
+    void unknownImageTagsGetAWarning(String command) throws IOException {
+        write("kubeone.yaml", CommandCase.MANIFEST.replace("1.34.4", "1.34.99"));
+
+        assertThat(run(command.split(" ", -1))).isZero();
+
+        assertThat(out()).contains("registry.k8s.io/etcd:3.6.5-0").doesNotContain("warning");
+        assertThat(err())
+                .startsWith("warning: the etcd, CoreDNS and pause tags of Kubernetes 1.34.99 are unknown")
+                .endsWith("kubeadm config images list --kubernetes-version v1.34.99\n");
+    }
+
+    @Test
     void imagesOfAVersionNeedNoManifest() {
         assertThat(run("config", "images", "list", "--kubernetes-version", "1.33.2"))
                 .isZero();
-        assertThat(out()).contains("registry.k8s.io/kube-proxy:v1.33.2\n", "registry.k8s.io/etcd:3.5.24-0\n");
-        assertThat(err()).contains("those of 1.33.13");
+        assertThat(out()).contains("registry.k8s.io/kube-proxy:v1.33.2\n", "registry.k8s.io/etcd:3.5.21-0\n");
+        assertThat(err()).isEmpty();
         forget();
         assertThat(run("config", "images", "list", "--kubernetes-version", "1.2.3"))
                 .isEqualTo(2);

@@ -2,13 +2,16 @@ package dev.kubeone.model.images;
 
 import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.components.ComponentCatalog;
+import dev.kubeone.catalog.releases.KubernetesRelease;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.images.ClusterImage.Part;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.rules.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Which images a cluster is made of, before any host is asked. */
@@ -39,6 +42,20 @@ public final class ClusterImages {
         return once(Stream.concat(
                 base(version, "").stream(),
                 ComponentCatalog.bundled().components().stream().flatMap(component -> images(component, version, ""))));
+    }
+
+    /**
+     * A warning if the catalog lacks the image tags of this patch version, so that the lists use those of another one.
+     *
+     * @throws IllegalArgumentException if the version is not supported
+     */
+    public static Optional<String> unknownTagsWarning(String version) {
+        var plain = KubernetesVersion.trimmed(version);
+        return release(version).knowsImageTagsOf(version)
+                ? Optional.empty()
+                : Optional.of("the etcd, CoreDNS and pause tags of Kubernetes " + plain
+                        + " are unknown, so those of the nearest known patch version are used. Compare them with the"
+                        + " output of kubeadm " + plain + ": kubeadm config images list --kubernetes-version v" + plain);
     }
 
     /** Each image where it is named first: a component may have one of Kubernetes' own. */
@@ -74,19 +91,23 @@ public final class ClusterImages {
 
     /** What kubeadm asks for: with a registry of one's own it leaves out the folder that CoreDNS has in Kubernetes' own. */
     private static List<ClusterImage> base(String version, String registry) {
-        var plain = version.startsWith("v") ? version.substring(1) : version;
-        var release = RELEASES.of(plain)
-                .orElseThrow(() -> new IllegalArgumentException("Kubernetes " + version + " is not supported"));
+        var plain = KubernetesVersion.trimmed(version);
+        var tags = release(version).imageTagsOf(version);
         var from = registry.isEmpty() ? KubernetesReleases.REGISTRY : registry;
         var dns = registry.isEmpty() ? "/coredns/coredns:" : "/coredns:";
         return Stream.concat(
                         OF_KUBERNETES.stream().map(name -> from + "/" + name + ":v" + plain),
                         Stream.of(
-                                from + dns + release.coreDns(),
-                                from + "/pause:" + release.pause(),
-                                from + "/etcd:" + release.etcd()))
+                                from + dns + tags.coreDns(),
+                                from + "/pause:" + tags.pause(),
+                                from + "/etcd:" + tags.etcd()))
                 .map(image -> new ClusterImage(image, Part.base))
                 .toList();
+    }
+
+    private static KubernetesRelease release(String version) {
+        return RELEASES.of(version)
+                .orElseThrow(() -> new IllegalArgumentException("Kubernetes " + version + " is not supported"));
     }
 
     private static Stream<ClusterImage> images(Component component, String version, String registry) {

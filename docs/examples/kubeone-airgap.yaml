@@ -4,7 +4,7 @@ kind: KubeOneCluster
 name: airgap
 
 versions:
-  kubernetes: 1.34.4
+  kubernetes: 1.36.3
 
 cloudProvider:
   none: {}
@@ -25,7 +25,7 @@ packageSources:
   cniPlugins:
     baseURL: https://mirror.example.com/cni-plugins
 
-# All images come from here: registry.example.com:5000/kube-apiserver:v1.34.4 and so on.
+# All images come from here: registry.example.com:5000/kube-apiserver:v1.36.3 and so on.
 registryConfiguration:
   overwriteRegistry: registry.example.com:5000
 

@@ -4,7 +4,7 @@ kind: KubeOneCluster
 name: minimal
 
 versions:
-  kubernetes: 1.34.4
+  kubernetes: 1.36.3
 
 cloudProvider:
   none: {}

@@ -35,7 +35,7 @@ final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--kubernetes-version",
             paramLabel = "VERSION",
-            description = "Version of Kubernetes; default the newest that is known.")
+            description = "Version of Kubernetes; default the newest that machine-controller supports.")
     private Optional<String> version;
 
     @Option(

@@ -1,5 +1,6 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.dialogue.ReleaseWarnings;
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
 import dev.kubeone.client.manifest.ManifestFile;
@@ -52,6 +53,8 @@ abstract class StartRunCommand implements Callable<Integer> {
         check();
         var file = manifest.load(root.around());
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
+        ReleaseWarnings.of(kind, file.manifest(), root.around().clock())
+                .forEach(warning -> root.around().err().println("warning: " + warning));
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
             return carryOut(dialogue, screen, manifest.sealed(file, server, root.around()), server);
         }

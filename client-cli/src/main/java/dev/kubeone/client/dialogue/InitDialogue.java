@@ -51,7 +51,7 @@ public final class InitDialogue {
                                 "--provider is missing, and there is nobody to ask",
                                 "name one of " + String.join(", ", CloudProvider.NAMES))),
                 said.cluster().orElse(CLUSTER),
-                plain(said.version().orElseGet(InitDialogue::newest)),
+                plain(said.version().orElseGet(InitDialogue::defaultVersion)),
                 said.terraform().orElse(false));
     }
 
@@ -60,9 +60,9 @@ public final class InitDialogue {
         var provider =
                 said.provider().orElseGet(() -> right("Provider (" + providers + ")", "none", InitDialogue::provider));
         var cluster =
-                said.cluster().orElseGet(() -> right("Name of the cluster", CLUSTER, name -> with(name, newest())));
+                said.cluster().orElseGet(() -> right("Name of the cluster", CLUSTER, name -> with(name, defaultVersion())));
         var version = said.version()
-                .orElseGet(() -> right("Version of Kubernetes", newest(), text -> with(CLUSTER, plain(text))));
+                .orElseGet(() -> right("Version of Kubernetes", defaultVersion(), text -> with(CLUSTER, plain(text))));
         var terraform = said.terraform()
                 .orElseGet(() -> Scaffold.offersTerraform(provider)
                         && right("Make the hosts with Terraform (yes, no)", "no", InitDialogue::yesOrNo)
@@ -71,7 +71,7 @@ public final class InitDialogue {
     }
 
     private static List<String> provider(String name) {
-        return Scaffold.problems(new Wish(name, CLUSTER, newest(), false));
+        return Scaffold.problems(new Wish(name, CLUSTER, defaultVersion(), false));
     }
 
     private static List<String> with(String cluster, String version) {
@@ -123,9 +123,8 @@ public final class InitDialogue {
                         "  kubeone-client validate && kubeone-client plan");
     }
 
-    private static String newest() {
-        var releases = KubernetesReleases.bundled().releases();
-        return releases.get(releases.size() - 1).newest();
+    private static String defaultVersion() {
+        return KubernetesReleases.bundled().defaultVersion();
     }
 
     private static String plain(String version) {

@@ -13,6 +13,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunStatus;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ public final class PlanDialogue {
         var reference = runs.start(kind, request);
         var run = runs.run(reference);
         var look = follow(server, run).until(status -> status.state().waitsForPerson());
-        var plan = run.plan();
+        var plan = run.plan().map(planned -> withReleaseWarnings(planned, request));
         if (look.status().isEmpty() || plan.isEmpty()) {
             throw noPlan(request.manifest().name(), look.status().map(RunStatus::failure), look.silence());
         }
@@ -69,6 +70,12 @@ public final class PlanDialogue {
             return FailureKind.DRIFT.exitCode();
         }
         return plan.get().blockers().isEmpty() ? 0 : blocked(look.status().get());
+    }
+
+    private Plan withReleaseWarnings(Plan plan, RunRequest request) {
+        var warnings = new ArrayList<>(plan.warnings());
+        warnings.addAll(ReleaseWarnings.of(kind, request.manifest(), screen.around().clock()));
+        return plan.toBuilder().warnings(warnings).build();
     }
 
     private String atWork(RunDescription run) {

@@ -3,6 +3,7 @@ package dev.kubeone.client.dialogue;
 import dev.kubeone.client.manifest.ManifestSource;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.MissingPodNetwork;
+import dev.kubeone.model.manifest.ReleaseSupport;
 import dev.kubeone.model.manifest.gaps.Gaps;
 import dev.kubeone.model.manifest.reading.Problem;
 import dev.kubeone.model.manifest.reading.Reading;
@@ -42,11 +43,13 @@ public final class ValidateDialogue {
     }
 
     /** What a plan would say of fields that are not carried out yet is said here too. */
-    private static List<String> warnings(String file, Reading reading) {
+    private List<String> warnings(String file, Reading reading) {
         var warnings = new ArrayList<>(reading.warnings());
         if (reading.good()) {
             Gaps.askedBy(reading.manifest()).forEach(gap -> warnings.add(file + ": " + gap.sentence()));
             MissingPodNetwork.warning(reading.manifest()).ifPresent(warning -> warnings.add(file + ": " + warning));
+            ReleaseSupport.warnings(reading.manifest(), screen.around().clock())
+                    .forEach(warning -> warnings.add(file + ": " + warning));
         }
         return warnings;
     }

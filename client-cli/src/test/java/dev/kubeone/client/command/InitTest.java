@@ -3,6 +3,7 @@ package dev.kubeone.client.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.client.console.Surroundings;
 import dev.kubeone.model.manifest.CloudProvider;
 import java.io.BufferedReader;
@@ -81,6 +82,15 @@ final class InitTest {
         assertThat(run("", "validate", "-m", "new/kubeone.yaml", "-t", "tf.json"))
                 .as(err())
                 .isZero();
+    }
+
+    @Test
+    void theDefaultVersionIsOneThatMachineControllerSupports() {
+        assertThat(run("", "init", "--provider", "hetzner")).isZero();
+
+        assertThat(folder.resolve("kubeone.yaml"))
+                .content()
+                .contains("kubernetes: " + KubernetesReleases.bundled().defaultVersion() + "\n");
     }
 
     @Test

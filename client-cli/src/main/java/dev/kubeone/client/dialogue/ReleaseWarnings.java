@@ -1,0 +1,19 @@
+package dev.kubeone.client.dialogue;
+
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.ReleaseSupport;
+import dev.kubeone.model.plan.RunKind;
+import java.time.Clock;
+import java.util.List;
+
+/** Warnings about an unsupported Kubernetes release, for the runs that can install one. */
+public final class ReleaseWarnings {
+    private ReleaseWarnings() {}
+
+    public static List<String> of(RunKind kind, KubeOneCluster manifest, Clock clock) {
+        return switch (kind) {
+            case INSTALL, UPGRADE, APPLY -> ReleaseSupport.warnings(manifest, clock);
+            default -> List.of();
+        };
+    }
+}

@@ -66,7 +66,8 @@ public final class Rules {
             new ForceNeedsName(),
             new ThroughSupportedReleases(),
             new DistinctGates(),
-            new ProbesOfApiServer());
+            new ProbesOfApiServer(),
+            new ServiceDomainOfMachines());
 
     private Rules() {}
 

@@ -1,0 +1,23 @@
+apiVersion: kubeone.k8c.io/v1beta2
+kind: KubeOneCluster
+name: demo
+versions:
+  kubernetes: 1.36.3
+cloudProvider:
+  aws: {}
+clusterNetwork:
+  serviceDomainName: corp.example
+controlPlane:
+  hosts:
+    - publicAddress: 203.0.113.11
+dynamicWorkers:
+  - name: implicit
+    replicas: 1
+  - name: custom
+    replicas: 1
+    providerSpec:
+      annotations: {k8c.io/operating-system-profile: osp-corp}
+  - name: explicit
+    replicas: 1
+    providerSpec:
+      annotations: {k8c.io/operating-system-profile: osp-ubuntu}

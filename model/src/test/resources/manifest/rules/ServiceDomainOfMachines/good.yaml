@@ -1,0 +1,15 @@
+apiVersion: kubeone.k8c.io/v1beta2
+kind: KubeOneCluster
+name: demo
+versions:
+  kubernetes: 1.36.3
+cloudProvider:
+  aws: {}
+clusterNetwork:
+  serviceDomainName: cluster.local
+controlPlane:
+  hosts:
+    - publicAddress: 203.0.113.11
+dynamicWorkers:
+  - name: pool
+    replicas: 1

@@ -17,6 +17,10 @@ provider "google" {
 locals {
   zones = data.google_compute_zones.available.names
   tag   = "${var.cluster_name}-node"
+
+  # For Services of type LoadBalancer, the cloud controller manager needs a tag on each instance that is a prefix of the
+  # instance's name.
+  instance_tags = [local.tag, var.cluster_name]
 }
 
 data "google_compute_zones" "available" {
@@ -81,7 +85,7 @@ resource "google_compute_instance" "control_plane" {
   name         = "${var.cluster_name}-cp-${count.index + 1}"
   machine_type = var.control_plane_type
   zone         = local.zones[count.index % length(local.zones)]
-  tags         = [local.tag]
+  tags         = local.instance_tags
 
   boot_disk {
     initialize_params {
@@ -116,10 +120,11 @@ resource "google_compute_address" "api" {
   region = var.region
 }
 
+# A member of the pool sends requests for the API's address to itself, so it cannot join the cluster through that address.
 resource "google_compute_target_pool" "api" {
   name      = "${var.cluster_name}-api"
   region    = var.region
-  instances = google_compute_instance.control_plane[*].self_link
+  instances = slice(google_compute_instance.control_plane[*].self_link, 0, min(var.api_pool_size, var.control_plane_count))
 }
 
 resource "google_compute_forwarding_rule" "api" {

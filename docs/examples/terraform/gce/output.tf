@@ -49,7 +49,7 @@ output "kubeone_workers" {
           preemptible           = false
           multizone             = true
           regional              = false
-          tags                  = [local.tag]
+          tags                  = local.instance_tags
         }
       }
     }

@@ -19,6 +19,17 @@ variable "control_plane_count" {
   }
 }
 
+variable "api_pool_size" {
+  description = "Number of control planes behind the API's load balancer: 1 for the install, then control_plane_count"
+  type        = number
+  default     = 1
+
+  validation {
+    condition     = var.api_pool_size >= 1
+    error_message = "The pool needs at least one control plane."
+  }
+}
+
 variable "ssh_public_key_file" {
   description = "Public key that the hosts accept"
   type        = string

@@ -81,11 +81,11 @@ variable "network_zone" {
 variable "control_plane_type" {
   description = "Server type of control planes"
   type        = string
-  default     = "cx32"
+  default     = "cx23"
 }
 
 variable "worker_type" {
   description = "Server type of workers"
   type        = string
-  default     = "cx32"
+  default     = "cx23"
 }

@@ -111,7 +111,7 @@ final class NodeSetFields {
             .like("ubuntu");
     static final Field<Map<String, Object>> CLOUD_PROVIDER_SPEC = Field.of(
                     "cloudProviderSpec", Kinds.FREE, "What the provider is told, in its own words.")
-            .like("{serverType: cx32, image: ubuntu-24.04}");
+            .like("{serverType: cx23, image: ubuntu-24.04}");
 
     static final Shape<NodeSet> SHAPE = Kinds.shape(
             "node set",

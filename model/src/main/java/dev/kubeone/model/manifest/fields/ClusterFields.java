@@ -4,6 +4,7 @@ import static dev.kubeone.model.manifest.fields.Kinds.flag;
 import static dev.kubeone.model.manifest.fields.Kinds.text;
 import static dev.kubeone.model.manifest.fields.Kinds.texts;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.manifest.CertificateAuthority;
@@ -111,14 +112,14 @@ public final class ClusterFields {
 
     static final Field<String> KUBERNETES = text("kubernetes", TextCheck.VERSION, "The Kubernetes version wanted.")
             .must()
-            .like("1.34.4");
+            .like(KubernetesReleases.bundled().defaultVersion());
     static final Field<Versions> VERSIONS = Field.of(
                     "versions",
                     Kinds.shape(
                             "versions", v -> new Versions(KubernetesVersion.trimmed(v.get(KUBERNETES))), KUBERNETES),
                     "Versions to install.")
             .must()
-            .like("{kubernetes: 1.34.4}");
+            .like("{kubernetes: " + KubernetesReleases.bundled().defaultVersion() + "}");
 
     static final Field<ContainerRuntime> CONTAINER_RUNTIME =
             Field.of("containerRuntime", ContainerRuntimeFields.SHAPE, "The container runtime.");

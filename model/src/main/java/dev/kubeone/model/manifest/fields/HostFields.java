@@ -84,7 +84,7 @@ final class HostFields {
                     "bastionPrivateKeyFile", TextCheck.ANY, "Private key for the bastion, when it is another one.")
             .like("~/.ssh/bastion");
     static final Field<String> HOSTNAME = text("hostname", TextCheck.HOSTNAME, "Name of the host's node.")
-            .orDerived("what the host calls itself")
+            .orDerived("the host's own name; on AWS its fully qualified name")
             .like("cp-1");
     static final Field<Boolean> IS_LEADER = Field.of(
                     "isLeader", Kinds.SWITCH, "The control plane that is initialised first.")

@@ -67,7 +67,8 @@ class AwsE2E {
         cluster.hosts()
                 .onHost(
                         host,
-                        "hostnamectl set-hostname %s; echo '%s %s %1$s' >>/etc/hosts".formatted(hostname, address, fqdn));
+                        "hostnamectl set-hostname %s; echo '%s %s %1$s' >>/etc/hosts"
+                                .formatted(hostname, address, fqdn));
     }
 
     /** @return network and subnet */

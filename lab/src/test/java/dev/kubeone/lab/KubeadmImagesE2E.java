@@ -32,7 +32,13 @@ class KubeadmImagesE2E {
     @MethodSource("versions")
     void theBaseImagesAreThoseThatKubeadmPulls(String version) {
         var pulled = Program.run(
-                        Map.of(), kubeadm(version).toString(), "config", "images", "list", "--kubernetes-version", version)
+                        Map.of(),
+                        kubeadm(version).toString(),
+                        "config",
+                        "images",
+                        "list",
+                        "--kubernetes-version",
+                        version)
                 .mustSucceed()
                 .output()
                 .lines()

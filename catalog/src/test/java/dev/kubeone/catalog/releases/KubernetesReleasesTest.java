@@ -54,7 +54,9 @@ class KubernetesReleasesTest {
                 assertThat(tags.firstPatch()).as(release.minor()).isBetween(previous + 1, tags.lastPatch());
                 previous = tags.lastPatch();
             }
-            assertThat(release.knowsImageTagsOf(release.newest())).as(release.minor()).isTrue();
+            assertThat(release.knowsImageTagsOf(release.newest()))
+                    .as(release.minor())
+                    .isTrue();
         }
     }
 

@@ -59,8 +59,8 @@ public final class InitDialogue {
         var providers = String.join(", ", CloudProvider.NAMES);
         var provider =
                 said.provider().orElseGet(() -> right("Provider (" + providers + ")", "none", InitDialogue::provider));
-        var cluster =
-                said.cluster().orElseGet(() -> right("Name of the cluster", CLUSTER, name -> with(name, defaultVersion())));
+        var cluster = said.cluster()
+                .orElseGet(() -> right("Name of the cluster", CLUSTER, name -> with(name, defaultVersion())));
         var version = said.version()
                 .orElseGet(() -> right("Version of Kubernetes", defaultVersion(), text -> with(CLUSTER, plain(text))));
         var terraform = said.terraform()

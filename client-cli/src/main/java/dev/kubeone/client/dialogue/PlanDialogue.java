@@ -74,7 +74,8 @@ public final class PlanDialogue {
 
     private Plan withReleaseWarnings(Plan plan, RunRequest request) {
         var warnings = new ArrayList<>(plan.warnings());
-        warnings.addAll(ReleaseWarnings.of(kind, request.manifest(), screen.around().clock()));
+        warnings.addAll(
+                ReleaseWarnings.of(kind, request.manifest(), screen.around().clock()));
         return plan.toBuilder().warnings(warnings).build();
     }
 

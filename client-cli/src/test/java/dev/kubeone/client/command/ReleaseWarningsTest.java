@@ -56,7 +56,8 @@ final class ReleaseWarningsTest extends CommandCase {
     void aReleaseThatIsTooNewForMachineControllerGetsAWarning(String command) throws IOException {
         environment.put("HCLOUD_TOKEN", "token");
         Files.writeString(
-                folder.resolve("kubeone.yaml"), MANIFEST.replace("1.34.4", "1.37.2").replace("none: {}", "hetzner: {}"));
+                folder.resolve("kubeone.yaml"),
+                MANIFEST.replace("1.34.4", "1.37.2").replace("none: {}", "hetzner: {}"));
 
         assertThat(runAt(SUPPORTED, command)).isZero();
 

@@ -55,7 +55,8 @@ public final class ClusterImages {
                 ? Optional.empty()
                 : Optional.of("the etcd, CoreDNS and pause tags of Kubernetes " + plain
                         + " are unknown, so those of the nearest known patch version are used. Compare them with the"
-                        + " output of kubeadm " + plain + ": kubeadm config images list --kubernetes-version v" + plain);
+                        + " output of kubeadm " + plain + ": kubeadm config images list --kubernetes-version v"
+                        + plain);
     }
 
     /** Each image where it is named first: a component may have one of Kubernetes' own. */

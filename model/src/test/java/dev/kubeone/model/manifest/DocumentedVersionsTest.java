@@ -46,9 +46,11 @@ class DocumentedVersionsTest {
     private static void assertSupported(String text) {
         var versions = VERSION.matcher(text).results().map(found -> found.group(1));
 
-        assertThat(versions).isNotEmpty().allSatisfy(version -> assertThat(RELEASES.of(version))
-                .get()
-                .matches(release -> release.supportedOn(REVIEWED_ON), "supported on " + REVIEWED_ON)
-                .matches(RELEASES::machinesSupport, "supported by machine-controller"));
+        assertThat(versions)
+                .isNotEmpty()
+                .allSatisfy(version -> assertThat(RELEASES.of(version))
+                        .get()
+                        .matches(release -> release.supportedOn(REVIEWED_ON), "supported on " + REVIEWED_ON)
+                        .matches(RELEASES::machinesSupport, "supported by machine-controller"));
     }
 }

@@ -20,8 +20,11 @@ class ProviderConstraintsTest {
     @Test
     void noDocumentOrdersARetiredHetznerServerType() throws IOException {
         try (var files = Files.walk(DOCS)) {
-            for (var file : files.filter(path -> path.toString().matches(".*[.](md|yaml|json|tf|tfvars)")).toList()) {
-                assertThat(found(RETIRED_HETZNER_TYPE, Files.readString(file))).as(file.toString()).isEmpty();
+            for (var file : files.filter(path -> path.toString().matches(".*[.](md|yaml|json|tf|tfvars)"))
+                    .toList()) {
+                assertThat(found(RETIRED_HETZNER_TYPE, Files.readString(file)))
+                        .as(file.toString())
+                        .isEmpty();
             }
         }
         assertThat(found(RETIRED_HETZNER_TYPE, ManifestExample.full())).isEmpty();
@@ -35,7 +38,8 @@ class ProviderConstraintsTest {
                 .asString()
                 .startsWith("slice(google_compute_instance.control_plane[*].self_link, 0, min(var.api_pool_size,");
         assertThat(gce("variables.tf")).containsPattern("variable \"api_pool_size\" \\{[^}]*default += 1\\n");
-        assertThat(gce("README.md")).containsSubsequence("kubeone-client apply", "api_pool_size = 3", "terraform apply");
+        assertThat(gce("README.md"))
+                .containsSubsequence("kubeone-client apply", "api_pool_size = 3", "terraform apply");
     }
 
     /** See {@code computeHostTags} in kubernetes/cloud-provider-gcp. */

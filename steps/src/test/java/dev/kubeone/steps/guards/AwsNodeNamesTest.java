@@ -38,7 +38,8 @@ class AwsNodeNamesTest {
         assertThat(plan.blockers()).isEmpty();
         assertThat(plan.steps().filter(step -> step.name().equals("KubeadmInit")))
                 .singleElement()
-                .satisfies(step -> assertThat(step.inputs().get("KUBEADM_CONFIG")).contains(FQDN));
+                .satisfies(
+                        step -> assertThat(step.inputs().get("KUBEADM_CONFIG")).contains(FQDN));
     }
 
     @Test
@@ -110,7 +111,8 @@ class AwsNodeNamesTest {
 
     @Test
     void anInstalledNodeKeepsTheNameInItsCertificate() {
-        var host = Example.with(instance(FQDN), MEMBER.toBuilder().nodeName(SHORT).build());
+        var host =
+                Example.with(instance(FQDN), MEMBER.toBuilder().nodeName(SHORT).build());
         var view = view(manifest("aws", ""), host, ApiFacts.NONE);
 
         assertThat(nodeName(view)).isEqualTo(SHORT);

@@ -175,7 +175,15 @@ class NodesThatPeopleTouchedTest {
         var worker = host(view, "w-1", touched);
         var config = withoutLabels(worker.config());
         return new SetNodeMetadata()
-                .needed(view, new HostView(config, worker.facts(), worker.role(), worker.family(), worker.defaultNodeName(), worker.node()))
+                .needed(
+                        view,
+                        new HostView(
+                                config,
+                                worker.facts(),
+                                worker.role(),
+                                worker.family(),
+                                worker.defaultNodeName(),
+                                worker.node()))
                 .map(PlannedStep::reason)
                 .orElse("");
     }
@@ -189,6 +197,12 @@ class NodesThatPeopleTouchedTest {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return new HostView(host.config(), host.facts(), host.role(), host.family(), host.defaultNodeName(), touched.apply(host.node()));
+        return new HostView(
+                host.config(),
+                host.facts(),
+                host.role(),
+                host.family(),
+                host.defaultNodeName(),
+                touched.apply(host.node()));
     }
 }

@@ -7,11 +7,13 @@ import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.snapshots.SnapshotFolder;
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProviderBuilder;
+import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.DynamicWorker;
 import dev.kubeone.model.manifest.DynamicWorker.ProviderSpec;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -100,6 +102,28 @@ class MachinesOnSimulatedHostsTest {
         assertThat(kubelets()).hasSize(6).containsOnly("1.33.13");
         assertThat(said).anyMatch(line -> line.contains("0 of 3 machines at v1.33.13, waiting for machine pool-a-1: "));
         assertThat(ids(plan(RunKind.APPLY, manifest, ALL))).isEmpty();
+    }
+
+    @Test
+    void aClusterOnAwsNeedsNoHostnamesAndKeepsItsNodeNames() {
+        var usual = ExampleCluster.named("demo", KubernetesReleases.bundled().defaultVersion(), 0);
+        var unnamed = usual.controlPlane().hosts().stream()
+                .map(host -> host.toBuilder().hostname("").build())
+                .toList();
+        var aws = with(usual, 1, "pool-a").toBuilder()
+                .cloudProvider(CloudProviderBuilder.builder()
+                        .aws(new CloudProvider.Plain())
+                        .build())
+                .controlPlane(ControlPlane.of(unnamed))
+                .build();
+
+        carryOut(plan(RunKind.INSTALL, aws, ALL), aws);
+
+        assertThat(new SimulatedClusterApi(world, "demo").facts().nodes())
+                .filteredOn(node -> node.controlPlane())
+                .hasSize(3)
+                .allMatch(node -> node.name().endsWith(".ec2.internal"));
+        assertThat(ids(plan(RunKind.APPLY, aws, ALL))).isEmpty();
     }
 
     @Test

@@ -3,12 +3,14 @@ package dev.kubeone.client.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.client.Samples;
 import dev.kubeone.client.console.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +20,11 @@ final class ReleaseWarningsTest extends CommandCase {
     private static final String SUPPORTED = "2026-10-01T12:00:00Z";
     private static final String UNSUPPORTED = "2026-11-01T12:00:00Z";
     private static final String WARNING = "Kubernetes 1.34 reached its end of support on 2026-10-27";
+
+    @BeforeEach
+    void scriptPlan() {
+        cluster.plans(Samples.plan());
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"validate", "plan", "plan --upgrade"})
@@ -39,6 +46,8 @@ final class ReleaseWarningsTest extends CommandCase {
 
     @Test
     void aRunWarnsAndContinues() {
+        cluster.plans(Samples.plan(), Samples.plan(), Samples.nothingToDo());
+
         assertThat(runAt(UNSUPPORTED, "start-install -y")).isZero();
 
         assertThat(err()).containsOnlyOnce("warning: " + WARNING);

@@ -46,7 +46,8 @@ final class ReleaseWarningsTest extends CommandCase {
 
     @Test
     void aRunWarnsAndContinues() {
-        cluster.plans(Samples.plan(), Samples.plan(), Samples.nothingToDo());
+        // After the first plan: the one that is approved, and the final check.
+        cluster.plans(Samples.plan(), Samples.nothingToDo());
 
         assertThat(runAt(UNSUPPORTED, "start-install -y")).isZero();
 

@@ -38,6 +38,8 @@ metadata:
   labels: {component: cloud-controller-manager}
 spec:
   replicas: 1
+  # Pods listen on host ports, so the old pod must stop before the new one can start on the same node.
+  strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
   selector:
     matchLabels: {component: cloud-controller-manager, tier: control-plane}
   template:

@@ -1,4 +1,8 @@
 {{- $given := .Config.CloudProvider.CloudConfig }}
+{{- $tags := .Params.NODE_TAGS | default "" | nospace | splitList "," | compact }}
+{{- if and $given $tags }}
+{{- fail "the parameter NODE_TAGS of ccm-gcp has no effect with cloudProvider.cloudConfig; set node-tags in cloudConfig instead" }}
+{{- end }}
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: cloud-controller-manager, namespace: kube-system}
@@ -56,8 +60,11 @@ data:
   cloud-config: |
     [global]
     regional = true
-    multi-zone = true
+    multizone = true
     token-url = "nil"
+    {{- range $tags }}
+    node-tags = {{ . | quote }}
+    {{- end }}
 {{- end }}
 ---
 apiVersion: apps/v1
@@ -72,6 +79,10 @@ spec:
   template:
     metadata:
       labels: {component: cloud-controller-manager, tier: control-plane, k8s-app: gce-cloud-controller-manager}
+      {{- with $tags }}
+      # The controller reads its configuration only at startup.
+      annotations: {kubeone.io/configuration: "{{ toJson . | sha256sum | trunc 16 }}"}
+      {{- end }}
     spec:
       serviceAccountName: cloud-controller-manager
       priorityClassName: system-cluster-critical

@@ -27,6 +27,8 @@ kind: Deployment
 metadata: {name: hcloud-cloud-controller-manager, namespace: kube-system}
 spec:
   replicas: 1
+  # Pods listen on host ports, so the old pod must stop before the new one can start on the same node.
+  strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
   revisionHistoryLimit: 2
   selector:
     matchLabels: {app.kubernetes.io/instance: hccm, app.kubernetes.io/name: hcloud-cloud-controller-manager}

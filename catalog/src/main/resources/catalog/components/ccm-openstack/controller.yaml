@@ -67,8 +67,15 @@ spec:
           volumeMounts:
             - {name: cloud-config, mountPath: /etc/config, readOnly: true}
             - {name: ca-certs, mountPath: /etc/ssl/certs, readOnly: true}
+            # The host's /etc/ssl/certs links into the first on the RHEL family, and into the second on Flatcar.
+            - {name: pki, mountPath: /etc/pki, readOnly: true}
+            - {name: shared-ca-certs, mountPath: /usr/share/ca-certificates, readOnly: true}
       volumes:
         - name: cloud-config
           secret: {secretName: cloud-config}
         - name: ca-certs
           hostPath: {path: /etc/ssl/certs, type: DirectoryOrCreate}
+        - name: pki
+          hostPath: {path: /etc/pki, type: DirectoryOrCreate}
+        - name: shared-ca-certs
+          hostPath: {path: /usr/share/ca-certificates, type: DirectoryOrCreate}

@@ -105,7 +105,13 @@ spec:
           image: "{{ $image }}"
           command: [cilium-agent]
           args: [--config-dir=/tmp/cilium/config-map]
-          env: {{ $env | toJson }}
+          env:
+            {{- range $env }}
+            - {{ . | toJson }}
+            {{- end }}
+            # Agents back off from an overloaded API server, for 1 to 120 seconds.
+            - {name: KUBE_CLIENT_BACKOFF_BASE, value: "1"}
+            - {name: KUBE_CLIENT_BACKOFF_DURATION, value: "120"}
           ports:
             - {name: health, containerPort: 9879, hostPort: 9879, protocol: TCP}
             {{- if $cilium.EnableHubble }}

@@ -7,6 +7,7 @@ spec:
     spec:
       serviceAccountName: hubble-generate-certs
       restartPolicy: OnFailure
+      tolerations: [{key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}]
       securityContext: {seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: certgen
@@ -83,7 +84,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: hubble-ui}
 rules:
-  - {apiGroups: [""], resources: [endpoints, namespaces, nodes, pods, services], verbs: [get, list, watch]}
+  - {apiGroups: [""], resources: [componentstatuses, endpoints, namespaces, nodes, pods, services], verbs: [get, list, watch]}
   - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [get, list, watch]}
   - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get, list, watch]}
   - {apiGroups: [cilium.io], resources: ["*"], verbs: [get, list, watch]}
@@ -149,6 +150,7 @@ spec:
       terminationGracePeriodSeconds: 1
       securityContext: {fsGroup: 65532, seccompProfile: {type: RuntimeDefault}}
       nodeSelector: {kubernetes.io/os: linux}
+      tolerations: [{key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}]
       containers:
         - name: hubble-relay
           image: "{{ .Images.relay }}"
@@ -234,6 +236,7 @@ spec:
       serviceAccountName: hubble-ui
       securityContext: {fsGroup: 1001, runAsUser: 1001, runAsGroup: 1001}
       nodeSelector: {kubernetes.io/os: linux}
+      tolerations: [{key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}]
       containers:
         - name: frontend
           image: "{{ .Images.interface }}"

@@ -109,6 +109,8 @@ spec:
             - --default-fstype=ext4
             - --worker-threads=100
             - --retry-interval-max=30m
+            - --kube-api-qps=20
+            - --kube-api-burst=100
           resources: {requests: {cpu: 10m, memory: 20Mi}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
@@ -120,6 +122,8 @@ spec:
             - --leader-election=true
             - --worker-threads=100
             - --retry-interval-max=5m
+            - --kube-api-qps=20
+            - --kube-api-burst=100
           resources: {requests: {cpu: 10m, memory: 20Mi}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
@@ -131,6 +135,8 @@ spec:
             - --extra-create-metadata
             - --worker-threads=100
             - --retry-interval-max=30m
+            - --kube-api-qps=20
+            - --kube-api-burst=100
           resources: {requests: {cpu: 10m, memory: 20Mi}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
@@ -142,6 +148,10 @@ spec:
             - --handle-volume-inuse-error=false
             - --leader-election=true
             - --retry-interval-max=30m
+            - --extra-modify-metadata
+            - --workers=100
+            - --kube-api-qps=20
+            - --kube-api-burst=100
           resources: {requests: {cpu: 10m, memory: 20Mi}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
@@ -149,6 +159,7 @@ spec:
           image: "{{ .Images.liveness }}"
           args:
             - --csi-address=/csi/csi.sock
+            - --probe-timeout=60s
           resources: {requests: {cpu: 10m, memory: 20Mi}}
           volumeMounts:
             - {name: socket, mountPath: /csi}

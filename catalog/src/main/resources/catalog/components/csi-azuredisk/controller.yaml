@@ -46,7 +46,9 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {name: csi-azuredisk-controller, namespace: kube-system}
 spec:
-  replicas: 2
+  replicas: {{ len .Config.ControlPlane.Hosts | min 2 }}
+  # Pods listen on host ports, so the old pod must stop before the new one can start on the same node.
+  strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
   selector: {matchLabels: {app: csi-azuredisk-controller}}
   template:
     metadata: {labels: {app: csi-azuredisk-controller}}
@@ -58,6 +60,10 @@ spec:
         - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
         - {key: CriticalAddonsOnly, operator: Exists}
       hostNetwork: true
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: csi-azuredisk-controller}}}
       securityContext: {seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: azuredisk
@@ -92,6 +98,8 @@ spec:
             - --extra-create-metadata=true
             - --strict-topology=true
             - --retry-interval-max=30m
+            - --kube-api-qps=50
+            - --kube-api-burst=100
           resources: {requests: {cpu: 10m, memory: 20Mi}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
@@ -115,6 +123,7 @@ spec:
             - --timeout=1200s
             - --extra-create-metadata=true
             - --retry-interval-max=30m
+            - --worker-threads=250
           resources: {requests: {cpu: 10m, memory: 20Mi}}
           volumeMounts:
             - {name: socket, mountPath: /csi}

@@ -46,7 +46,9 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {name: csi-azurefile-controllermanager, namespace: kube-system}
 spec:
-  replicas: 2
+  replicas: {{ len .Config.ControlPlane.Hosts | min 2 }}
+  # Pods listen on host ports, so the old pod must stop before the new one can start on the same node.
+  strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
   selector:
     matchLabels:
       app: csi-azurefile-controllermanager
@@ -66,6 +68,10 @@ spec:
         - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
         - {key: CriticalAddonsOnly, operator: Exists}
       hostNetwork: true
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: csi-azurefile-controllermanager}}}
       securityContext: {seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: azurefile
@@ -78,6 +84,11 @@ spec:
             - --cloud-config-secret-name=cloud-config
             - --cloud-config-secret-namespace=kube-system
             - --allow-empty-cloud-config=true
+          # Limits for azcopy, which copies a share when a volume is cloned or restored.
+          env:
+            - {name: AZCOPY_BUFFER_GB, value: "1"}
+            - {name: AZCOPY_CONCURRENCY_VALUE, value: "10"}
+            - {name: AZCOPY_CONCURRENT_FILES, value: "20"}
           livenessProbe:
             httpGet: {host: localhost, path: /healthz, port: 29612}
             initialDelaySeconds: 30
@@ -96,6 +107,8 @@ spec:
             - --timeout=1200s
             - --extra-create-metadata=true
             - --retry-interval-max=30m
+            - --kube-api-qps=50
+            - --kube-api-burst=100
           resources: {requests: {cpu: 10m, memory: 20Mi}}
           volumeMounts:
             - {name: socket, mountPath: /csi}

@@ -46,6 +46,8 @@ kind: Deployment
 metadata: {name: csi-gce-pd-controller, namespace: kube-system}
 spec:
   replicas: 1
+  # Pods listen on host ports, so the old pod must stop before the new one can start on the same node.
+  strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
   selector: {matchLabels: {app: gcp-compute-persistent-disk-csi-driver}}
   template:
     metadata: {labels: {app: gcp-compute-persistent-disk-csi-driver}}
@@ -64,6 +66,8 @@ spec:
             - --v=5
             - --endpoint=unix:/csi/csi.sock
             - --run-node-service=false
+            - --supports-dynamic-iops-provisioning=hyperdisk-balanced,hyperdisk-extreme
+            - --supports-dynamic-throughput-provisioning=hyperdisk-balanced,hyperdisk-throughput,hyperdisk-ml
           env:
             - {name: GOOGLE_APPLICATION_CREDENTIALS, value: /etc/cloud-sa/cloud-sa.json}
           command: [/gce-pd-csi-driver]
@@ -112,6 +116,7 @@ spec:
             - --timeout=300s
             - --leader-election
             - --leader-election-namespace=kube-system
+            - --retry-interval-max=60s
           resources: {requests: {cpu: 10m, memory: 20Mi}}
           volumeMounts:
             - {name: socket, mountPath: /csi}

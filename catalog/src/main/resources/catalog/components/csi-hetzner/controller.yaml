@@ -7,8 +7,8 @@ kind: ClusterRole
 metadata: {name: hcloud-csi-controller}
 rules:
   - {apiGroups: [""], resources: [persistentvolumes], verbs: [get, list, watch, create, update, patch, delete]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, watch, update]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims/status], verbs: [update, patch]}
+  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, watch, update, patch]}
+  - {apiGroups: [""], resources: [persistentvolumeclaims/status], verbs: [get, list, watch, update, patch]}
   - {apiGroups: [""], resources: [nodes, pods], verbs: [get, list, watch]}
   - {apiGroups: [""], resources: [events], verbs: [get, list, watch, create, update, patch]}
   - {apiGroups: [storage.k8s.io], resources: [storageclasses, csinodes, volumeattributesclasses], verbs: [get, list, watch]}

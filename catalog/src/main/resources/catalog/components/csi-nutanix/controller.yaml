@@ -22,6 +22,8 @@ rules:
     resources: [volumesnapshotcontents]
     verbs: [get, list, watch, create, update, patch, delete]
   - {apiGroups: [snapshot.storage.k8s.io], resources: [volumesnapshotcontents/status], verbs: [update, patch]}
+  - {apiGroups: [snapshot.storage.k8s.io], resources: [volumesnapshots/status], verbs: [update]}
+  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, update, patch, delete]}
   - {apiGroups: [""], resources: [secrets, configmaps, namespaces], verbs: [get, list, watch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -65,6 +67,8 @@ kind: Deployment
 metadata: {name: nutanix-csi-controller, namespace: kube-system}
 spec:
   replicas: 1
+  # Pods listen on host ports, so the old pod must stop before the new one can start on the same node.
+  strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
   selector: {matchLabels: {app: nutanix-csi-controller}}
   template:
     metadata: {labels: {app: nutanix-csi-controller}}

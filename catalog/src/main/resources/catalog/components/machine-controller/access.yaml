@@ -95,6 +95,20 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: machine-control
 subjects:
   - {kind: ServiceAccount, name: machine-controller, namespace: kube-system}
 ---
+# To validate a providerSpec, the webhook reads the Secrets and ConfigMaps that it refers to.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: machine-controller-webhook}
+rules:
+  - {apiGroups: [""], resources: [secrets, configmaps], verbs: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: machine-controller-webhook}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: machine-controller-webhook}
+subjects:
+  - {kind: ServiceAccount, name: machine-controller-webhook, namespace: kube-system}
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: machine-controller-webhook, namespace: kube-system}

@@ -25,6 +25,15 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- "lab compare" renders components as a worker does. -->
+      <groupId>dev.kubeone</groupId>
+      <artifactId>steps</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kubeone</groupId>
+      <artifactId>helm</artifactId>
+    </dependency>
+    <dependency>
       <!-- For tests of single steps; the programs are run from the distribution. -->
       <groupId>dev.kubeone</groupId>
       <artifactId>activities</artifactId>

@@ -14,3 +14,28 @@ images:
   controllers: quay.io/calico/kube-controllers:v3.32.1
   flannel: ghcr.io/flannel-io/flannel:v0.28.10
 manifests: [resources.yaml, canal.yaml]
+upstream:
+  project: https://github.com/projectcalico/calico
+  version: v3.32.1
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/projectcalico/calico/blob/v3.32.1/manifests/canal.yaml
+  differences:
+    - in: [ServiceAccount/calico-kube-controllers]
+      missing:
+        - permission create+delete+get+list+patch+update+watch *.projectcalico.org
+        - permission create+delete+get+list+watch apiservices.apiregistration.k8s.io
+        - permission delete customresourcedefinitions.apiextensions.k8s.io
+        - permission create+get+list+patch+update+watch datastoremigrations.migration.projectcalico.org
+        - permission create+get+list+patch+update+watch datastoremigrations/status.migration.projectcalico.org
+      reason: Only a DatastoreMigration to Calico's v3 CRDs needs these, and its CRD is not installed. They would allow deleting
+        any CRD.
+    - in: [DaemonSet/canal]
+      missing: [container ebpf-bootstrap, mount /sys/fs/bpf, envFrom ConfigMap/kubernetes-services-endpoint]
+      reason: These are for Calico's eBPF data plane, which Canal does not use.
+    - in: [DaemonSet/canal/kube-flannel]
+      missing: [env POD_NAME, env POD_NAMESPACE]
+      reason: flannel takes the node name from NODE_NAME and does not query its own pod.
+    - in: [DaemonSet/canal/kube-flannel]
+      missing: [env FLANNELD_IFACE, env FLANNELD_IP_MASQ]
+      reason: The flags --iface and --ip-masq set the same.

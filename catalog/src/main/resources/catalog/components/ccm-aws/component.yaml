@@ -13,3 +13,9 @@ images:
     "1.34": registry.k8s.io/provider-aws/cloud-controller-manager:v1.34.0
     "1.35": registry.k8s.io/provider-aws/cloud-controller-manager:v1.35.0
 manifests: [controller.yaml]
+upstream:
+  project: https://github.com/kubernetes/cloud-provider-aws
+  version: v1.35.0
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/kubernetes/cloud-provider-aws/tree/v1.35.0/charts/aws-cloud-controller-manager

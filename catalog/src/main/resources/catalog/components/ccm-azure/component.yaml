@@ -19,3 +19,26 @@ images:
     "1.35": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.35.5
     "1.36": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.36.1
 manifests: [controller.yaml, nodes.yaml]
+upstream:
+  project: https://github.com/kubernetes-sigs/cloud-provider-azure
+  version: v1.36.1
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/kubernetes-sigs/cloud-provider-azure/tree/v1.36.1/helm/cloud-provider-azure
+  helmValues: [infra.clusterName=example]
+  differences:
+    - in: [User/cloud-controller-manager]
+      missing: [all permissions]
+      reason: The controller authenticates as its service account, never as this user.
+    - in: [DaemonSet/cloud-node-manager-windows]
+      missing: [workload]
+      reason: Windows nodes are not supported.
+    - in: [Deployment/cloud-controller-manager]
+      missing: [flag --allocate-node-cidrs=true, flag --cluster-cidr, flag --configure-cloud-routes=true]
+      reason: kube-controller-manager allocates pod CIDRs, and the pod network needs no cloud routes.
+    - in: [Deployment/cloud-controller-manager]
+      missing: [flag --cloud-config=/etc/kubernetes/azure.json, mount /etc/kubernetes]
+      reason: The configuration is the key cloud-config of the Secret cloud-config.
+    - in: [Deployment/cloud-controller-manager]
+      missing: [mount /etc/ssl]
+      reason: The controller trusts the image's CAs, or those of certificateAuthority in the cluster manifest.

@@ -8,3 +8,9 @@ ready: [Deployment/digitalocean-cloud-controller-manager]
 images:
   controller: docker.io/digitalocean/digitalocean-cloud-controller-manager:v0.1.67
 manifests: [controller.yaml]
+upstream:
+  project: https://github.com/digitalocean/digitalocean-cloud-controller-manager
+  version: v0.1.67
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/digitalocean/digitalocean-cloud-controller-manager/blob/v0.1.67/releases/digitalocean-cloud-controller-manager/v0.1.67.yml

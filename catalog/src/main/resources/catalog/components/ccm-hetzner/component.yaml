@@ -8,3 +8,17 @@ ready: [Deployment/hcloud-cloud-controller-manager]
 images:
   controller: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.34.0
 manifests: [controller.yaml]
+upstream:
+  project: https://github.com/hetznercloud/hcloud-cloud-controller-manager
+  version: v1.34.0
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/hetznercloud/hcloud-cloud-controller-manager/blob/v1.34.0/deploy/ccm-networks.yaml
+  differences:
+    - in: [Deployment/hcloud-cloud-controller-manager]
+      missing:
+        - flag --allocate-node-cidrs=true
+        - flag --cluster-cidr
+        - flag --feature-gates=CloudControllerManagerWatchBasedRoutesReconciliation=true
+      reason: These configure cloud routes. kube-controller-manager allocates pod CIDRs, and the pod network needs no cloud
+        routes.

@@ -8,3 +8,10 @@ ready: [Deployment/nutanix-cloud-controller-manager]
 images:
   controller: ghcr.io/nutanix-cloud-native/cloud-provider-nutanix/controller:v0.5.2
 manifests: [controller.yaml]
+upstream:
+  project: https://github.com/nutanix-cloud-native/cloud-provider-nutanix
+  version: v0.5.2
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/nutanix-cloud-native/cloud-provider-nutanix/blob/v0.5.2/manifests/cloud-provider-nutanix-deployment.yaml
+    - https://github.com/nutanix-cloud-native/cloud-provider-nutanix/blob/v0.5.2/manifests/rbac.yaml

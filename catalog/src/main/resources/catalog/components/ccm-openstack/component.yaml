@@ -13,3 +13,21 @@ images:
     "1.35": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.35.0
     "1.36": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.36.0
 manifests: [controller.yaml]
+upstream:
+  project: https://github.com/kubernetes/cloud-provider-openstack
+  version: v1.36.0
+  license: Apache-2.0
+  # The chart depends on a library chart, which only supplies labels.
+  comparedWith:
+    - https://github.com/kubernetes/cloud-provider-openstack/tree/v1.36.0/charts/openstack-cloud-controller-manager
+  helmValues: [cluster.name=example]
+  differences:
+    - in: [DaemonSet/openstack-cloud-controller-manager]
+      missing: [flag --v=2]
+      reason: The controller logs at verbosity 1.
+    - in: [DaemonSet/openstack-cloud-controller-manager]
+      missing: [flag --cloud-config=/etc/config/cloud.conf]
+      reason: The configuration is the key cloud-config of the Secret cloud-config.
+    - in: [DaemonSet/openstack-cloud-controller-manager]
+      missing: [mount /usr/libexec/kubernetes/kubelet-plugins/volume/exec, mount /etc/kubernetes/pki]
+      reason: The controller needs neither FlexVolume plugins nor the cluster's keys. Pass a private CA with certificateAuthority.

@@ -8,7 +8,7 @@ gives: a pod network with network policies, on eBPF
 wanted: clusterNetwork.cni.cilium
 enforcesNetworkPolicies: true
 namespace: kube-system
-ready: [DaemonSet/cilium, DaemonSet/cilium-envoy, Deployment/cilium-operator]
+ready: [DaemonSet/cilium, DaemonSet/cilium-envoy, Deployment/cilium-operator, Deployment/hubble-relay, Deployment/hubble-ui]
 images:
   agent: quay.io/cilium/cilium:v1.19.6
   operator: quay.io/cilium/operator-generic:v1.19.6
@@ -18,3 +18,33 @@ images:
   interface: quay.io/cilium/hubble-ui:v0.13.5
   interfaceBackend: quay.io/cilium/hubble-ui-backend:v0.13.5
 manifests: [access.yaml, agent.yaml, configuration.yaml, envoy.yaml, hubble.yaml, operator.yaml]
+upstream:
+  project: https://github.com/cilium/cilium
+  version: v1.19.6
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/cilium/charts/blob/009b5e95/cilium-1.19.6.tgz
+  helmValues: [cni.exclusive=false, hubble.relay.enabled=true, hubble.ui.enabled=true, hubble.tls.auto.method=cronJob]
+  cluster: {clusterNetwork: {cni: {cilium: {enableHubble: true}}}}
+  differences:
+    - in: [ServiceAccount/hubble-generate-certs]
+      missing:
+        - permission update secrets named hubble-metrics-server-certs in kube-system
+        - permission update secrets named hubble-relay-server-certs in kube-system
+        - permission update secrets named hubble-ui-client-certs in kube-system
+      reason: These certificates are not generated.
+    - in: [DaemonSet/cilium]
+      missing: [env CGROUP_ROOT, env BIN_PATH]
+      reason: Our init scripts contain these paths.
+    - in: [DaemonSet/cilium/cilium-agent]
+      missing: [env CILIUM_CLUSTERMESH_CONFIG, mount /var/lib/cilium/clustermesh]
+      reason: Cluster Mesh is not supported.
+    - in: [DaemonSet/cilium/cilium-agent]
+      missing: [env GOMEMLIMIT]
+      reason: Upstream derives it from the memory limit, and the agent has none.
+    - in: [Deployment/cilium-operator]
+      missing: [flag --debug]
+      reason: The operator reads the key debug from the mounted ConfigMap.
+    - in: [Job/hubble-generate-certs-4a8b800e16, CronJob/hubble-generate-certs]
+      missing: [env CILIUM_CERTGEN_CONFIG=<text fe22c109>]
+      reason: The same two certificates, in another YAML layout.

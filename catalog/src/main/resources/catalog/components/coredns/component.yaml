@@ -8,3 +8,5 @@ namespace: kube-system
 ready: [Deployment/coredns]
 images: {}
 manifests: [coredns.yaml]
+upstream:
+  none: It only patches the Deployment that kubeadm creates.

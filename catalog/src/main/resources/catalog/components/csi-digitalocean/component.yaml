@@ -15,3 +15,26 @@ images:
   resizer: registry.k8s.io/sig-storage/csi-resizer:v2.1.0
   snapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.5.0
 manifests: [controller.yaml, node.yaml, driver.yaml]
+upstream:
+  project: https://github.com/digitalocean/csi-digitalocean
+  version: v4.17.0
+  license: Apache-2.0
+  # KubeOne's rendering of the release manifest.
+  comparedWith:
+    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/csi-digitalocean/driver.yaml
+  differences:
+    - in: [ServiceAccount/csi-do-node-sa]
+      missing: [permission create+get+list+patch+update+watch events]
+      reason: Neither the node plugin nor the registrar uses the Kubernetes API.
+    - in: [StatefulSet/csi-do-controller]
+      missing:
+        - flag --csi-address=/var/lib/csi/sockets/pluginproxy/csi.sock
+        - mount /var/lib/csi/sockets/pluginproxy
+        - "flag --endpoint=unix:///var/lib/csi/sockets/pluginproxy/csi.sock"
+      reason: The CSI socket is /csi/csi.sock in every storage driver of the catalog.
+    - in: [StatefulSet/csi-do-controller, DaemonSet/csi-do-node]
+      missing: [flag --v]
+      reason: The sidecars log at their default verbosity.
+    - in: [DaemonSet/csi-do-node/csi-node-driver-registrar]
+      missing: [env KUBE_NODE_NAME]
+      reason: The registrar does not read this variable.

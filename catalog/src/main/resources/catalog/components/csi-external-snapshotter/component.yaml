@@ -8,3 +8,18 @@ ready: [Deployment/snapshot-controller]
 images:
   controller: registry.k8s.io/sig-storage/snapshot-controller:v8.4.0
 manifests: [definitions.yaml, controller.yaml]
+upstream:
+  project: https://github.com/kubernetes-csi/external-snapshotter
+  version: v8.4.0
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/kubernetes-csi/external-snapshotter/tree/v8.4.0/deploy/kubernetes/snapshot-controller
+  differences:
+    - in: [ServiceAccount/snapshot-controller]
+      missing:
+        - permission get+list+watch volumegroupsnapshotclasses.groupsnapshot.storage.k8s.io
+        - permission create+delete+get+list+patch+update+watch volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io
+        - permission patch volumegroupsnapshotcontents/status.groupsnapshot.storage.k8s.io
+        - permission get+list+patch+update+watch volumegroupsnapshots.groupsnapshot.storage.k8s.io
+        - permission patch+update volumegroupsnapshots/status.groupsnapshot.storage.k8s.io
+      reason: Volume group snapshots are disabled by default, and their CRDs are not installed.

@@ -15,3 +15,27 @@ images:
   liveness: registry.k8s.io/sig-storage/livenessprobe:v2.18.0
   registrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.16.0
 manifests: [controller.yaml, node.yaml, driver.yaml]
+upstream:
+  project: https://github.com/hetznercloud/csi-driver
+  version: v2.21.2
+  license: MIT
+  comparedWith:
+    - https://github.com/hetznercloud/csi-driver/blob/v2.21.2/deploy/kubernetes/hcloud-csi.yml
+  differences:
+    - in: [ServiceAccount/hcloud-csi-controller]
+      missing: [permission get+list+watch csinodeinfos.csi.storage.k8s.io]
+      reason: Kubernetes no longer serves this API.
+    - in: [ServiceAccount/hcloud-csi-controller]
+      missing:
+        - permission get+list volumesnapshotcontents.snapshot.storage.k8s.io
+        - permission get+list volumesnapshots.snapshot.storage.k8s.io
+      reason: The driver has no snapshots.
+    - in: [Deployment/hcloud-csi-controller, DaemonSet/hcloud-csi-node]
+      missing:
+        - mount /run/csi
+        - "env CSI_ENDPOINT=unix:///run/csi/socket"
+        - flag --kubelet-registration-path=/var/lib/kubelet/plugins/csi.hetzner.cloud/socket
+      reason: The CSI socket is /csi/csi.sock in every storage driver of the catalog.
+    - in: [Deployment/hcloud-csi-controller, DaemonSet/hcloud-csi-node]
+      missing: [env METRICS_ENDPOINT, env ENABLE_METRICS=true]
+      reason: Metrics endpoints are not enabled.

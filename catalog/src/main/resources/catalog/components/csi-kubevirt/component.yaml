@@ -14,3 +14,51 @@ images:
   provisioner: quay.io/openshift/origin-csi-external-provisioner:4.20.0
   attacher: quay.io/openshift/origin-csi-external-attacher:4.20.0
 manifests: [controller.yaml, node.yaml, driver.yaml]
+upstream:
+  project: https://github.com/kubermatic/kubevirt-csi-driver
+  version: v0.4.5
+  license: Apache-2.0
+  # KubeOne's manifest for this driver.
+  comparedWith:
+    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/csi-kubevirt/1-kubevirt-csi-driver.yaml
+    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/csi-kubevirt/2-kubevirt-csi-controller.yaml
+  differences:
+    - in: [ServiceAccount/kubevirt-csi-node-sa, ServiceAccount/kubevirt-csi-controller-sa]
+      missing:
+        - permission get+list+watch csinodeinfos.csi.storage.k8s.io
+        - permission create+get+list+update+watch csidrivers.csi.storage.k8s.io
+      reason: Kubernetes no longer serves this API.
+    - in: [ServiceAccount/kubevirt-csi-node-sa, ServiceAccount/kubevirt-csi-controller-sa]
+      missing: [permission use securitycontextconstraints.security.openshift.io named privileged]
+      reason: This API exists only on OpenShift.
+    - in: [ServiceAccount/kubevirt-csi-node-sa]
+      missing:
+        - permission update persistentvolumeclaims
+        - permission create+delete+update persistentvolumes
+        - permission update volumeattachments.storage.k8s.io
+        - permission get+list+patch+update+watch volumeattachments/status.storage.k8s.io
+        - permission list volumesnapshotclasses.snapshot.storage.k8s.io
+      reason: These are for the provisioner and the attacher, which run only in the controller's pod.
+    - in: [ServiceAccount/kubevirt-csi-controller-sa]
+      missing: [permission get+list+update+watch volumeattachments/status.storage.k8s.io]
+      reason: The attacher only patches this status.
+    - in: [ServiceAccount/kubevirt-csi-controller-sa]
+      missing: [permission update volumesnapshots/status.snapshot.storage.k8s.io]
+      reason: No snapshotter sidecar runs.
+    - in: [Deployment/kubevirt-csi-controller]
+      missing:
+        - flag --csi-address=/var/lib/csi/sockets/pluginproxy/csi.sock
+        - mount /var/lib/csi/sockets/pluginproxy
+        - "flag --endpoint=unix:///var/lib/csi/sockets/pluginproxy/csi.sock"
+      reason: The CSI socket is /csi/csi.sock in every storage driver of the catalog.
+    - in: [Deployment/kubevirt-csi-controller, DaemonSet/kubevirt-csi-node]
+      missing: [flag --v]
+      reason: The sidecars log at their default verbosity.
+    - in: [Deployment/kubevirt-csi-controller/csi-driver]
+      missing:
+        - flag --infra-cluster-kubeconfig=/var/run/secrets/infracluster/KUBEVIRT_KUBECONFIG
+        - mount /var/run/secrets/infracluster
+      reason: The kubeconfig is mounted at /etc/kubernetes/infra.
+    - in: [Deployment/kubevirt-csi-controller/csi-driver]
+      missing: [env INFRA_STORAGE_CLASS_ENFORCEMENT]
+      reason: Upstream reads it from an optional ConfigMap key that it does not set.

@@ -19,3 +19,31 @@ images:
   resizer: registry.k8s.io/sig-storage/csi-resizer:v1.14.0
   snapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.3.0
 manifests: [controller.yaml, node.yaml, driver.yaml]
+upstream:
+  project: https://github.com/kubernetes/cloud-provider-openstack
+  version: v1.36.0
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/kubernetes/cloud-provider-openstack/tree/v1.36.0/charts/cinder-csi-plugin
+  helmValues:
+    - secret.enabled=true
+    - secret.hostMount=false
+    - secret.name=cloud-config
+    - secret.filename=cloud-config
+    - clusterID=example
+  differences:
+    - in: [ServiceAccount/csi-cinder-controller-sa]
+      missing: [permission create+delete+get+list+update+watch leases.coordination.k8s.io]
+      reason: Leader election uses leases in kube-system only, where a Role grants them.
+    - in: [Deployment/openstack-cinder-csi-controllerplugin]
+      missing: [flag --csi-address=/var/lib/csi/sockets/pluginproxy/csi.sock, mount /var/lib/csi/sockets/pluginproxy]
+      reason: The CSI socket is /csi/csi.sock in every storage driver of the catalog.
+    - in: [Deployment/openstack-cinder-csi-controllerplugin, DaemonSet/openstack-cinder-csi-nodeplugin]
+      missing: [flag --v, flag --v=2]
+      reason: The driver logs at verbosity 1, the sidecars at their default.
+    - in: [Deployment/openstack-cinder-csi-controllerplugin, DaemonSet/openstack-cinder-csi-nodeplugin]
+      missing: [mount /etc/cacert]
+      reason: Pass a private CA with certificateAuthority, not as a file on the host.
+    - in: [DaemonSet/openstack-cinder-csi-nodeplugin/node-driver-registrar]
+      missing: [env KUBE_NODE_NAME]
+      reason: The registrar does not read this variable.

@@ -17,3 +17,19 @@ images:
   resizer: registry.k8s.io/sig-storage/csi-resizer:v1.12.0
   snapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.2.0
 manifests: [controller.yaml, node.yaml, driver.yaml]
+upstream:
+  project: https://github.com/kubernetes-sigs/vsphere-csi-driver
+  version: v3.7.1
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/kubernetes-sigs/vsphere-csi-driver/blob/v3.7.1/manifests/vanilla/vsphere-csi-driver.yaml
+  differences:
+    - in: [ServiceAccount/vsphere-csi-controller]
+      missing: [permission create+delete+get+list+update+watch leases.coordination.k8s.io]
+      reason: Leader election uses leases in kube-system only, where a Role grants them.
+    - in: [Deployment/vsphere-csi-controller, DaemonSet/vsphere-csi-node]
+      missing: [flag --v]
+      reason: The sidecars log at their default verbosity.
+    - in: [DaemonSet/vsphere-csi-node-windows]
+      missing: [workload]
+      reason: Windows nodes are not supported.

@@ -9,3 +9,5 @@ namespace: kube-system
 ready: []
 images: {}
 manifests: [aws.yaml, azure.yaml, digitalocean.yaml, gce.yaml, hetzner.yaml, kubevirt.yaml, nutanix.yaml, openstack.yaml, vmwareCloudDirector.yaml, vsphere.yaml]
+upstream:
+  none: It contains only storage and snapshot classes, and no workload.

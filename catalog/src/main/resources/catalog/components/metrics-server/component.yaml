@@ -8,3 +8,9 @@ ready: [Deployment/metrics-server]
 images:
   metricsServer: registry.k8s.io/metrics-server/metrics-server:v0.9.0
 manifests: [metrics-server.yaml]
+upstream:
+  project: https://github.com/kubernetes-sigs/metrics-server
+  version: v0.9.0
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/kubernetes-sigs/metrics-server/tree/v0.9.0/manifests/overlays/release

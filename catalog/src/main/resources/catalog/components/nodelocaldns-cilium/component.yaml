@@ -9,3 +9,19 @@ ready: [DaemonSet/cilium-node-local-dns]
 images:
   cache: registry.k8s.io/dns/k8s-dns-node-cache:1.26.8
 manifests: [nodelocaldns.yaml]
+upstream:
+  project: https://github.com/kubernetes/dns
+  version: 1.26.8
+  license: Apache-2.0
+  # KubeOne's manifest for this setup. Template expressions in the file are replaced by VALUE.
+  comparedWith:
+    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/nodelocaldns-cilium/nodelocaldns.yaml
+  cluster:
+    clusterNetwork:
+      cni: {cilium: {kubeProxyReplacement: strict, enableLocalRedirectPolicy: true}}
+      kubeProxy: {skipInstallation: true}
+    features: {nodeLocalDNS: {deploy: false}}
+  differences:
+    - in: [DaemonSet/cilium-node-local-dns]
+      missing: [flag --localip=VALUE]
+      reason: Upstream has a template placeholder here; ours is the value from the cluster manifest.

@@ -8,3 +8,18 @@ ready: [DaemonSet/unattended-upgrades-install]
 images:
   busybox: docker.io/library/busybox:1.37
 manifests: [unattended-upgrades.yaml]
+upstream:
+  project: https://github.com/kubermatic/kubeone
+  version: a3c4f6b0
+  license: Apache-2.0
+  comparedWith:
+    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/unattended-upgrades/apt.yaml
+    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/unattended-upgrades/yum.yaml
+    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/unattended-upgrades/fluo.yaml
+  differences:
+    - in: [DaemonSet/unattended-upgrades-install, DaemonSet/yum-cron-install]
+      missing: [container unattended-upgrades-install, workload]
+      reason: One init container enables updates on Debian, Ubuntu and the RHEL family.
+    - in: [Deployment/flatcar-linux-update-operator, DaemonSet/flatcar-linux-update-agent]
+      missing: [workload]
+      reason: Flatcar updates itself; reboots are not coordinated.

@@ -8,3 +8,4 @@ ready: [Deployment/collector]
 images:
   collector: quay.io/traces/collector:v1
 manifests: [collector.yaml, namespace.yaml]
+upstream: {none: It exists only in these tests.}

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  * @param ready kind and name of what must be available in its namespace for it to be ready: "DaemonSet/flannel"
  * @param images by the names that its templates use
  * @param manifests Go templates by file name, in the order of the files
+ * @param upstream the manifest that it is compared with
  */
 public record Component(
         String name,
@@ -37,7 +38,8 @@ public record Component(
         String namespace,
         List<String> ready,
         Map<String, VersionedImage> images,
-        Map<String, String> manifests) {
+        Map<String, String> manifests,
+        Upstream upstream) {
     public Component {
         after = List.copyOf(after);
         needs = List.copyOf(needs);

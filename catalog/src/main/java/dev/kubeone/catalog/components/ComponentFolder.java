@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -43,7 +44,8 @@ final class ComponentFolder {
             String namespace,
             List<String> ready,
             Map<String, VersionedImage> images,
-            List<String> manifests) {
+            List<String> manifests,
+            Upstream upstream) {
         @SuppressWarnings("UnusedMethod") // Jackson calls it
         Description {
             kubeone = kubeone == null ? name : kubeone;
@@ -107,7 +109,8 @@ final class ComponentFolder {
                     description.namespace(),
                     description.ready(),
                     description.images(),
-                    manifests(folder, description.manifests()));
+                    manifests(folder, description.manifests()),
+                    Objects.requireNonNull(description.upstream(), "the field upstream is missing"));
         } catch (IOException | NullPointerException e) {
             throw new IllegalStateException(folder + "component.yaml cannot be read, or has not all fields", e);
         }

@@ -82,6 +82,14 @@ class ComponentCatalogTest {
     }
 
     @Test
+    void canalAndCiliumEnforceNetworkPolicies() {
+        assertThat(ComponentCatalog.bundled().components())
+                .filteredOn(Component::enforcesNetworkPolicies)
+                .extracting(Component::name)
+                .containsExactlyInAnyOrder("canal", "cilium");
+    }
+
+    @Test
     void whatIsInNoFolderIsNoComponent() {
         assertThat(ComponentCatalog.bundled().find("nothing")).isEmpty();
     }

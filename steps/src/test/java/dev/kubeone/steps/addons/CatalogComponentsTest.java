@@ -45,9 +45,12 @@ class CatalogComponentsTest {
         assertThat(WantedComponents.of(manifest)).contains(component);
         assertThat(objects).extracting(KubeObject::key).isNotEmpty().doesNotHaveDuplicates();
         assertThat(component.ready())
-                .allSatisfy(workload -> assertThat(objects)
-                        .extracting(KubeObject::key)
-                        .contains(component.namespace() + "/" + workload));
+                .as("ready lists every long-running workload")
+                .map(workload -> component.namespace() + "/" + workload)
+                .containsExactlyInAnyOrderElementsOf(objects.stream()
+                        .filter(object -> object.kind().matches("DaemonSet|Deployment|StatefulSet"))
+                        .map(KubeObject::key)
+                        .toList());
         assertThat(objects).allSatisfy(CatalogComponentsTest::holdsTogether);
         assertThat(component.images("1.34.4", REGISTRY).values())
                 .as("images are named in component.yaml, and come from the manifest's registry")
@@ -121,6 +124,10 @@ class CatalogComponentsTest {
             tree.withObject("/clusterNetwork/cni/cilium").put("kubeProxyReplacement", "strict");
             tree.withObject("/clusterNetwork/kubeProxy").put("skipInstallation", true);
             tree.withObject("/features/nodeLocalDNS").put("deploy", false);
+        }
+        if (component.name().equals("cilium")) {
+            // Hubble's workloads are rendered only when it is enabled.
+            tree.withObject("/clusterNetwork/cni/cilium").put("enableHubble", true);
         }
         if (!wanted.startsWith("clusterNetwork.cni")) {
             tree.withObject("/clusterNetwork/cni").putObject("external");

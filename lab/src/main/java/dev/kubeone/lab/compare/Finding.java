@@ -1,0 +1,35 @@
+package dev.kubeone.lab.compare;
+
+/**
+ * One thing that upstream has and our component lacks.
+ *
+ * @param place by upstream's names: {@code ServiceAccount/a}, {@code Deployment/b} or {@code Deployment/b/container}
+ * @param missing the text by which {@code component.yaml} accepts it: {@code flag --v}
+ * @param detail additional information for the reader, or ""
+ */
+record Finding(String place, String missing, String detail) {
+    static final String PERMISSION = "permission ";
+    static final String BINDING = "binding ";
+
+    /** For a subject that our component does not use. */
+    private static final String ALL_PERMISSIONS = "all permissions";
+
+    Finding(String place, String missing) {
+        this(place, missing, "");
+    }
+
+    /** Whether it is in this place, or in a container of it. */
+    boolean isIn(String other) {
+        return place.equals(other) || place.startsWith(other + "/");
+    }
+
+    /** Whether an item of a recorded difference names it. */
+    boolean isNamedBy(String item) {
+        return missing.equals(item)
+                || (item.equals(ALL_PERMISSIONS) && (missing.startsWith(PERMISSION) || missing.startsWith(BINDING)));
+    }
+
+    String line() {
+        return place + ": " + missing + (detail.isEmpty() ? "" : "  (" + detail + ")");
+    }
+}

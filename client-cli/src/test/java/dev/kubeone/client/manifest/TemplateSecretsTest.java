@@ -46,7 +46,8 @@ class TemplateSecretsTest {
                 Map.of("AWS_ACCESS_KEY_ID", "of the environment", "HCLOUD_TOKEN", "nobody's"),
                 folder,
                 Clock.systemUTC());
-        return TemplateSecrets.of(new Addons(true, Map.of(), folder.toString(), List.of(addons)), file, around);
+        return TemplateSecrets.of(
+                new Addons(true, Map.of(), folder.toString(), List.of(addons), List.of()), file, around);
     }
 
     @Test
@@ -61,7 +62,7 @@ class TemplateSecretsTest {
         Files.delete(folder.resolve("restic/a.yaml"));
 
         assertThat(of(Map.of())).isEmpty();
-        assertThat(of(Map.of(), new Addons.Addon("backups-restic", Map.of(), false, false)))
+        assertThat(of(Map.of(), new Addons.Addon("backups-restic", Map.of(), false, false, List.of())))
                 .containsOnlyKeys("template/Credentials/AWS_ACCESS_KEY_ID");
     }
 
@@ -80,7 +81,7 @@ class TemplateSecretsTest {
                     .hasMessageContaining(name + " is not YAML")
                     .hasMessageNotContaining("mark3r");
         }
-        var addon = new Addons.Addon("restic", Map.of("password", "q"), false, false);
+        var addon = new Addons.Addon("restic", Map.of("password", "q"), false, false, List.of());
         assertThatThrownBy(() -> of(Map.of("addonParams", PARAMETERS), addon))
                 .hasMessageContaining("the addon restic has the parameter password here and in the manifest");
     }

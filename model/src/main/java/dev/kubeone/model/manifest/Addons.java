@@ -10,19 +10,22 @@ import java.util.Map;
  * @param globalParams parameters of every addon; an addon's own win
  * @param path the folder with the operator's own manifests, relative to the manifest file; empty means none
  * @param addons those that are named, of the product or of the folder
+ * @param deleteData objects that pruning may delete although they have user data
  */
-public record Addons(Boolean enable, Map<String, String> globalParams, String path, List<Addon> addons) {
+public record Addons(
+        Boolean enable, Map<String, String> globalParams, String path, List<Addon> addons, List<String> deleteData) {
     public Addons {
         // Manifests of older histories have only a path.
         enable = enable == null || enable;
         globalParams = globalParams == null ? Map.of() : Sorted.copyOf(globalParams);
         path = path == null ? "" : path;
         addons = addons == null ? List.of() : List.copyOf(addons);
+        deleteData = deleteData == null ? List.of() : List.copyOf(deleteData);
     }
 
     /** The manifests of a folder alone. */
     public static Addons ofFolder(String path) {
-        return new Addons(true, Map.of(), path, List.of());
+        return new Addons(true, Map.of(), path, List.of(), List.of());
     }
 
     /**
@@ -31,10 +34,17 @@ public record Addons(Boolean enable, Map<String, String> globalParams, String pa
      * @param params values for its templates
      * @param disableTemplating its files are applied as they are
      * @param delete it is removed from the cluster
+     * @param dependsOn names of the Helm releases that are deployed before it
      */
-    public record Addon(String name, Map<String, String> params, boolean disableTemplating, boolean delete) {
+    public record Addon(
+            String name,
+            Map<String, String> params,
+            boolean disableTemplating,
+            boolean delete,
+            List<String> dependsOn) {
         public Addon {
             params = params == null ? Map.of() : Sorted.copyOf(params);
+            dependsOn = dependsOn == null ? List.of() : List.copyOf(dependsOn);
         }
     }
 }

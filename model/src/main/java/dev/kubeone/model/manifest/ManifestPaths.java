@@ -27,7 +27,12 @@ public final class ManifestPaths {
     }
 
     private static Addons absolute(Addons addons, Path base) {
-        return new Addons(addons.enable(), addons.globalParams(), absolute(addons.path(), base), addons.addons());
+        return new Addons(
+                addons.enable(),
+                addons.globalParams(),
+                absolute(addons.path(), base),
+                addons.addons(),
+                addons.deleteData());
     }
 
     private static HostConfig absolute(HostConfig host, Path base) {

@@ -3,6 +3,7 @@ package dev.kubeone.model.manifest.fields;
 import static dev.kubeone.model.manifest.fields.Kinds.flag;
 import static dev.kubeone.model.manifest.fields.Kinds.parameters;
 import static dev.kubeone.model.manifest.fields.Kinds.text;
+import static dev.kubeone.model.manifest.fields.Kinds.texts;
 
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.rules.TextCheck;
@@ -25,13 +26,18 @@ final class AddonFields {
             .like("{s3Bucket: demo-backups}");
     static final Field<Boolean> DISABLE_TEMPLATING = flag("disableTemplating", "Its files are applied as they are.");
     static final Field<Boolean> DELETE = flag("delete", "Remove it from the cluster.");
+    static final Field<List<String>> DEPENDS_ON = texts(
+                    "dependsOn", TextCheck.RELEASE_NAME, "Helm releases to deploy before this addon, by `releaseName`.")
+            .like("[cert-manager]");
     static final Shape<Addons.Addon> ADDON = Kinds.shape(
             "addon",
-            v -> new Addons.Addon(v.get(NAME), v.get(PARAMS), v.get(DISABLE_TEMPLATING), v.get(DELETE)),
+            v -> new Addons.Addon(
+                    v.get(NAME), v.get(PARAMS), v.get(DISABLE_TEMPLATING), v.get(DELETE), v.get(DEPENDS_ON)),
             NAME,
             PARAMS,
             DISABLE_TEMPLATING,
-            DELETE);
+            DELETE,
+            DEPENDS_ON);
 
     static final Field<Boolean> ENABLE = Field.of(
                     "enable", Kinds.SWITCH, "Apply the addons named here; KubeOne ignores this field.")
@@ -46,13 +52,19 @@ final class AddonFields {
                     "Folder with manifests to apply; a relative path starts at the manifest's folder.")
             .like("./addons");
     static final Field<List<Addons.Addon>> ADDONS = Field.of("addons", new ListOf<>(ADDON), "Addons by name.");
+    static final Field<List<String>> DELETE_DATA = texts(
+                    "deleteData",
+                    TextCheck.DATA_OBJECT,
+                    "Objects to delete with their user data once no addon, component or Helm release contains them.")
+            .like("[PersistentVolumeClaim/shop/data]");
     static final Shape<Addons> SHAPE = Kinds.shape(
             "addons",
-            v -> new Addons(v.get(ENABLE), v.get(GLOBAL_PARAMS), v.get(PATH), v.get(ADDONS)),
+            v -> new Addons(v.get(ENABLE), v.get(GLOBAL_PARAMS), v.get(PATH), v.get(ADDONS), v.get(DELETE_DATA)),
             ENABLE,
             GLOBAL_PARAMS,
             PATH,
-            ADDONS);
+            ADDONS,
+            DELETE_DATA);
 
     private AddonFields() {}
 }

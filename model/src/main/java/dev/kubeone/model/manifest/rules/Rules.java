@@ -60,6 +60,7 @@ public final class Rules {
             new HelmValuesOnce(),
             new DistinctHelmReleases(),
             new DistinctAddons(),
+            new AddonDependenciesExist(),
             new IgnoredAddonFields(),
             new FeatureGateConflict(),
             new CompactionRetention(),

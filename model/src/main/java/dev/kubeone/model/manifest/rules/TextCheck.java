@@ -50,6 +50,12 @@ public enum TextCheck implements Check<String> {
     NAMESPACE("namespace", "a namespace: at most 63 letters, digits and - in lower case", "", Names::dnsLabel),
     RELEASE_NAME(
             "name", "a Helm release's name: at most 53 letters, digits, - and . in lower case", "", Names::release),
+    DATA_OBJECT(
+            "object",
+            "CustomResourceDefinition/NAME, Namespace/NAME, PersistentVolume/NAME or PersistentVolumeClaim/NAMESPACE/NAME",
+            "Copy it from the warning in the plan",
+            value -> value.matches(
+                    "(CustomResourceDefinition|Namespace|PersistentVolume|PersistentVolumeClaim/[a-z0-9-]+)/[a-z0-9.-]+")),
     METADATA_KEY("key", "a label or annotation key such as example.com/zone", "", Names::qualified),
     FLAG("flag", "a flag's name without dashes in front, such as v", "", Names::flag),
     FEATURE_GATE("feature gate", "a feature gate's name such as SidecarContainers", "", Names::featureGate),

@@ -105,6 +105,7 @@
 - {path: addons, effect: OBJECTS, text: "Addons are applied; what is no longer listed stays until it is deleted."}
 - {path: "addons.addons[]", change: ADDED, effect: OBJECTS, text: "The addon is applied."}
 - {path: "addons.addons[]", change: REMOVED, effect: OBJECTS, text: "The addon is no longer managed; to remove its objects, set delete: true instead."}
+- {path: addons.deleteData, effect: OBJECTS, text: "The listed objects are deleted with their data once no addon, component or Helm release contains them."}
 - {path: helmReleases, effect: OBJECTS, text: "The Helm release is upgraded."}
 - {path: "helmReleases[]", change: ADDED, effect: OBJECTS, text: "The Helm release is installed."}
 - {path: "helmReleases[]", change: REMOVED, effect: OBJECTS, text: "The Helm release is uninstalled."}

@@ -24,6 +24,8 @@ class FieldTablesTest {
             "apiVersion",
             "kind",
             "packageSources.",
+            "addons.addons[].dependsOn",
+            "addons.deleteData",
             "drain.",
             "dynamicWorkers[].clusterAPI.",
             "upgrade.",

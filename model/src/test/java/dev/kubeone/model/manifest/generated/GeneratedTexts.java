@@ -64,6 +64,9 @@ final class GeneratedTexts {
     private static Map<TextCheck, Function<Random, String>> texts() {
         Map<TextCheck, Function<Random, String>> texts = new EnumMap<>(TextCheck.class);
         texts.put(TextCheck.ANY, random -> pick(random, ANY));
+        texts.put(
+                TextCheck.DATA_OBJECT,
+                random -> pick(random, List.of("Namespace/shop", "PersistentVolumeClaim/shop/data")));
         texts.put(TextCheck.CLUSTER_NAME, GeneratedTexts::domain);
         texts.put(TextCheck.HOSTNAME, GeneratedTexts::domain);
         texts.put(TextCheck.ADDRESS, GeneratedTexts::address);

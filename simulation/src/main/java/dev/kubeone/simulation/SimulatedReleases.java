@@ -1,18 +1,30 @@
 package dev.kubeone.simulation;
 
+import dev.kubeone.steps.kubernetes.Pruned;
 import dev.kubeone.steps.kubernetes.Releases;
+import java.util.Optional;
+import java.util.Set;
 
 /** Helm releases of a simulated cluster: that they are there, and what they were made of. */
 record SimulatedReleases(ClusterStore store) implements Releases {
     @Override
-    public void apply(Release release, String digest) {
-        var key = release.namespace() + "/" + release.name();
-        store.change(record -> record.withReleases(ClusterStore.with(record.releases(), key, digest)));
+    public Optional<String> heldBy(String namespace, String name) {
+        return Optional.empty();
     }
 
     @Override
-    public void uninstall(String namespace, String name) {
+    public Operation apply(Release release, String digest, Transfers transfers, Caller caller) {
+        var key = release.namespace() + "/" + release.name();
+        var changed = !digest.equals(store.record().releases().get(key));
+        store.change(record -> record.withReleases(ClusterStore.with(record.releases(), key, digest)));
+        return new Finished(new Result(changed, Pruned.NOTHING));
+    }
+
+    @Override
+    public Operation uninstall(String namespace, String name, Set<String> deleteData, Caller caller) {
         var key = namespace + "/" + name;
+        var changed = store.record().releases().containsKey(key);
         store.change(record -> record.withReleases(ClusterStore.without(record.releases(), key)));
+        return new Finished(new Result(changed, Pruned.NOTHING));
     }
 }

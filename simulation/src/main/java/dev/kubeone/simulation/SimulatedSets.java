@@ -1,51 +1,132 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.catalog.objects.KubeObject;
+import dev.kubeone.model.facts.Leftover;
+import dev.kubeone.model.facts.Leftover.Fate;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.kubernetes.ObjectSets;
+import dev.kubeone.steps.kubernetes.Pruned;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Sets of objects of a simulated cluster. */
+/**
+ * Sets of objects of a simulated cluster. Its user data are volumes and the contents of namespaces; it has no custom resources
+ * of users.
+ */
 record SimulatedSets(ClusterStore store) implements ObjectSets {
     @Override
-    public int apply(String set, List<KubeObject> objects) {
-        var changed = new SimulatedObjects(store).apply(objects);
-        var left = left(set, objects);
-        delete(left);
-        store.change(record -> record.withSets(ClusterStore.with(record.sets(), set, keys(objects))));
-        return changed + left.size();
+    public int apply(Map<String, List<KubeObject>> sets) {
+        var changed = 0;
+        for (var set : sets.entrySet()) {
+            changed += new SimulatedObjects(store).apply(set.getValue());
+            var keys = keys(set.getValue());
+            leaveSets(keys);
+            store.change(record -> {
+                var members =
+                        Stream.concat(record.sets().getOrDefault(set.getKey(), List.of()).stream(), keys.stream());
+                return record.withSets(ClusterStore.with(record.sets(), set.getKey(), members.toList()));
+            });
+        }
+        return changed;
     }
 
     @Override
-    public Map<String, List<Difference>> differences(Map<String, List<KubeObject>> sets) {
+    public Changes applyAndPrune(Map<String, List<KubeObject>> sets, Set<String> deleteData) {
+        var applied = apply(sets);
+        return new Changes(applied, prune(leftovers(unwanted(sets), deleteData)));
+    }
+
+    @Override
+    public Pruned prune(List<String> sets, Set<String> objects, Set<String> deleteData) {
+        var pruned = prune(leftovers((set, key) -> sets.contains(set) || objects.contains(id(key)), deleteData));
+        sets.forEach(set -> store.change(record -> record.withSets(ClusterStore.without(record.sets(), set))));
+        return pruned;
+    }
+
+    @Override
+    public Comparison compare(Map<String, List<KubeObject>> sets, List<String> uninstalled, Set<String> deleteData) {
         var differences = new TreeMap<String, List<Difference>>();
-        sets.forEach((set, objects) -> differences.put(set, differences(set, objects)));
-        return differences;
+        sets.forEach((set, objects) -> differences.put(set, new SimulatedObjects(store).differences(objects)));
+        var withKept = new TreeMap<>(sets);
+        withKept.put("", List.of());
+        var selected = unwanted(withKept).and((set, key) -> !set.isEmpty() || deleteData.contains(id(key)));
+        return new Comparison(
+                differences, List.copyOf(leftovers(selected, deleteData).values()), List.of());
     }
 
-    private List<Difference> differences(String set, List<KubeObject> objects) {
-        return Stream.concat(
-                        new SimulatedObjects(store).differences(objects).stream(),
-                        left(set, objects).stream().map(Difference::unwanted))
+    private static BiPredicate<String, String> unwanted(Map<String, List<KubeObject>> sets) {
+        var wanted =
+                Set.copyOf(keys(sets.values().stream().flatMap(List::stream).toList()));
+        return (set, key) -> sets.containsKey(set) && !wanted.contains(key);
+    }
+
+    /** @param selected by set and key; the set of an object that is in none is "" */
+    private Map<String, Leftover> leftovers(BiPredicate<String, String> selected, Set<String> deleteData) {
+        var record = store.record();
+        var owners = new TreeMap<String, String>();
+        record.objects().keySet().forEach(key -> owners.put(key, ""));
+        record.sets().forEach((set, keys) -> keys.forEach(key -> owners.put(key, set)));
+        owners.entrySet().removeIf(each -> !selected.test(each.getValue(), each.getKey()));
+        var staying = record.objects().keySet().stream()
+                .filter(key -> !owners.containsKey(key) || (isVolume(key) && !deleteData.contains(id(key))))
                 .toList();
+        var leftovers = new LinkedHashMap<String, Leftover>();
+        owners.forEach((key, set) -> {
+            var contents = contents(key, staying);
+            var fate = contents.isEmpty() || deleteData.contains(id(key)) ? Fate.DELETED : Fate.KEPT;
+            leftovers.put(key, new Leftover(set, id(key), fate, contents));
+        });
+        return leftovers;
     }
 
-    @Override
-    public int remove(String set) {
-        var left = left(set, List.of());
-        delete(left);
-        store.change(record -> record.withSets(ClusterStore.without(record.sets(), set)));
-        return left.size();
+    private static String contents(String key, List<String> staying) {
+        if (!key.startsWith("Namespace ")) {
+            return isVolume(key) ? "data" : "";
+        }
+        var inside = " " + key.substring(key.indexOf('/') + 1) + "/";
+        var others = staying.stream().filter(other -> other.contains(inside)).count();
+        return others == 0 ? "" : Count.of(others, "other object");
     }
 
-    private List<String> left(String set, List<KubeObject> objects) {
-        var stay = keys(objects);
-        return store.record().sets().getOrDefault(set, List.of()).stream()
-                .filter(key -> !stay.contains(key))
+    private static boolean isVolume(String key) {
+        return key.startsWith("PersistentVolume");
+    }
+
+    /** Keys put every object without a namespace into "default". */
+    private static String id(String key) {
+        return key.replaceFirst("^(Namespace|PersistentVolume|CustomResourceDefinition) default/", "$1 ")
+                .replaceFirst(" ", "/");
+    }
+
+    private Pruned prune(Map<String, Leftover> leftovers) {
+        var deleted = leftovers.entrySet().stream()
+                .filter(each -> each.getValue().fate() == Fate.DELETED)
+                .map(Map.Entry::getKey)
                 .toList();
+        delete(deleted);
+        leaveSets(List.copyOf(leftovers.keySet()));
+        return new Pruned(
+                deleted.size(),
+                leftovers.values().stream()
+                        .filter(each -> each.fate() == Fate.KEPT)
+                        .map(Leftover::titleWithContents)
+                        .toList());
+    }
+
+    private void leaveSets(List<String> keys) {
+        var leaving = Set.copyOf(keys);
+        store.change(record -> {
+            var sets = new TreeMap<>(record.sets());
+            sets.replaceAll((set, members) ->
+                    members.stream().filter(key -> !leaving.contains(key)).toList());
+            return record.withSets(sets);
+        });
     }
 
     private void delete(List<String> keys) {

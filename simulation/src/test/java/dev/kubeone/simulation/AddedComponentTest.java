@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.catalog.components.ComponentCatalog;
+import dev.kubeone.catalog.objects.Manifests;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.images.ClusterImage;
 import dev.kubeone.model.images.ClusterImages;
+import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.manifest.HelmRelease;
@@ -135,6 +137,41 @@ class AddedComponentTest {
         assertThat(ClusterRecord.read(world.folder(), "demo").objects())
                 .doesNotContainKey("Deployment tracing/collector")
                 .isNotEmpty();
+    }
+
+    @Test
+    void aClaimOfARemovedAddonAndItsNamespaceAreKeptUntilTheManifestNamesThem() {
+        plan(RunKind.INSTALL, without).steps().forEach(this::run);
+        try (var api = world.apis().connect(manifest.controlPlane().hosts())) {
+            api.sets().apply(Map.of("shop", Manifests.parse("""
+                    {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+                    ---
+                    {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, namespace: shop}}
+                    """)));
+        }
+
+        var removal = plan(RunKind.RECONCILE, without);
+        assertThat(removal.warnings())
+                .filteredOn(text -> text.contains("is kept"))
+                .hasSize(2);
+        assertThat(removal.steps().map(step -> run(step, null).message()))
+                .containsExactly(
+                        "0 objects removed; kept Namespace shop with 1 other object, PersistentVolumeClaim shop/data with data");
+        assertThat(plan(RunKind.RECONCILE, without).nothingToDo()).isTrue();
+
+        var allowed = without.toBuilder()
+                .addons(new Addons(
+                        true,
+                        Map.of(),
+                        "addons",
+                        List.of(),
+                        List.of("Namespace/shop", "PersistentVolumeClaim/shop/data")))
+                .build();
+        assertThat(plan(RunKind.RECONCILE, allowed)
+                        .steps()
+                        .map(step -> run(step, null).message()))
+                .containsExactly("2 objects removed");
+        assertThat(plan(RunKind.RECONCILE, allowed).nothingToDo()).isTrue();
     }
 
     @Test

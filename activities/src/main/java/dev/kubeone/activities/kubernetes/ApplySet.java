@@ -13,6 +13,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -101,14 +102,72 @@ final class ApplySet {
      */
     boolean has(HasMetadata object) {
         var labels = object.getMetadata().getLabels();
-        return labels != null
-                && ((id().equals(labels.get(MEMBER_LABEL)) && ours(object))
-                        || kubeoneName().equals(labels.get(KUBEONE_LABEL)));
+        if (labels == null) {
+            return false;
+        }
+        return labels.containsKey(MEMBER_LABEL)
+                ? id().equals(labels.get(MEMBER_LABEL)) && isAppliedByUs(object)
+                : kubeoneName().equals(labels.get(KUBEONE_LABEL));
     }
 
-    private static boolean ours(HasMetadata object) {
+    /** Whether we have applied the object as a member of any set. */
+    static boolean isMember(HasMetadata object) {
+        return !Metadata.label(object, MEMBER_LABEL).isEmpty() && isAppliedByUs(object);
+    }
+
+    static boolean isAppliedByUs(HasMetadata object) {
         return object.getMetadata().getManagedFields().stream()
                 .anyMatch(entry -> Fabric8ClusterApi.MANAGER.equals(entry.getManager()));
+    }
+
+    /** The change that removes an object from its set. */
+    static Metadata leave() {
+        return Metadata.change().withLabel(MEMBER_LABEL, null).withLabel(KUBEONE_LABEL, null);
+    }
+
+    /** The members among these objects that are ours to delete, each once. */
+    List<HasMetadata> prunable(List<HasMetadata> objects) {
+        var seen = new HashSet<String>();
+        return objects.stream()
+                .filter(this::has)
+                .filter(object -> object.getMetadata().getDeletionTimestamp() == null)
+                .filter(object -> !isCreatedByOthers(object))
+                .filter(object -> seen.add(object.getMetadata().getUid()))
+                .toList();
+    }
+
+    /** The same of several sets, from the cluster. */
+    static List<HasMetadata> prunable(KubernetesClient client, List<ApplySet> sets) {
+        var kinds = new TreeSet<String>();
+        Questions.map(sets, ApplySet::kinds).forEach(kinds::addAll);
+        var there = Members.of(client, kinds);
+        return sets.stream().flatMap(set -> set.prunable(there).stream()).toList();
+    }
+
+    /** Those of the named objects that are prunable members of any set. */
+    static List<HasMetadata> named(KubernetesClient client, Set<String> ids) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        var sets =
+                client
+                        .configMaps()
+                        .inNamespace(Fabric8ClusterApi.SYSTEM)
+                        .withLabel(NAME_LABEL)
+                        .list()
+                        .getItems()
+                        .stream()
+                        .map(parent -> new ApplySet(client, Metadata.label(parent, NAME_LABEL)))
+                        .toList();
+        return prunable(client, sets).stream()
+                .filter(object -> ids.contains(Metadata.id(object)))
+                .toList();
+    }
+
+    /** A component may set fields of an object that it did not create; that object is not deleted with it. */
+    private static boolean isCreatedByOthers(HasMetadata object) {
+        var annotations = object.getMetadata().getAnnotations();
+        return annotations != null && annotations.containsKey("kubeone.io/made-by");
     }
 
     private String kubeoneName() {

@@ -1,67 +1,118 @@
 package dev.kubeone.activities.kubernetes;
 
-import dev.kubeone.helm.HelmChart;
 import dev.kubeone.helm.HelmClient;
-import dev.kubeone.helm.HelmFailedException;
-import dev.kubeone.helm.HelmRelease;
-import dev.kubeone.hosts.Redactor;
-import dev.kubeone.hosts.Secret;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.steps.kubernetes.Pruned;
 import dev.kubeone.steps.kubernetes.Releases;
-import java.util.List;
-import java.util.function.Consumer;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Optional;
+import java.util.Set;
 
 /** Helm releases of a real cluster. */
 record Fabric8Releases(ApiCalls api) implements Releases {
+    private static final Finished UNCHANGED = new Finished(new Result(false, Pruned.NOTHING));
+
     @Override
-    public void apply(Release release, String digest) {
-        var what = "deploy Helm release " + release.namespace() + "/" + release.name();
-        var exists = api.call(what, client -> {
-            var records = new ReleaseRecords(client, release.namespace(), release.name());
-            records.forgetBrokenOff(release.timeout());
-            return records.exist();
-        });
-        var chart = new HelmChart(
-                release.chart(),
-                release.repository(),
-                release.version(),
-                release.insecure(),
-                release.username().reveal(),
-                release.password().reveal());
-        var wanted = new HelmRelease(
-                release.namespace(), release.name(), chart, release.values(), release.waits(), release.timeout());
-        helm(what, List.of(release.username(), release.password()), client -> {
-            if (exists) {
-                client.upgrade(wanted);
-            } else {
-                client.install(wanted);
+    public Optional<String> heldBy(String namespace, String name) {
+        return api.call(
+                "read Helm release " + namespace + "/" + name,
+                client -> new ReleaseRecords(client, namespace, name)
+                        .newest()
+                        .filter(newest -> newest.isUnfinished() && !newest.isOurs())
+                        .map(Fabric8Releases::holder));
+    }
+
+    private static String holder(Revision revision) {
+        return "revision " + revision.number() + " is " + revision.status() + ", written by "
+                + revision.writer()
+                        .map(writer -> "\"" + writer.getManager() + "\" at " + writer.getTime())
+                        .orElse("an unknown client");
+    }
+
+    @Override
+    public Operation apply(Release release, String digest, Transfers transfers, Caller caller) {
+        var key = release.namespace() + "/" + release.name();
+        var what = "deploy Helm release " + key;
+        var deployment = api.call(what, client -> {
+            var records = ReleaseRecords.of(client, key);
+            var newest = records.newest();
+            if (newest.map(ReleaseRecords::state).equals(Optional.of(digest))) {
+                return Optional.<ReleaseDeployment>empty();
             }
+            newest.filter(Revision::isUnfinished).ifPresent(unfinished -> takeOver(records, unfinished, what, caller));
+            return Optional.of(ReleaseDeployment.prepare(client, release, digest, transfers));
         });
-        api.run(what, client -> new ReleaseRecords(client, release.namespace(), release.name()).mark(digest));
+        return deployment.isEmpty() ? UNCHANGED : new HelmOperation(api, what, key, caller, deployment.get());
+    }
+
+    /** Only one run at a time works on a cluster, so an unfinished revision of ours has been abandoned. */
+    private static void takeOver(ReleaseRecords records, Revision unfinished, String what, Caller caller) {
+        requireOurs(unfinished, what);
+        var run = Metadata.annotation(unfinished.secret(), ReleaseRecords.RUN);
+        var step = Metadata.annotation(unfinished.secret(), ReleaseRecords.STEP);
+        records.markFailed(
+                unfinished,
+                HelmOperation.INTERRUPTED + (run.isEmpty() ? "" : " in step " + step + " of run " + run)
+                        + "; resumed by run " + caller.run());
+    }
+
+    /** Another client may have started since {@link #heldBy}; the next attempt waits for it. */
+    private static void requireOurs(Revision unfinished, String what) {
+        if (!unfinished.isOurs()) {
+            throw new OperatorException(
+                    FailureKind.KUBERNETES_API, what, "", holder(unfinished), "retry when that operation has finished");
+        }
     }
 
     @Override
-    public void uninstall(String namespace, String name) {
-        helm(
-                "uninstall Helm release " + namespace + "/" + name,
-                List.of(),
-                client -> client.uninstall(namespace, name));
+    public Operation uninstall(String namespace, String name, Set<String> deleteData, Caller caller) {
+        var key = namespace + "/" + name;
+        var what = "uninstall Helm release " + key;
+        var removal = api.call(what, client -> {
+            var records = ReleaseRecords.of(client, key);
+            var revisions = records.revisions();
+            if (revisions.isEmpty()) {
+                return Optional.<Removal>empty();
+            }
+            var newest = revisions.get(revisions.size() - 1);
+            if (newest.isUnfinished()) {
+                requireOurs(newest, what);
+            }
+            if (newest.isOurs() && !newest.isDeployed()) {
+                ReleaseDeployment.deleteHooks(client, newest);
+            }
+            var pruned = new ReleasePruning(client, deleteData).beforeUninstall(records, revisions);
+            return Optional.of(new Removal(namespace, name, newest.number(), pruned));
+        });
+        return removal.isEmpty() ? UNCHANGED : new HelmOperation(api, what, key, caller, removal.get());
     }
 
-    private void helm(String what, List<Secret> secrets, Consumer<HelmClient> call) {
-        // Helm has a time limit of its own, longer than that of calls.
-        var kubeconfig = api.call(what, client -> Kubeconfigs.of(client.getConfiguration()));
-        try {
-            call.accept(new HelmClient(kubeconfig));
-        } catch (HelmFailedException e) {
-            throw new OperatorException(new Failure(
-                    FailureKind.KUBERNETES_API,
-                    what,
-                    "",
-                    Redactor.of(secrets).redact(String.valueOf(e.getMessage())),
-                    "see helm status and the release's pods, correct chart or values, then retry"));
+    /** The uninstallation of a release. Helm repeats one that was interrupted. */
+    private record Removal(String namespace, String name, int revision, Pruned pruned) implements HelmOperation.Work {
+        @Override
+        public boolean installs() {
+            return false;
+        }
+
+        @Override
+        public boolean waits() {
+            return false;
+        }
+
+        @Override
+        public void call(HelmClient helm) {
+            helm.uninstall(namespace, name);
+        }
+
+        /** Helm reports success if it cannot read the release's history. */
+        @Override
+        public Pruned complete(KubernetesClient client) {
+            if (new ReleaseRecords(client, namespace, name).newest().isPresent()) {
+                throw new KubernetesClientException("the release still exists after Helm has finished");
+            }
+            return pruned;
         }
     }
 }

@@ -3,11 +3,12 @@ package dev.kubeone.activities.kubernetes;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.kubernetes.ObjectSets;
-import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import dev.kubeone.steps.kubernetes.Pruned;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,62 +20,123 @@ import java.util.stream.Stream;
 /** Sets of objects in a real cluster. */
 record Fabric8Sets(ApiCalls api) implements ObjectSets {
     @Override
-    public int apply(String name, List<KubeObject> given) {
-        return api.call("apply the objects of " + name, client -> {
-            var set = new ApplySet(client, name);
-            var objects = members(client, set, given);
-            var wanted = kinds(objects);
-            var known = set.kinds();
-            // First the kinds: whoever stops in between leaves nothing that the next one does not find.
-            set.write(union(known, wanted));
-            var applied = new ObjectApply(client).all(objects);
-            var gone = delete(client, left(set, Members.of(client, union(known, wanted)), applied.uids()));
-            set.write(wanted);
-            return applied.changed() + gone;
-        });
+    public int apply(Map<String, List<KubeObject>> sets) {
+        return applyAll(sets).stream().mapToInt(Applied::changed).sum();
     }
 
     @Override
-    public Map<String, List<Difference>> differences(Map<String, List<KubeObject>> given) {
-        return api.call("compare the objects of " + String.join(", ", given.keySet()), client -> {
-            var kinds = Questions.map(given.keySet(), name -> new ApplySet(client, name).kinds()).stream()
-                    .flatMap(Set::stream)
-                    .collect(Collectors.toCollection(TreeSet::new));
-            var there = Members.of(client, kinds);
-            var listed = new Listed(there);
-            var compared = new TreeMap<String, List<ObjectComparison>>();
-            given.forEach((name, objects) -> compared.put(
-                    name,
-                    members(client, new ApplySet(client, name), objects).stream()
-                            .map(object -> new ObjectComparison(client, object, listed))
-                            .toList()));
-            Questions.map(compared.values().stream().flatMap(List::stream).toList(), ObjectComparison::differences);
-            var differences = new TreeMap<String, List<Difference>>();
-            compared.forEach((name, objects) -> differences.put(
-                    name, differences(objects, left(new ApplySet(client, name), there, uids(objects)))));
-            return differences;
+    public Changes applyAndPrune(Map<String, List<KubeObject>> sets, Set<String> deleteData) {
+        var applied = applyAll(sets);
+        var pruned = api.call("prune the objects of " + String.join(", ", sets.keySet()), client -> {
+            var pruner = new Pruner(client, deleteData);
+            var left = applied.stream().flatMap(each -> each.left().stream()).toList();
+            var result = pruner.carryOut(pruner.decideUnlessReleased(left));
+            applied.forEach(each -> new ApplySet(client, each.name()).write(each.kinds()));
+            return result;
         });
+        return new Changes(applied.stream().mapToInt(Applied::changed).sum(), pruned);
     }
 
-    private static Set<String> uids(List<ObjectComparison> compared) {
-        return compared.stream().flatMap(each -> each.uid().stream()).collect(Collectors.toSet());
-    }
+    /**
+     * @param kinds of the wanted objects
+     * @param left members that are no longer wanted
+     */
+    private record Applied(String name, Set<String> kinds, int changed, Set<String> uids, List<HasMetadata> left) {}
 
-    private static List<Difference> differences(List<ObjectComparison> compared, List<HasMetadata> left) {
-        return Stream.concat(
-                        compared.stream().flatMap(each -> each.found().stream()),
-                        left.stream().map(object -> Difference.unwanted(ObjectComparison.title(object))))
+    private List<Applied> applyAll(Map<String, List<KubeObject>> sets) {
+        var applied = new ArrayList<Applied>();
+        sets.forEach((name, objects) ->
+                applied.add(api.call("apply the objects of " + name, client -> apply(client, name, objects))));
+        // An object may have moved to a set that was applied later.
+        var wanted = applied.stream().flatMap(each -> each.uids().stream()).collect(Collectors.toSet());
+        return applied.stream()
+                .map(each -> new Applied(
+                        each.name(),
+                        each.kinds(),
+                        each.changed(),
+                        each.uids(),
+                        each.left().stream()
+                                .filter(object ->
+                                        !wanted.contains(object.getMetadata().getUid()))
+                                .toList()))
                 .toList();
     }
 
+    private static Applied apply(KubernetesClient client, String name, List<KubeObject> given) {
+        var set = new ApplySet(client, name);
+        var objects = members(client, set, given);
+        var wanted = kinds(objects);
+        var all = new TreeSet<>(set.kinds());
+        all.addAll(wanted);
+        // The kinds first, so that the next attempt finds every object after a crash.
+        set.write(all);
+        var applied = new ObjectApply(client).all(objects);
+        var there = Members.of(client, all);
+        there.stream()
+                .filter(object -> set.has(object) && Pruner.isKept(object))
+                .forEach(object ->
+                        Metadata.change().withLabel(Pruner.KEPT_LABEL, null).applyTo(client, object));
+        return new Applied(name, wanted, applied.changed(), applied.uids(), set.prunable(there));
+    }
+
     @Override
-    public int remove(String name) {
-        return api.call("delete the objects of " + name, client -> {
-            var set = new ApplySet(client, name);
-            var gone = delete(client, left(set, Members.of(client, set.kinds()), Set.of()));
-            set.delete();
-            return gone;
+    public Pruned prune(List<String> sets, Set<String> objects, Set<String> deleteData) {
+        return api.call("prune objects that were removed from the manifest", client -> {
+            var removed = sets.stream().map(name -> new ApplySet(client, name)).toList();
+            var left = new LinkedHashMap<String, HasMetadata>();
+            var kept = deleteData.isEmpty() ? List.<HasMetadata>of() : Pruner.kept(client);
+            Stream.of(
+                            ApplySet.prunable(client, removed).stream(),
+                            ApplySet.named(client, objects).stream(),
+                            kept.stream().filter(object -> deleteData.contains(Metadata.id(object))))
+                    .flatMap(found -> found)
+                    .forEach(object -> left.put(object.getMetadata().getUid(), object));
+            var pruner = new Pruner(client, deleteData);
+            var pruned = pruner.carryOut(pruner.decideUnlessReleased(List.copyOf(left.values())));
+            removed.forEach(ApplySet::delete);
+            return pruned;
         });
+    }
+
+    @Override
+    public Comparison compare(Map<String, List<KubeObject>> sets, List<String> uninstalled, Set<String> deleteData) {
+        return api.call("compare the objects of " + String.join(", ", sets.keySet()), client -> {
+            var wanted = new TreeMap<String, List<HasMetadata>>();
+            sets.forEach((name, objects) -> wanted.put(name, members(client, new ApplySet(client, name), objects)));
+            var kinds = new TreeSet<String>();
+            Questions.map(sets.keySet(), name -> new ApplySet(client, name).kinds())
+                    .forEach(kinds::addAll);
+            wanted.values().forEach(objects -> kinds.addAll(kinds(objects)));
+            var there = Members.of(client, kinds);
+            var compared = compared(client, wanted, new Listed(there));
+            var differences = new TreeMap<String, List<Difference>>();
+            compared.forEach((name, objects) -> differences.put(
+                    name,
+                    objects.stream().flatMap(each -> each.found().stream()).toList()));
+            var live = compared.values().stream()
+                    .flatMap(List::stream)
+                    .flatMap(each -> each.live().stream())
+                    .toList();
+            return new Comparison(
+                    differences,
+                    new PruningPreview(client, live, deleteData).leftovers(wanted.keySet(), there, uninstalled),
+                    live.stream()
+                            .filter(object -> !HelmOwnership.owner(object).isEmpty())
+                            .map(Metadata::id)
+                            .toList());
+        });
+    }
+
+    private static Map<String, List<ObjectComparison>> compared(
+            KubernetesClient client, Map<String, List<HasMetadata>> wanted, Listed listed) {
+        var compared = new TreeMap<String, List<ObjectComparison>>();
+        wanted.forEach((name, objects) -> compared.put(
+                name,
+                objects.stream()
+                        .map(object -> new ObjectComparison(client, object, listed))
+                        .toList()));
+        Questions.map(compared.values().stream().flatMap(List::stream).toList(), ObjectComparison::differences);
+        return compared;
     }
 
     private static List<HasMetadata> members(KubernetesClient client, ApplySet set, List<KubeObject> given) {
@@ -84,38 +146,7 @@ record Fabric8Sets(ApiCalls api) implements ObjectSets {
         return objects;
     }
 
-    private static List<HasMetadata> left(ApplySet set, List<HasMetadata> there, Set<String> stay) {
-        var seen = new HashSet<>(stay);
-        return there.stream()
-                .filter(set::has)
-                .filter(object -> object.getMetadata().getDeletionTimestamp() == null)
-                .filter(object -> !madeByOthers(object))
-                .filter(object -> seen.add(object.getMetadata().getUid()))
-                .sorted((a, b) -> Fabric8Objects.order(b) - Fabric8Objects.order(a))
-                .toList();
-    }
-
-    /** A component may say something of an object that it did not make; such a one is not taken away with it. */
-    private static boolean madeByOthers(HasMetadata object) {
-        var annotations = object.getMetadata().getAnnotations();
-        return annotations != null && annotations.containsKey("kubeone.io/made-by");
-    }
-
-    /** What others need goes last. */
-    private static int delete(KubernetesClient client, List<HasMetadata> objects) {
-        objects.forEach(object -> client.resource(object)
-                .withPropagationPolicy(DeletionPropagation.BACKGROUND)
-                .delete());
-        return objects.size();
-    }
-
     private static Set<String> kinds(List<HasMetadata> objects) {
         return objects.stream().map(ApplySet::kind).collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static Set<String> union(Set<String> some, Set<String> others) {
-        var all = new TreeSet<>(some);
-        all.addAll(others);
-        return all;
     }
 }

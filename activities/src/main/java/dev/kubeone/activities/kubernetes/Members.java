@@ -21,11 +21,16 @@ final class Members {
 
     /** @param kinds as parents of sets have them: "ConfigMap", "Deployment.apps" */
     static List<HasMetadata> of(KubernetesClient client, Collection<String> kinds) {
+        return labelled(client, kinds, ApplySet.MARKS);
+    }
+
+    /** The objects of these kinds that match a label selector, once for each selector that they match. */
+    static List<HasMetadata> labelled(KubernetesClient client, Collection<String> kinds, List<String> selectors) {
         var members = new Members(client);
         var groups = kinds.stream().collect(Collectors.groupingBy(Members::group, Collectors.toSet()));
         var resources = flat(Questions.map(groups.entrySet(), members::served));
         var questions = resources.stream()
-                .flatMap(resource -> ApplySet.MARKS.stream().map(label -> Map.entry(resource, label)))
+                .flatMap(resource -> selectors.stream().map(label -> Map.entry(resource, label)))
                 .toList();
         return flat(Questions.map(questions, question -> members.list(question.getKey(), question.getValue())));
     }
@@ -65,7 +70,7 @@ final class Members {
     private List<HasMetadata> list(ResourceDefinitionContext resource, String label) {
         return List.copyOf(client.genericKubernetesResources(resource)
                 .inAnyNamespace()
-                .withLabel(label)
+                .withLabelSelector(label)
                 .list()
                 .getItems());
     }

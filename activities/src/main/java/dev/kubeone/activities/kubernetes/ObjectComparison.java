@@ -22,7 +22,7 @@ final class ObjectComparison {
     private static final int LONGEST_VALUE = 80;
 
     /** What the server says of a field that cannot be changed. */
-    private static final int UNPROCESSABLE = 422;
+    static final int UNPROCESSABLE = 422;
 
     /** They change with every write. */
     private static final List<String> BOOKKEEPING =
@@ -32,7 +32,7 @@ final class ObjectComparison {
     private final HasMetadata wanted;
     private final Listed listed;
     private final List<Difference> found = new ArrayList<>();
-    private @Nullable String uid;
+    private @Nullable HasMetadata live;
 
     /** @param listed objects of the cluster; the server is asked for one that is not among them */
     ObjectComparison(KubernetesClient client, HasMetadata wanted, Listed listed) {
@@ -41,9 +41,9 @@ final class ObjectComparison {
         this.listed = listed;
     }
 
-    /** Of the object that is there; asked after {@link #differences()}. */
-    Optional<String> uid() {
-        return Optional.ofNullable(uid);
+    /** The object in the cluster, known after {@link #differences()}. */
+    Optional<HasMetadata> live() {
+        return Optional.ofNullable(live);
     }
 
     /** What {@link #differences()} gave. */
@@ -58,7 +58,7 @@ final class ObjectComparison {
             found.add(Difference.missing(title(wanted)));
             return found();
         }
-        uid = is.getMetadata().getUid();
+        live = is;
         var serialization = client.getKubernetesSerialization();
         var tree = content(serialization, is);
         var given = LeftFields.without(client, wanted, is);

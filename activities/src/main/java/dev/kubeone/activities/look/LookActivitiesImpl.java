@@ -150,7 +150,7 @@ public final class LookActivitiesImpl implements LookActivities {
         var tried = request.kind() == RunKind.INSTALL
                 ? List.<Symptom>of()
                 : observer.pods().observe(api, facts.nodes(), request);
-        return facts.withObjectDrift(AddonDrift.observe(api, facts, request, components, secrets)).toBuilder()
+        return AddonDrift.observe(api, facts, request, components, secrets).toBuilder()
                 .symptoms(Stream.concat(api.workloads().symptoms(ready).stream(), tried.stream())
                         .toList())
                 .build();

@@ -1,17 +1,12 @@
 package dev.kubeone.activities.kubernetes;
 
 import com.sun.net.httpserver.HttpServer;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.GZIPOutputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** A chart repository on loopback with versions of one chart, whose only object says which version and value made it. */
 final class ChartRepository implements AutoCloseable {
@@ -33,11 +28,6 @@ final class ChartRepository implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** The packed chart itself, as it travels with a manifest. */
-    static String address(String version) throws IOException {
-        return "data:application/gzip;base64," + Base64.getEncoder().encodeToString(packed("demo", version));
-    }
-
     private void serve(String path, byte[] content) {
         server.createContext(path, exchange -> {
             try (exchange) {
@@ -47,7 +37,7 @@ final class ChartRepository implements AutoCloseable {
         });
     }
 
-    private static byte[] packed(String chart, String version) throws IOException {
+    private static byte[] packed(String chart, String version) {
         var files = new TreeMap<>(Map.of(
                 chart + "/Chart.yaml",
                 "apiVersion: v2\nname: " + chart + "\nversion: " + version + "\n",
@@ -58,18 +48,7 @@ final class ChartRepository implements AutoCloseable {
                         metadata: {name: {{ .Release.Name }}}
                         data: {text: "{{ .Chart.Version }} {{ .Values.text }}"}
                         """));
-        var bytes = new ByteArrayOutputStream();
-        try (var tar = new TarArchiveOutputStream(new GZIPOutputStream(bytes))) {
-            for (var file : files.entrySet()) {
-                var content = file.getValue().getBytes(StandardCharsets.UTF_8);
-                var entry = new TarArchiveEntry(file.getKey());
-                entry.setSize(content.length);
-                tar.putArchiveEntry(entry);
-                tar.write(content);
-                tar.closeArchiveEntry();
-            }
-        }
-        return bytes.toByteArray();
+        return Archives.of(files);
     }
 
     @Override

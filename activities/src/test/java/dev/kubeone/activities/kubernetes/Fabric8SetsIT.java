@@ -7,24 +7,21 @@ import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
 import dev.kubeone.helm.HelmTemplates;
-import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.components.WantedComponents;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.addons.Components;
 import dev.kubeone.steps.addons.ProviderExamples;
-import dev.kubeone.steps.kubernetes.Releases.Release;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -100,21 +97,21 @@ class Fabric8SetsIT {
                         .endMetadata()
                         .build())
                 .create();
-        sets.apply("other", configMaps("default", "o"));
+        apply("other", configMaps("default", "o"));
 
-        assertThat(sets.apply("shop", configMaps("default", "a", "b", "c"))).isEqualTo(3);
-        assertThat(sets.apply("shop", configMaps("default", "a", "b", "c")))
+        assertThat(apply("shop", configMaps("default", "a", "b", "c"))).isEqualTo(3);
+        assertThat(apply("shop", configMaps("default", "a", "b", "c")))
                 .as("a second time changes nothing")
                 .isZero();
         copyWithLabels("a", "copied");
         assertThat(differences("shop", configMaps("default", "a")))
                 .containsExactlyInAnyOrder(
                         Difference.unwanted("ConfigMap default/b"), Difference.unwanted("ConfigMap default/c"));
-        assertThat(sets.apply("shop", configMaps("default", "a"))).isEqualTo(2);
+        assertThat(apply("shop", configMaps("default", "a"))).isEqualTo(2);
         assertThat(inNamespace("default")).containsExactlyInAnyOrder("a", "copied", "foreign", "o");
         assertThat(new ApiReading(client).facts().components()).contains("shop", "other");
 
-        assertThat(sets.remove("shop")).isEqualTo(1);
+        assertThat(remove("shop")).isEqualTo(1);
         assertThat(inNamespace("default")).containsExactlyInAnyOrder("copied", "foreign", "o");
         assertThat(new ApiReading(client).facts().components()).doesNotContain("shop");
     }
@@ -141,7 +138,7 @@ class Fabric8SetsIT {
     /** An apply that would change nothing is told from the last one; the server is asked about all others. */
     @Test
     void theServerIsAskedWhatAnApplyWouldDoOnlyWhereSomethingDiffers() {
-        sets.apply("asked", deployment("nginx:1", "--a", "--b"));
+        apply("asked", deployment("nginx:1", "--a", "--b"));
         var asked = dryRuns();
 
         assertThat(differences("asked", deployment("nginx:1", "--a", "--b"))).isEmpty();
@@ -173,7 +170,7 @@ class Fabric8SetsIT {
                 .extracting(Difference::is)
                 .asString()
                 .startsWith("nginx:3");
-        sets.remove("asked");
+        remove("asked");
     }
 
     private static List<KubeObject> deployment(String image, String... arguments) {
@@ -219,7 +216,7 @@ class Fabric8SetsIT {
                             .build())
                     .create();
         }
-        sets.apply("taken", configMaps("kube-public", "stays"));
+        apply("taken", configMaps("kube-public", "stays"));
 
         assertThat(inNamespace("kube-public")).contains("stays").doesNotContain("goes");
     }
@@ -230,79 +227,17 @@ class Fabric8SetsIT {
                 "{apiVersion: example.com/v1, kind: Pump, metadata: {name: p, namespace: default}, spec: {on: true}}\n---\n"
                         + DEFINITION);
 
-        assertThat(sets.apply("pumps", objects)).isEqualTo(2);
-        assertThat(sets.apply("pumps", objects)).isZero();
+        assertThat(apply("pumps", objects)).isEqualTo(2);
+        assertThat(apply("pumps", objects)).isZero();
         assertThat(differences("pumps", objects)).isEmpty();
-        assertThat(sets.remove("pumps")).isEqualTo(2);
+        assertThat(remove("pumps")).isEqualTo(2);
     }
 
     @Test
     void whatTheServerRefusesIsNamed() {
         var bad = Manifests.parse("{apiVersion: v1, kind: Service, metadata: {name: s, namespace: default}, spec: {}}");
 
-        assertThatThrownBy(() -> sets.apply("bad", bad)).hasMessageContaining("Service default/s: ");
-    }
-
-    @Test
-    void releasesAreInstalledUpgradedWhereTheyDifferAndUninstalled() throws Exception {
-        try (var charts = new ChartRepository("demo", "1.0.0", "1.1.0")) {
-            var releases = new Fabric8Releases(new ApiCalls(new ApiConnection(client, null)));
-
-            releases.apply(release(charts.url(), "1.0.0", "{\"text\": \"one\"}"), "d1");
-            assertThat(text()).isEqualTo("1.0.0 one");
-            assertThat(new ApiReading(client).facts().releases()).containsEntry("shop/demo", "d1");
-
-            for (var n = 2; n < 9; n++) {
-                releases.apply(release(charts.url(), "1.1.0", "text: \"" + n + "\""), "d" + n);
-            }
-            assertThat(text()).isEqualTo("1.1.0 8");
-            assertThat(new ApiReading(client).facts().releases()).containsEntry("shop/demo", "d8");
-            assertThat(client.secrets()
-                            .inNamespace("shop")
-                            .withLabel("owner", "helm")
-                            .list()
-                            .getItems())
-                    .hasSize(5);
-
-            assertThatThrownBy(() -> releases.apply(release(charts.url(), "9.9.9", ""), "d9"))
-                    .isInstanceOf(OperatorException.class)
-                    .hasMessageContaining("9.9.9");
-
-            releases.apply(release(ChartRepository.address("2.0.0"), "", "", "text: beside"), "d10");
-            assertThat(text()).as("a chart that came with the manifest").isEqualTo("2.0.0 beside");
-
-            releases.uninstall("shop", "demo");
-            releases.uninstall("shop", "demo");
-            assertThat(new ApiReading(client).facts().releases()).isEmpty();
-        }
-    }
-
-    private static String text() {
-        return client.configMaps()
-                .inNamespace("shop")
-                .withName("demo")
-                .get()
-                .getData()
-                .get("text");
-    }
-
-    private static Release release(String repository, String version, String values) {
-        return release("demo", repository, version, values);
-    }
-
-    private static Release release(String chart, String repository, String version, String values) {
-        return new Release(
-                "shop",
-                "demo",
-                chart,
-                repository,
-                version,
-                values.isEmpty() ? List.of() : List.of(values),
-                true,
-                Duration.ofSeconds(30),
-                false,
-                new Secret(""),
-                new Secret(""));
+        assertThatThrownBy(() -> apply("bad", bad)).hasMessageContaining("Service default/s: ");
     }
 
     @ParameterizedTest
@@ -334,12 +269,12 @@ class Fabric8SetsIT {
                 .hasSizeLessThanOrEqualTo(
                         ComponentCatalog.bundled().components().size());
         assertThat(components).allSatisfy(set -> {
-            assertThat(sets.apply(set.name(), set.objects())).as(set.name()).isPositive();
-            assertThat(sets.apply(set.name(), set.objects())).as(set.name()).isZero();
+            assertThat(apply(set.name(), set.objects())).as(set.name()).isPositive();
+            assertThat(apply(set.name(), set.objects())).as(set.name()).isZero();
             assertThat(differences(set.name(), set.objects())).as(set.name()).isEmpty();
         });
 
-        components.forEach(set -> sets.remove(set.name()));
+        components.forEach(set -> remove(set.name()));
         assertThat(dns.get()).as("what kubeadm made is not taken away").isNotNull();
         dns.delete();
     }
@@ -370,14 +305,14 @@ class Fabric8SetsIT {
                         .toList();
 
         assertThat(components).isNotEmpty().allSatisfy(set -> {
-            assertThat(sets.apply(set.name(), set.objects())).as(set.name()).isPositive();
-            assertThat(sets.apply(set.name(), set.objects())).as(set.name()).isZero();
+            assertThat(apply(set.name(), set.objects())).as(set.name()).isPositive();
+            assertThat(apply(set.name(), set.objects())).as(set.name()).isZero();
             assertThat(differences(set.name(), set.objects())).as(set.name()).isEmpty();
         });
 
         // The last first: classes of snapshots go before their definition.
         for (var n = components.size() - 1; n >= 0; n--) {
-            sets.remove(components.get(n).name());
+            remove(components.get(n).name());
         }
     }
 
@@ -406,7 +341,21 @@ class Fabric8SetsIT {
                 .build();
     }
 
+    /** Returns how many objects were created, changed or deleted. */
+    private static int apply(String set, List<KubeObject> objects) {
+        var changes = sets.applyAndPrune(Map.of(set, objects), Set.of());
+        return changes.applied() + changes.pruned().deleted();
+    }
+
+    private static int remove(String set) {
+        return sets.prune(List.of(set), Set.of(), Set.of()).deleted();
+    }
+
     private static List<Difference> differences(String set, List<KubeObject> objects) {
-        return sets.differences(Map.of(set, objects)).get(set);
+        var comparison = sets.compare(Map.of(set, objects), List.of(), Set.of());
+        return Stream.concat(
+                        comparison.differences().get(set).stream(),
+                        comparison.leftovers().stream().map(leftover -> Difference.unwanted(leftover.title())))
+                .toList();
     }
 }

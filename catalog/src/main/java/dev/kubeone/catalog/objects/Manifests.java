@@ -29,8 +29,16 @@ public final class Manifests {
      * @throws BadManifestException for the first document that is no object
      */
     public static List<KubeObject> parse(String text) {
+        return parse(text, new TreeConstructor(false));
+    }
+
+    /** Like {@link #parse(String)}, but as Helm reads a rendered chart: the last of duplicate keys wins. */
+    public static List<KubeObject> parseRendered(String text) {
+        return parse(text, new TreeConstructor(true));
+    }
+
+    private static List<KubeObject> parse(String text, TreeConstructor trees) {
         var objects = new ArrayList<KubeObject>();
-        var trees = new TreeConstructor();
         var number = 1;
         var line = 1;
         try {

@@ -18,9 +18,10 @@ final class TreeConstructor extends SafeConstructor {
 
     private static final int MOST_ALIASES = 10_000;
 
-    TreeConstructor() {
+    TreeConstructor(boolean duplicateKeys) {
         super(options());
-        setAllowDuplicateKeys(false);
+        setAllowDuplicateKeys(duplicateKeys);
+        setWarnOnDuplicateKeys(false);
     }
 
     /** The root of each document, parsed one after the other. */

@@ -25,6 +25,8 @@ import java.util.TreeMap;
  * @param objectDrift how the objects of a component or of the addons folder differ from their manifests, by its name
  * @param machineDeployments in the order of their names; older histories have none
  * @param symptoms what of the cluster's own does not work; older histories have none
+ * @param leftovers objects that the manifest no longer contains; older histories have them in {@code objectDrift}
+ * @param helmOwned objects of addons and components that currently belong to a Helm release
  */
 @RecordBuilder
 public record ApiFacts(
@@ -40,7 +42,9 @@ public record ApiFacts(
         List<String> components,
         Map<String, String> releases,
         List<MachineDeploymentFacts> machineDeployments,
-        List<Symptom> symptoms) {
+        List<Symptom> symptoms,
+        List<Leftover> leftovers,
+        List<String> helmOwned) {
     public static final ApiFacts NONE = new ApiFacts(
             false,
             "",
@@ -54,6 +58,8 @@ public record ApiFacts(
             List.of(),
             Map.of(),
             List.of(),
+            List.of(),
+            List.of(),
             List.of());
 
     public ApiFacts {
@@ -65,6 +71,8 @@ public record ApiFacts(
         releases = releases == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(releases));
         machineDeployments = machineDeployments == null ? List.of() : List.copyOf(machineDeployments);
         symptoms = symptoms == null ? List.of() : List.copyOf(symptoms);
+        leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
+        helmOwned = helmOwned == null ? List.of() : List.copyOf(helmOwned);
         // Older histories have none.
         safety = safety == null ? SafetyFacts.NONE : safety;
         addonDrift = addonDrift == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(addonDrift));

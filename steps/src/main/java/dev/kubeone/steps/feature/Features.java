@@ -35,7 +35,7 @@ public final class Features {
     public static final List<Feature> ALL = Stream.of(
                     OWN.stream(),
                     EmbeddedComponent.all(),
-                    Stream.of(new UserAddons(), new UnwantedComponents(), new HelmReleases(), new MachineDeployments()))
+                    Stream.of(new UserAddons(), new HelmReleases(), new UnwantedComponents(), new MachineDeployments()))
             .flatMap(features -> features)
             .toList();
 

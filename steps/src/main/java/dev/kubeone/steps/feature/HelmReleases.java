@@ -5,8 +5,8 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.guards.ChartsCanBeFetched;
 import dev.kubeone.steps.guards.Guard;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.work.ApplyAddons;
 import dev.kubeone.steps.work.ApplyHelmRelease;
-import dev.kubeone.steps.work.UninstallHelmReleases;
 import java.util.List;
 
 /** What Helm keeps installed. */
@@ -18,7 +18,7 @@ final class HelmReleases implements Feature {
 
     @Override
     public String gives() {
-        return "the manifest's Helm releases, and none that left it";
+        return "the manifest's Helm releases, and the addons that depend on them";
     }
 
     @Override
@@ -28,7 +28,7 @@ final class HelmReleases implements Feature {
 
     @Override
     public List<ClusterStep<?>> onCluster() {
-        return List.of(new ApplyHelmRelease(), new UninstallHelmReleases());
+        return List.of(new ApplyHelmRelease(), ApplyAddons.afterReleases());
     }
 
     @Override

@@ -27,7 +27,7 @@ final class UserAddons implements Feature {
 
     @Override
     public List<ClusterStep<?>> onCluster() {
-        return List.of(new ApplyAddons());
+        return List.of(ApplyAddons.beforeReleases());
     }
 
     @Override

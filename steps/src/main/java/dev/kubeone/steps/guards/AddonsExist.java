@@ -7,6 +7,7 @@ import dev.kubeone.steps.addons.ObjectSet;
 import dev.kubeone.steps.planning.ClusterView;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Every addon that the manifest names is a folder of the operator's, or a component of this version. */
 public final class AddonsExist implements Guard {
@@ -22,7 +23,7 @@ public final class AddonsExist implements Guard {
             return List.of();
         }
         var folders = view.components().stream().map(ObjectSet::name).collect(Collectors.toSet());
-        return addons.addons().stream()
+        var missing = addons.addons().stream()
                 .filter(addon -> !addon.delete())
                 .map(Addon::name)
                 .filter(name -> !folders.contains(name)
@@ -31,7 +32,17 @@ public final class AddonsExist implements Guard {
                         "",
                         "there is no addon " + name
                                 + ": neither a folder of addons.path nor a component of this version",
-                        "make the folder, or take the name out of addons.addons"))
-                .toList();
+                        "make the folder, or take the name out of addons.addons"));
+        var builtIn = addons.addons().stream()
+                .filter(addon -> !addon.delete() && !addon.dependsOn().isEmpty())
+                .map(Addon::name)
+                .filter(name -> ComponentCatalog.bundled().called(name).isPresent()
+                        && view.components().stream()
+                                .noneMatch(set -> set.own() && set.name().equals(name)))
+                .map(name -> blocker(
+                        "",
+                        "addon " + name + " has dependsOn, but built-in components are deployed before Helm releases",
+                        "remove dependsOn from this addon"));
+        return Stream.concat(missing, builtIn).toList();
     }
 }

@@ -15,8 +15,10 @@ import dev.kubeone.steps.secrets.MachineCredentials;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.work.ConfigureKubeProxy;
 import dev.kubeone.steps.work.RestoreAddons;
+import dev.kubeone.steps.work.UninstallHelmReleases;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -28,8 +30,8 @@ public final class AddonDrift {
 
     private AddonDrift() {}
 
-    /** Differences by the name of what they are in; those without are not in it. */
-    public static Map<String, List<Difference>> observe(
+    /** Adds the differences of objects, and what pruning would do, to the facts. */
+    public static ApiFacts observe(
             ClusterApi api, ApiFacts facts, ApiRequest request, Components components, Secrets secrets) {
         var most = request.allDifferences() ? Integer.MAX_VALUE : MOST;
         var drift = new TreeMap<String, List<Difference>>();
@@ -39,7 +41,10 @@ public final class AddonDrift {
         var sets = new TreeMap<String, List<KubeObject>>();
         facts.components().forEach(name -> sets.put(name, List.of()));
         wanted.forEach(set -> sets.put(set.name(), set.objects()));
-        api.sets().differences(sets).forEach((name, all) -> drift.put(name, first(all, most)));
+        var addons = request.manifest().addons();
+        var deleteData = addons == null ? Set.<String>of() : Set.copyOf(addons.deleteData());
+        var comparison = api.sets().compare(sets, UninstallHelmReleases.removed(request.manifest(), facts), deleteData);
+        comparison.differences().forEach((name, all) -> drift.put(name, first(all, most)));
         var redactor = Components.redactor(request.manifest(), request.files(), secrets, cloud);
         drift.replaceAll((name, differences) -> differences.stream()
                 .map(each -> Difference.of(each.path(), redactor.redact(each.is()), redactor.redact(each.should())))
@@ -49,7 +54,10 @@ public final class AddonDrift {
         drift.put(ConfigureKubeProxy.NAME, kubeProxy(api, KubeProxyDocument.stated(request.manifest())));
         drift.put(RestoreAddons.NAME, missing(api, request.manifest()));
         drift.values().removeIf(List::isEmpty);
-        return drift;
+        return facts.withObjectDrift(drift).toBuilder()
+                .leftovers(comparison.leftovers())
+                .helmOwned(comparison.helmOwned())
+                .build();
     }
 
     /** A pod network that we did not deploy may do kube-proxy's work, and nobody misses it then. */

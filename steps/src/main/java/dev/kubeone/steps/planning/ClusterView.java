@@ -72,6 +72,11 @@ public final class ClusterView {
         return new ClusterView(desired.with(all), facts, catalog, asked);
     }
 
+    /** Whether the plan lists every difference, not only the first ones. */
+    public boolean allDifferences() {
+        return desired.options().allDifferences();
+    }
+
     public KubeOneCluster manifest() {
         return desired.manifest();
     }

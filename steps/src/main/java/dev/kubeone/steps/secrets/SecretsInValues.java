@@ -7,8 +7,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.secret.SecretRef;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Free-form values that stand in a manifest, with references where it had secrets. */
 public final class SecretsInValues {
@@ -29,6 +33,21 @@ public final class SecretsInValues {
 
     /** The text with the secrets in their places; one that {@link #json} did not make stays as it is. */
     public static String opened(String text, Secrets secrets) {
+        return opened(text, secrets::resolve);
+    }
+
+    /** The secrets that {@link #opened} puts into the text. */
+    public static List<Secret> secrets(String text, Secrets secrets) {
+        var found = new ArrayList<Secret>();
+        opened(text, reference -> {
+            var secret = secrets.resolve(reference);
+            found.add(secret);
+            return secret;
+        });
+        return found;
+    }
+
+    private static String opened(String text, Function<String, Secret> secrets) {
         if (!text.startsWith("{")) {
             return text;
         }
@@ -39,7 +58,7 @@ public final class SecretsInValues {
         }
     }
 
-    private static JsonNode opened(JsonNode tree, Secrets secrets) {
+    private static JsonNode opened(JsonNode tree, Function<String, Secret> secrets) {
         if (tree instanceof ObjectNode object) {
             object.properties().forEach(field -> field.setValue(opened(field.getValue(), secrets)));
         } else if (tree instanceof ArrayNode array) {
@@ -47,7 +66,7 @@ public final class SecretsInValues {
                 array.set(n, opened(array.get(n), secrets));
             }
         } else if (tree.isTextual() && SecretRef.parse(tree.asText()).isPresent()) {
-            return TextNode.valueOf(secrets.resolve(tree.asText()).reveal());
+            return TextNode.valueOf(secrets.apply(tree.asText()).reveal());
         }
         return tree;
     }

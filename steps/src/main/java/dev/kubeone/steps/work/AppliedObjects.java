@@ -13,13 +13,17 @@ import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.addons.Components;
 import dev.kubeone.steps.addons.ObjectSet;
 import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.kubernetes.ObjectSets.Changes;
+import dev.kubeone.steps.kubernetes.Pruned;
 import dev.kubeone.steps.planning.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What steps that apply objects have in common: plans name the objects, the worker makes them again and compares. */
 final class AppliedObjects {
@@ -33,13 +37,17 @@ final class AppliedObjects {
      * @param manifests their text in plans of older versions; runs that wait with one go on with it
      * @param folder digest of the addons folder where they are made of that
      * @param cloud whether they are made of what was given for the provider; its credentials travel with the step then
+     * @param prunesLater whether {@link RemoveComponents} prunes the sets instead of this step
+     * @param deleteData objects that the plan deletes with their user data
      */
     public record Inputs(
             String digest,
             Optional<List<String>> objects,
             Optional<String> manifests,
             Optional<String> folder,
-            Optional<Boolean> cloud) {}
+            Optional<Boolean> cloud,
+            Optional<Boolean> prunesLater,
+            Optional<List<String>> deleteData) {}
 
     /**
      * The step, if other objects were applied last or the cluster's have drifted.
@@ -50,8 +58,14 @@ final class AppliedObjects {
             ClusterStep<Inputs> step, String what, String name, List<ObjectSet> sets, ClusterView view) {
         var api = view.facts().api();
         var applied = api.applied().getOrDefault(name, "");
-        var drift =
-                sets.stream().flatMap(set -> api.driftOf(set.name()).stream()).toList();
+        var prunesLater = sets.stream().anyMatch(ObjectSet::own) && PlannedPruning.deferred(view);
+        var pruning = PlannedPruning.of(
+                view,
+                leftover ->
+                        !prunesLater && sets.stream().anyMatch(set -> set.name().equals(leftover.owner())));
+        var drift = Stream.concat(
+                        sets.stream().flatMap(set -> api.driftOf(set.name()).stream()), pruning.differences().stream())
+                .toList();
         var digest = digest(sets);
         if (digest.equals(applied) && drift.isEmpty()) {
             return Optional.empty();
@@ -66,7 +80,9 @@ final class AppliedObjects {
                         Optional.of(keys(sets)),
                         Optional.empty(),
                         folder,
-                        sets.stream().anyMatch(AppliedObjects::ofCloud) ? Optional.of(true) : Optional.empty()))
+                        sets.stream().anyMatch(AppliedObjects::ofCloud) ? Optional.of(true) : Optional.empty(),
+                        prunesLater ? Optional.of(true) : Optional.empty(),
+                        pruning.deleteData()))
                 .policy(300, 6, true));
     }
 
@@ -111,7 +127,7 @@ final class AppliedObjects {
             var opened = components.opened(source.manifest(), source.files(), given).stream()
                     .filter(meant)
                     .toList();
-            return apply(api, name, inputs.digest(), opened);
+            return apply(api, name, inputs, opened);
         } catch (OperatorException e) {
             throw withoutSecrets(context, inputs, e);
         }
@@ -122,17 +138,18 @@ final class AppliedObjects {
         try (var api = context.api()) {
             var changed = api.objects().apply(Manifests.parse(inputs.manifests().orElseThrow()));
             api.applied().add(name, inputs.digest());
-            return result(changed);
+            return result(changed, Pruned.NOTHING);
         }
     }
 
-    private static StepResult apply(ClusterApi api, String name, String digest, List<ObjectSet> sets) {
-        var changed = 0;
-        for (var set : sets) {
-            changed += api.sets().apply(set.name(), set.objects());
-        }
-        api.applied().add(name, digest);
-        return result(changed);
+    private static StepResult apply(ClusterApi api, String name, Inputs inputs, List<ObjectSet> sets) {
+        var objects = new LinkedHashMap<String, List<KubeObject>>();
+        sets.forEach(set -> objects.put(set.name(), set.objects()));
+        var changes = inputs.prunesLater().isPresent()
+                ? new Changes(api.sets().apply(objects), Pruned.NOTHING)
+                : api.sets().applyAndPrune(objects, PlannedPruning.set(inputs.deleteData()));
+        api.applied().add(name, inputs.digest());
+        return result(changes.applied(), changes.pruned());
     }
 
     /** An API server quotes what it refuses. */
@@ -148,8 +165,12 @@ final class AppliedObjects {
                 failure.kind(), failure.what(), failure.where(), redactor.redact(failure.why()), failure.next()));
     }
 
-    private static StepResult result(int changed) {
-        return new StepResult(changed > 0, Count.of(changed, "object") + " applied", 0);
+    private static StepResult result(int applied, Pruned pruned) {
+        var deleted = pruned.deleted() == 0 ? "" : ", " + pruned.deleted() + " deleted";
+        return new StepResult(
+                applied > 0 || !pruned.equals(Pruned.NOTHING),
+                Count.of(applied, "object") + " applied" + deleted + pruned.keptSuffix(),
+                0);
     }
 
     private static String digest(List<ObjectSet> sets) {

@@ -1,14 +1,16 @@
 package dev.kubeone.steps.work;
 
+import dev.kubeone.hosts.Redactor;
 import dev.kubeone.model.manifest.HelmRelease;
-import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
+import dev.kubeone.steps.kubernetes.Releases.Caller;
 import dev.kubeone.steps.kubernetes.Releases.Release;
+import dev.kubeone.steps.kubernetes.Releases.Transfers;
 import dev.kubeone.steps.planning.ClusterView;
 import dev.kubeone.steps.secrets.SecretsInValues;
 import dev.kubeone.steps.step.ClusterStep;
@@ -21,12 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A Helm release of the manifest. It is upgraded where its chart or its values are others than last time. */
 public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inputs> {
-    /** Helm's own timeout ends first, so that it says what it waited for. */
-    private static final int LONGER_SECONDS = 60;
-
     private static final int DIGITS = 40;
 
     /**
@@ -34,6 +34,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
      *
      * @param values by their place: YAML, or what stands for a file
      * @param username reference to it, or ""
+     * @param adoptable see {@link Transfers}, also for the following two
      */
     public record Inputs(
             String namespace,
@@ -46,7 +47,10 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
             boolean insecure,
             int timeoutSeconds,
             String username,
-            String password) {}
+            String password,
+            Optional<List<String>> adoptable,
+            Optional<List<String>> wantedByAddons,
+            Optional<List<String>> deleteData) {}
 
     @Override
     public String name() {
@@ -82,7 +86,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     }
 
     private Optional<PlannedStep> needed(ClusterView view, int n) {
-        var inputs = inputs(view.manifest(), view.files(), n);
+        var inputs = inputs(view, n);
         var key = inputs.namespace() + "/" + inputs.release();
         var is = view.facts().api().releases().get(key);
         if (digest(inputs).equals(is)) {
@@ -93,17 +97,25 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 : is.length() < DIGITS
                         ? Difference.of("Helm release " + key, is, "deployed")
                         : Difference.content("Helm release " + key, is, digest(inputs));
-        return Need.of(this, difference)
+        var dropped = ofRelease(view, key).leftovers().stream()
+                .map(each -> Difference.because(
+                        each.titleWithContents() + " is deleted if the chart no longer contains it"));
+        return Need.of(this, Stream.concat(Stream.of(difference), dropped).toList())
                 .title((is == null ? "install" : "upgrade") + " Helm release " + inputs.release())
                 .about(Subject.component(inputs.release()))
                 .after(inputs.namespace() + "-" + inputs.release())
                 .inputs(inputs)
-                .policy(inputs.timeoutSeconds() + LONGER_SECONDS, 3, true)
+                .policy(HelmWait.longestSeconds(Duration.ofSeconds(inputs.timeoutSeconds())), 3, true)
                 .planned();
     }
 
-    private static Inputs inputs(KubeOneCluster manifest, NamedFiles files, int n) {
-        var release = manifest.helmReleases().get(n);
+    private static PlannedPruning ofRelease(ClusterView view, String key) {
+        return PlannedPruning.of(view, leftover -> leftover.owner().equals(key));
+    }
+
+    private static Inputs inputs(ClusterView view, int n) {
+        var release = view.manifest().helmReleases().get(n);
+        var files = view.files();
         var values = new ArrayList<String>();
         for (var v = 0; v < release.values().size(); v++) {
             var file = files.reference(NamedFile.helmValues(n, v));
@@ -125,7 +137,11 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 release.insecure(),
                 release.timeoutSeconds(),
                 release.auth() == null ? "" : release.auth().username(),
-                release.auth() == null ? "" : release.auth().password());
+                release.auth() == null ? "" : release.auth().password(),
+                PlannedPruning.of(view, leftover -> !leftover.ofRelease()).objects(),
+                PlannedPruning.input(view.facts().api().helmOwned()),
+                ofRelease(view, release.namespace() + "/" + release.releaseName())
+                        .deleteData());
     }
 
     /** @param packed what stands for a chart beside the manifest, or "" */
@@ -137,6 +153,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     private static String digest(Inputs inputs) {
         var relevant = InputCodec.write(inputs);
         relevant.keySet().removeAll(List.of("USERNAME", "PASSWORD", "WAITS", "TIMEOUT_SECONDS", "INSECURE"));
+        relevant.keySet().removeAll(List.of("ADOPTABLE", "WANTED_BY_ADDONS", "DELETE_DATA"));
         return NamedFiles.digest(relevant.toString()).substring(0, DIGITS);
     }
 
@@ -146,27 +163,50 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 Inputs.class,
                 context.input().step().inputs(),
                 context.input().step().id());
+        var release = release(context, inputs);
+        var transfers = new Transfers(
+                PlannedPruning.set(inputs.adoptable()),
+                PlannedPruning.set(inputs.wantedByAddons()),
+                PlannedPruning.set(inputs.deleteData()));
+        var caller =
+                new Caller(context.input().runId(), context.input().step().id(), redactor(context, inputs, release));
+        try (var api = context.api()) {
+            // The digest is of the references, as the plan had them.
+            var result = new HelmWait(context.progress(), release.namespace(), release.name(), release.timeout())
+                    .run(api.releases(), releases -> releases.apply(release, digest(planned), transfers, caller));
+            return new StepResult(
+                    result.changed(),
+                    "release " + inputs.release() + " is deployed"
+                            + result.pruned().keptSuffix(),
+                    0);
+        }
+    }
+
+    private static Release release(StepContext context, Inputs inputs) {
         var texts = inputs.values().values();
         var values = IntStream.range(0, texts.size())
                 .mapToObj(n -> texts.get(String.valueOf(n)))
                 .map(text -> SecretsInValues.opened(text, context.secrets()))
                 .toList();
-        try (var api = context.api()) {
-            var release = new Release(
-                    inputs.namespace(),
-                    inputs.release(),
-                    inputs.chart(),
-                    inputs.repository(),
-                    inputs.version(),
-                    values,
-                    inputs.waits(),
-                    Duration.ofSeconds(inputs.timeoutSeconds()),
-                    inputs.insecure(),
-                    context.secrets().resolve(inputs.username()),
-                    context.secrets().resolve(inputs.password()));
-            // Of the references, as the plan had them.
-            api.releases().apply(release, digest(planned));
-            return new StepResult(true, "release " + inputs.release() + " is deployed", 0);
-        }
+        return new Release(
+                inputs.namespace(),
+                inputs.release(),
+                inputs.chart(),
+                inputs.repository(),
+                inputs.version(),
+                values,
+                inputs.waits(),
+                Duration.ofSeconds(inputs.timeoutSeconds()),
+                inputs.insecure(),
+                context.secrets().resolve(inputs.username()),
+                context.secrets().resolve(inputs.password()));
+    }
+
+    /** Helm's errors and the logs of pods may quote values. */
+    private static Redactor redactor(StepContext context, Inputs inputs, Release release) {
+        var inValues = inputs.values().values().values().stream()
+                .flatMap(text -> SecretsInValues.secrets(text, context.secrets()).stream());
+        return Redactor.of(Stream.concat(inValues, Stream.of(release.username(), release.password()))
+                .toList());
     }
 }

@@ -1,0 +1,74 @@
+package dev.kubeone.activities.kubernetes;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and changes labels and annotations of objects in a cluster. */
+final class Metadata {
+    /** Not the manager that applies objects: the next apply would remove what is written here. */
+    private static final String MANAGER = Fabric8ClusterApi.MANAGER + "-marks";
+
+    private final ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+
+    private Metadata() {}
+
+    /** {@code Kind/name} or {@code Kind/namespace/name}, as facts and plans identify objects. */
+    static String id(HasMetadata object) {
+        return ObjectComparison.title(object).replaceFirst(" ", "/");
+    }
+
+    /** The label's value, or "". */
+    static String label(HasMetadata object, String key) {
+        return value(object.getMetadata().getLabels(), key);
+    }
+
+    /** The annotation's value, or "". */
+    static String annotation(HasMetadata object, String key) {
+        return value(object.getMetadata().getAnnotations(), key);
+    }
+
+    private static String value(@Nullable Map<String, String> values, String key) {
+        return values == null ? "" : values.getOrDefault(key, "");
+    }
+
+    /** Starts a change that leaves all other labels and annotations as they are. */
+    static Metadata change() {
+        return new Metadata();
+    }
+
+    /** @param value null removes the label */
+    Metadata withLabel(String key, @Nullable String value) {
+        metadata.withObjectProperty("labels").put(key, value);
+        return this;
+    }
+
+    /** @param value null removes the annotation */
+    Metadata withAnnotation(String key, @Nullable String value) {
+        metadata.withObjectProperty("annotations").put(key, value);
+        return this;
+    }
+
+    /** Does nothing if the object has been deleted. */
+    void applyTo(KubernetesClient client, HasMetadata object) {
+        var patch = JsonNodeFactory.instance.objectNode().set("metadata", metadata);
+        var context = new PatchContext.Builder()
+                .withPatchType(PatchType.JSON_MERGE)
+                .withFieldManager(MANAGER)
+                .build();
+        try {
+            client.resource(object).patch(context, patch.toString());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+}

@@ -46,6 +46,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,6 +81,11 @@ final class Wiring implements AutoCloseable {
 
     /** @throws dev.kubeone.model.failure.OperatorException if no Temporal server answers */
     static Wiring from(WorkerConfig config, Map<String, String> environment) {
+        return from(config, environment, UnaryOperator.identity());
+    }
+
+    /** @param apis replaces the way to the clusters' APIs */
+    static Wiring from(WorkerConfig config, Map<String, String> environment, UnaryOperator<ClusterApis> apis) {
         var world = config.simulated() ? simulated(config) : real(config);
         var catalog = OsCatalog.shipped();
         var key = WorkerKey.in(config.keys());
@@ -89,7 +95,12 @@ final class Wiring implements AutoCloseable {
                 .orElse(Notices.NONE);
         var components = new Components(new HelmTemplates());
         var services = new StepServices(
-                world.hosts(), world.apis(), config.snapshots().store(), secrets, new DirectWeb(), components);
+                world.hosts(),
+                apis.apply(world.apis()),
+                config.snapshots().store(),
+                secrets,
+                new DirectWeb(),
+                components);
         var look = new LookActivitiesImpl(
                 new WorkerFacts(config.simulated(), Version.current(), key.publicKeyset(), notices.listened(), "", ""),
                 new HostObserver(world.hosts(), catalog),

@@ -3,20 +3,33 @@ package dev.kubeone.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import dev.kubeone.activities.kubernetes.Archives;
+import dev.kubeone.activities.kubernetes.RealReleases;
+import dev.kubeone.model.manifest.HelmRelease;
+import dev.kubeone.model.manifest.beside.NamedFile;
+import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.steps.sequence.Sequences;
 import dev.kubeone.steps.step.Step;
 import io.temporal.api.common.v1.WorkflowExecution;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -116,6 +129,52 @@ class CrashMatrixIT {
             }
             assertWhole(site, run, "killed-in-the-middle");
         }
+    }
+
+    /** Helm waits for a pod that becomes ready only after the kill, and the test plays its kubelet. */
+    @Test
+    @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+    void killedInsideARealHelmInstallAndUpgrade(@TempDir Path folder, @TempDir Path apiFolder) throws IOException {
+        var manifest = ExampleCluster.named("demo", "1.34.4", 0).toBuilder()
+                .helmReleases(List.of(
+                        new HelmRelease("./web", "", "", "", "web", "shop", true, false, "5m", List.of(), null)))
+                .build();
+        try (var api = RealReleases.start(apiFolder);
+                var site = new Site(folder, 200, Map.of(RealHelmWorker.KUBECONFIG, api.kubeconfig()))) {
+            site.useWorker(RealHelmWorker.class);
+            site.startWorker();
+            var histories = new ArrayList<List<String>>();
+            for (var pod : List.of("installed", "upgraded")) {
+                var run = site.start(manifest, chartWith(pod));
+                Awaitility.await("Helm to create the pod")
+                        .atMost(Duration.ofMinutes(3))
+                        .until(() -> api.podUid("shop", pod).isPresent() || site.closed(run));
+                var uid = api.podUid("shop", pod);
+                assertThat(uid).as(() -> site.status(run).toString()).isPresent();
+
+                site.replaceWorker();
+                histories.add(api.history("shop"));
+                api.reportReady("shop", pod);
+
+                assertThat(site.result(run, 60).state()).isEqualTo(RunState.DONE);
+                assertThat(api.podUid("shop", pod)).isEqualTo(uid);
+                histories.add(api.history("shop"));
+            }
+            assertThat(histories)
+                    .containsExactly(
+                            List.of("pending-install"),
+                            List.of("deployed"),
+                            List.of("deployed", "pending-upgrade"),
+                            List.of("superseded", "failed", "deployed"));
+        }
+    }
+
+    private static FileBundle chartWith(String pod) {
+        var chart = Archives.chart(Map.of(
+                "templates/pod.yaml",
+                "apiVersion: v1\nkind: Pod\nmetadata: {name: " + pod
+                        + "}\nspec: {containers: [{name: a, image: web}]}\n"));
+        return ExampleCluster.addons().with(NamedFiles.pack(Map.of(NamedFile.helmChart(0), chart)));
     }
 
     private static WorkflowExecution start(Site site) {

@@ -51,6 +51,7 @@ final class Site implements AutoCloseable {
     private Process worker;
     private final List<Process> beside = new ArrayList<>();
     private int started;
+    private Optional<Class<?>> mainClass = Optional.empty();
 
     Site(Path folder, double speed) {
         this(folder, speed, Map.of());
@@ -92,13 +93,18 @@ final class Site implements AutoCloseable {
         }
     }
 
+    /** Workers that are started from now on run this class of the tests. */
+    void useWorker(Class<?> main) {
+        mainClass = Optional.of(main);
+    }
+
     void startWorker() {
         startWorker(Map.of());
     }
 
     /** @param more variables of this worker alone */
     void startWorker(Map<String, String> more) {
-        startWorker(more, WorkerArchive.options());
+        startWorker(more, mainClass.isPresent() ? WorkerArchive.withTests() : WorkerArchive.options());
     }
 
     /** @param options of its JVM, the class path among them */
@@ -115,7 +121,7 @@ final class Site implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-Xmx256m"));
         command.addAll(options);
-        command.add("dev.kubeone.worker.Main");
+        command.add(mainClass.orElse(Main.class).getName());
         started++;
         worker = Processes.start(workerLog(), own, command.toArray(String[]::new));
     }

@@ -14,10 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The JVM takes classes of jars only, as Maven's build has them; elsewhere workers start without.
  */
 final class WorkerArchive {
-    private static final List<String> CLASS_PATH = List.of(
-                    System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
-                            .split(File.pathSeparator))
-            .stream()
+    private static final String WHOLE_CLASS_PATH =
+            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+    private static final List<String> CLASS_PATH = List.of(WHOLE_CLASS_PATH.split(File.pathSeparator)).stream()
             .filter(entry -> !entry.matches(".*/test-classes/?"))
             .toList();
     private static final @Nullable Path FILE = make();
@@ -27,6 +26,11 @@ final class WorkerArchive {
     /** The options of a worker's JVM. */
     static List<String> options() {
         return FILE == null ? classPath("-Xshare:auto") : classPath("-XX:SharedArchiveFile=" + FILE);
+    }
+
+    /** The options of a JVM that also needs the tests' classes, and so cannot use the archive. */
+    static List<String> withTests() {
+        return List.of("-cp", WHOLE_CLASS_PATH);
     }
 
     private static List<String> classPath(String sharing) {

@@ -17,15 +17,8 @@ list() {
     return 0
   fi
   if [[ -s $key ]] && printf '%s' "$2" | cmp -s - "$path"; then return 0; fi
-  armored=$(curl -fsSL --retry 3 --retry-connrefused --max-time 60 "$3" 2>&1) || true
-  if [[ $armored != *'END PGP PUBLIC KEY BLOCK'* ]]; then
-    fail "the signing key $3 cannot be fetched: $(sed 1q <<<"${armored:0:200}")" \
-      "check that the host reaches it and that no proxy answers in its place, or set proxy or packageSources in the manifest"
-  fi
-  install -d -m 755 /etc/apt/keyrings
-  gpg --batch --yes --dearmor -o "$key.kubeone-new" <<<"$armored"
-  chmod 644 "$key.kubeone-new"
-  mv -f "$key.kubeone-new" "$key"
+  armored=$(signing_key "$3")
+  write_keyring "$key" "$armored"
   write_file "$path" 0644 "$2" || true
   refresh=true
 }

@@ -11,8 +11,9 @@ if [[ -n $PACKAGES ]]; then
   # apt reads the key as another user.
   chmod 755 "$apt"
   mkdir -p "$apt/lists/partial"
-  curl -fsSL --retry 3 --retry-connrefused --max-time 60 -o "$apt/key.asc" "$KUBERNETES_REPOSITORY/Release.key" ||
+  curl -fsSL --retry 3 --retry-connrefused --max-time 60 -o /dev/null "$KUBERNETES_REPOSITORY/Release.key" ||
     fail "there is no repository $KUBERNETES_REPOSITORY" "check the version and packageSources in the manifest"
+  signing_key "$KUBERNETES_REPOSITORY/Release.key" >"$apt/key.asc"
   chmod 644 "$apt/key.asc"
   echo "deb [signed-by=$apt/key.asc] $KUBERNETES_REPOSITORY/ /" >"$apt/sources.list"
   apart=(-o "Dir::Etc::sourcelist=$apt/sources.list" -o Dir::Etc::sourceparts=- -o "Dir::State::lists=$apt/lists"

@@ -7,6 +7,7 @@ finish_packages
 if [[ -z $(apt-mark showhold containerd.io) ]]; then remember unheld containerd.io; fi
 installed=$(installed_version containerd.io)
 if [[ $installed != "$CONTAINERD_VERSION"[.-]* ]]; then
+  require_packages "containerd.io=$CONTAINERD_VERSION.*"
   unhold containerd.io
   apt_get -y -o Dpkg::Options::=--force-confold \
     --allow-downgrades install "containerd.io=$CONTAINERD_VERSION.*"

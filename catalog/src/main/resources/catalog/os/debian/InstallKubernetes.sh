@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: install kubelet, kubeadm, kubectl and the CNI plugins from packages and hold them.
+# Purpose: install kubelet, kubeadm, kubectl, crictl and the CNI plugins from packages and hold them.
 # Inputs:  KUBERNETES_VERSION   without a leading v
 #          PACKAGES             which of the three programs this run may move, separated by spaces
 # Effect:  packages at the wanted version, held; kubelet enabled
@@ -11,10 +11,14 @@ for package in $PACKAGES; do
   if [[ $installed != "$KUBERNETES_VERSION"-* ]]; then wanted+=("$package=$KUBERNETES_VERSION-*"); fi
 done
 if ((${#wanted[@]})); then
+  require_packages "${wanted[@]}"
+  # kubeadm's package does not depend on crictl, which operators need to debug a node. A private mirror may lack it.
+  tools=()
+  if offered cri-tools; then tools=(cri-tools); fi
   # shellcheck disable=SC2086 # one word per package
   unhold $PACKAGES kubernetes-cni cri-tools
   apt_get -y -o Dpkg::Options::=--force-confold \
-    --allow-downgrades install "${wanted[@]}" kubernetes-cni
+    --allow-downgrades install "${wanted[@]}" kubernetes-cni "${tools[@]}"
   changed "${wanted[*]}"
 fi
 held=$(apt-mark showhold)

@@ -8,6 +8,7 @@ if [[ -n $PACKAGES ]]; then
   wanted=()
   for package in $PACKAGES; do wanted+=("$package=$KUBERNETES_VERSION-*"); done
   finish_packages
+  require_packages "${wanted[@]}"
   apt_get -y --allow-change-held-packages --allow-downgrades \
     --download-only install "${wanted[@]}" ||
     fail "the packages of Kubernetes $KUBERNETES_VERSION cannot be downloaded" "check that the repository has this version and that the host reaches it"

@@ -41,24 +41,78 @@ unhold() {
   if ((${#holding[@]})); then unlocked apt-mark -qq unhold "${holding[@]}" >/dev/null; fi
 }
 
+# write_keyring <path> <armored key>
+write_keyring() {
+  install -d -m 755 "${1%/*}" || exit 1
+  gpg --batch --yes --dearmor -o "$1.kubeone-new" <<<"$2" || exit 1
+  chmod 644 "$1.kubeone-new" || exit 1
+  mv -f "$1.kubeone-new" "$1" || exit 1
+}
+
+# renew_keyring <list of ours>: fetches the key of its repository again. Without TLS only a renewed copy of the same key is accepted.
+renew_keyring() {
+  local key url armored
+  if [[ ! $(<"$1") =~ signed-by=([^]\ ]+)\]\ ([^\ ]+)\ (/?) ]]; then return 1; fi
+  key=${BASH_REMATCH[1]} url=${BASH_REMATCH[2]%/}/gpg
+  if [[ -n ${BASH_REMATCH[3]} ]]; then url=${url%gpg}Release.key; fi
+  armored=$(signing_key "$url") || exit 1
+  if [[ $url != https://* && -s $key && $(key_fingerprint <"$key") != "$(key_fingerprint <<<"$armored")" ]]; then
+    fail --decision "$url serves another signing key than the one in $key, and the connection is not encrypted" \
+      "verify the new fingerprint $(key_fingerprint <<<"$armored") with the repository's maintainers; then rm $key on the host and retry"
+  fi
+  write_keyring "$key" "$armored"
+  changed "$key renewed"
+}
+
+refresh_source() {
+  apt_get -o "Dir::Etc::sourcelist=$1" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 -o APT::Update::Error-Mode=any update 2>&1
+}
+
 # refresh_packages <file…>: the lists of these sources must be had. Those of others are refreshed too; one that fails is
-# told, and is no reason to stop: it was like that before.
+# told, and is no reason to stop: it was like that before. If a source of ours fails on its signature, its key is fetched again.
 refresh_packages() {
-  local file said
+  local file said renewed=false
   if said=$(apt_get -o Acquire::http::Timeout=20 -o Acquire::https::Timeout=20 -o APT::Update::Error-Mode=any update 2>&1); then
     return 0
   fi
   echo "$said"
   if grep -q '^kubeone: failed' <<<"$said"; then exit 1; fi
   for file in "$@"; do
-    if [[ ! -e $file ]]; then continue; fi
-    if ! said=$(apt_get -o "Dir::Etc::sourcelist=$file" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 \
-      -o APT::Update::Error-Mode=any update 2>&1); then
-      fail "the package source in $file cannot be read: $(sed -n 's/^[EW]: //p' <<<"$said" | head -1)" \
-        "correct what apt names: the way there (apt-config dump | grep -i proxy shows its proxy), the host's clock, or the file and its key"
+    if [[ ! -e $file ]] || said=$(refresh_source "$file"); then continue; fi
+    if [[ $file == */kubeone-*.list && $said == *@(signature|signed)* ]] && renew_keyring "$file" && said=$(refresh_source "$file"); then
+      renewed=true
+      continue
     fi
+    fail "the package source in $file cannot be read: $(sed -n 's/^[EW]: //p' <<<"$said" | head -1)" \
+      "correct what apt names: the way there (apt-config dump | grep -i proxy shows its proxy), the host's clock, or the file and its key"
   done
-  echo "kubeone: some package sources of the host's own cannot be read; they are not needed"
+  if [[ $renewed == false ]]; then echo "kubeone: some package sources of the host's own cannot be read; they are not needed"; fi
+}
+
+# offered <name or name=version pattern>: whether apt's lists contain it
+offered() {
+  local pattern='*' version
+  if [[ $1 == *=* ]]; then pattern=${1#*=}; fi
+  while IFS='| ' read -r _ version _; do
+    # shellcheck disable=SC2053 # a pattern
+    if [[ $version == $pattern ]]; then return 0; fi
+  done < <(apt-cache madison "${1%%=*}")
+  return 1
+}
+
+# require_packages <name=version pattern…>: refreshes apt's lists if they lack one. Repositories gain versions after an install.
+require_packages() {
+  local package refreshed=false
+  for package in "$@"; do
+    if offered "$package"; then continue; fi
+    if [[ $refreshed == false ]]; then
+      refresh_packages /etc/apt/sources.list.d/kubeone-*.list
+      refreshed=true
+    fi
+    offered "$package" ||
+      fail "no package source of the host offers $package" \
+        "check the version in the manifest; apt-get update && apt-cache madison ${package%%=*} on the host lists errors and available versions"
+  done
 }
 
 # installed_version <package>: of a Debian package that is there whole; of one whose installation was cut off, nothing.

@@ -6,7 +6,7 @@
 # Effect:  none but dnf's cache
 
 for package in $PACKAGES; do
-  dnf -q list --showduplicates --disableplugin=versionlock --setopt=disable_excludes=all \
+  dnf -q --refresh list --showduplicates --disableplugin=versionlock --setopt=disable_excludes=all \
     --repofrompath="kubeone-find,$KUBERNETES_REPOSITORY/" --disablerepo='*' --enablerepo=kubeone-find \
     "$package-$KUBERNETES_VERSION" >/dev/null ||
     fail "$package $KUBERNETES_VERSION is not in $KUBERNETES_REPOSITORY" "name another version in versions.kubernetes or upgrade.through"

@@ -8,7 +8,7 @@ installed=$(rpm -q --qf '%{VERSION}' containerd.io 2>/dev/null || true)
 if [[ $installed != "$CONTAINERD_VERSION"[.-]* ]]; then
   dnf -q versionlock delete containerd.io >/dev/null 2>&1 || true
   # What conflicts with it goes: a plan with such packages runs only where the manifest says so.
-  dnf -q -y install --allowerasing --noautoremove "containerd.io-$CONTAINERD_VERSION.*"
+  dnf_install --allowerasing --noautoremove "containerd.io-$CONTAINERD_VERSION.*"
   changed "containerd.io $(rpm -q --qf '%{VERSION}' containerd.io)"
 fi
 if [[ $(dnf -q versionlock list) != *containerd.io* ]]; then

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: install kubelet, kubeadm, kubectl and the CNI plugins from packages and lock them.
+# Purpose: install kubelet, kubeadm, kubectl, crictl and the CNI plugins from packages and lock them.
 # Inputs:  KUBERNETES_VERSION   without a leading v
 #          PACKAGES             which of the three programs this run may move, separated by spaces
 # Effect:  packages at the wanted version, version-locked; kubelet enabled
@@ -13,7 +13,10 @@ done
 if ((${#wanted[@]})); then
   # shellcheck disable=SC2086 # one word per package
   dnf -q versionlock delete $PACKAGES kubernetes-cni cri-tools >/dev/null 2>&1 || true
-  dnf -q -y install --setopt=disable_excludes=kubeone-kubernetes "${wanted[@]}" kubernetes-cni
+  # kubeadm's package does not depend on crictl, which operators need to debug a node. A private mirror may lack it.
+  tools=()
+  if dnf -q -y list --setopt=disable_excludes=kubeone-kubernetes cri-tools >/dev/null 2>&1; then tools=(cri-tools); fi
+  dnf_install --setopt=disable_excludes=kubeone-kubernetes "${wanted[@]}" kubernetes-cni "${tools[@]}"
   changed "${wanted[*]}"
 fi
 locked=$(dnf -q versionlock list)

@@ -24,3 +24,6 @@ foreign_packages() {
     done < <(rpm -q --qf '%{NAME}\n' --whatrequires "${going[at]}" || true)
   done
 }
+
+# Cloud images of version 10 lack this package, which contains br_netfilter. Without the version, dnf may pick a newer kernel's.
+install_extra_modules() { echo "dnf install kernel-modules-extra-$(uname -r)"; }

@@ -23,6 +23,6 @@ public final class UpgradeDisk extends HostGuard {
                 : Finding.of(
                         "/var, or a disk of its own below it for containerd or the kubelet, has " + free
                                 + " MB free, an upgrade needs " + needed + " MB",
-                        "free or add disk space: crictl rmi --prune removes unused images");
+                        "free or add disk space: crictl rmi --prune (package cri-tools) removes unused images");
     }
 }

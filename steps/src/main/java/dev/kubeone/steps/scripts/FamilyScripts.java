@@ -30,8 +30,11 @@ final class FamilyScripts {
 
     /** The names of what comes before all scripts of the family; none where there is no such family. */
     static List<String> before(String family) {
-        return Stream.of(own(family, DATA), own(family, FUNCTIONS))
-                .filter(ScriptFiles::exists)
+        var packages = OsCatalog.shipped().families().stream()
+                .anyMatch(each -> each.name().equals(family) && each.packages().isPresent());
+        return Stream.concat(
+                        Stream.of(own(family, DATA), own(family, FUNCTIONS)).filter(ScriptFiles::exists),
+                        packages ? Stream.of("packages/signing-key.sh") : Stream.empty())
                 .toList();
     }
 

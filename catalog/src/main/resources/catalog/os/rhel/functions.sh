@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# Purpose: what the scripts of this family share: installing from repositories that change over time.
+# Inputs:  none
+# Effect:  none by itself
+
+# renew_keys: imports the keys of our repositories again. rpm ignores a renewed copy of a key that it has, so that one is removed first.
+renew_keys() {
+  local url file id
+  file=$(mktemp)
+  while read -r url; do
+    signing_key "$url" >"$file"
+    id=$(key_fingerprint <"$file")
+    id=${id: -8}
+    if rpm -q "gpg-pubkey-${id,,}" >/dev/null; then rpm -e --allmatches "gpg-pubkey-${id,,}"; fi
+    rpm --import "$file"
+    changed "signing key $id renewed"
+  done < <(sed -n 's/^gpgkey=//p' /etc/yum.repos.d/kubeone-*.repo 2>/dev/null)
+  rm -f "$file"
+}
+
+# dnf_install <arguments…>: dnf caches metadata for two days, so a failure is retried once with fresh metadata, and with fresh keys
+# if it was about a signature.
+dnf_install() {
+  local output
+  if output=$(dnf -q -y install "$@" 2>&1); then return 0; fi
+  if [[ ${output,,} == *@(gpg|signature|public key)* ]]; then renew_keys; fi
+  dnf -q -y --refresh install "$@"
+}

@@ -85,8 +85,8 @@ spare_kube_system() {
 
 # remove_file <path>: true if it was there.
 remove_file() {
-  if [[ ! -e $1 ]]; then return 1; fi
-  rm -f "$1"
+  if [[ ! -e $1 && ! -L $1 ]]; then return 1; fi
+  rm -f "$1" || exit 1
   changed "$1 removed"
 }
 

@@ -37,7 +37,7 @@ fi
 # kube-proxy writes all of its rules when it starts; those that somebody else has taken away it misses for an hour.
 api=$(service_address "${SERVICES:-}" 1)
 served() { ask_api "https://$api/livez"; }
-if [[ -n $api ]] && pgrep -x kube-proxy >/dev/null && ! served >/dev/null; then
+if [[ -n $api ]] && ! served >/dev/null && service_rules_missing "$api"; then
   deploy_again k8s-app=kube-proxy
   wait_until 90 "the way to Services" served ||
     fail "kube-proxy has started again, and Services are not reached: $(served || true)" \

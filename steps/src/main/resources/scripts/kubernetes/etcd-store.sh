@@ -9,60 +9,83 @@
 # value are. Entries of a branch lead to other pages; a bucket's value begins with its first page, or holds a page itself.
 database=${ETCD_DATABASE:-/var/lib/etcd/member/snap/db}
 
-# numbers <bytes each> <offset> <how many>
-numbers() { od -An -v -t "u$1" -j "$2" -N "$(($1 * $3))" "$database" | tr -s ' \n' ' '; }
-text() { dd if="$database" iflag=skip_bytes,count_bytes skip="$1" count="$2" status=none; }
+# etcd reuses pages while they are read, so each page is read with one call and validated before any number in it is trusted.
 
-# entries <offset of a page>: "offset of the key, its size, size of the value" for each, also of the pages below
-entries() {
-  local page=$1 flags count entry at key value child
-  read -r flags count _ <<<"$(numbers 2 $((page + 8)) 2)"
-  for ((entry = page + 16; entry < page + 16 + 16 * count; entry += 16)); do
-    if ((flags & 1)); then
-      read -r child _ <<<"$(numbers 8 $((entry + 8)) 1)"
-      entries $((child * page_size))
+# load <offset> <length>: into the array "bytes"
+load() { read -rd '' -a bytes < <(od -An -v -t u1 -j "$1" -N "$2" "$database" 2>/dev/null) || ((${#bytes[@]} > 0)); }
+
+# number <offset in bytes> <size>: into "n"; little-endian
+number() {
+  local at
+  n=0
+  for ((at = $1 + $2 - 1; at >= $1; at--)); do n=$((n * 256 + ${bytes[at]:-0})); done
+}
+
+# text <offset in bytes> <size>
+text() {
+  local escaped
+  printf -v escaped '\\x%02x' "${bytes[@]:$1:$2}"
+  printf '%b\n' "${escaped//\\x00/}"
+}
+
+# visit_page <page> <depth> <function>: with up to three overflow pages
+visit_page() {
+  local -a bytes
+  load $(($1 * page_size)) $((4 * page_size)) && number 0 8 && ((n == $1)) && visit 0 "$2" "$3"
+}
+
+# visit <offset in bytes> <depth> <function>: calls it with the key's offset, the key's size and the value's size of each entry,
+# also of the pages below. Fails on a page that cannot be part of a small bucket.
+visit() {
+  local flags count entry at key
+  number $(($1 + 8)) 2 && flags=$n
+  number $(($1 + 10)) 2 && count=$n
+  if ((flags < 1 || flags > 2 || count > 64 || $2 > 2 || SECONDS >= deadline)); then return 1; fi
+  for ((entry = $1 + 16; entry < $1 + 16 + 16 * count; entry += 16)); do
+    if ((flags == 1)); then
+      number $((entry + 8)) 8
+      visit_page "$n" $(($2 + 1)) "$3" || return 1
     else
-      read -r at key value _ <<<"$(numbers 4 $((entry + 4)) 3)"
-      echo "$((entry + at)) $key $value"
+      number $((entry + 4)) 4 && at=$((entry + n))
+      number $((entry + 8)) 4 && key=$n
+      number $((entry + 12)) 4
+      "$3" "$at" "$key" "$n" || return 1
     fi
   done
 }
 
-# bucket <offset of the page above> <name>: the offset of its first page
-bucket() {
-  local at key value root
-  while read -r at key value; do
-    if ((key == ${#2})) && [[ $(text "$at" "$key") == "$2" ]]; then
-      read -r root _ <<<"$(numbers 8 $((at + key)) 1)"
-      if ((root == 0)); then echo $((at + key + 16)); else echo $((root * page_size)); fi
-      return 0
-    fi
-  done < <(entries "$1")
-  return 1
+print_value() { text $(($1 + $2)) "$3"; }
+
+print_if_members() {
+  if (($2 != 7)) || [[ $(text "$1" "$2") != members ]]; then return 0; fi
+  number $(($1 + $2)) 8
+  if ((n == 0)); then visit $(($1 + $2 + 16)) 0 print_value; else visit_page "$n" 0 print_value; fi
 }
 
-# members_once: what a look finds; rubbish where etcd writes another page to that place meanwhile
 members_once() {
-  local page_size root at key value members
-  read -r page_size _ <<<"$(numbers 4 24 1)"
+  local -a bytes
+  local n page_size first meta=0
+  load 0 32 && number 24 4 && page_size=$n || return 1
   # Of the two pages that lead to all others, the one of the newer transaction.
-  read -r _ root <<<"$(
-    for page in 0 "$page_size"; do echo "$(numbers 8 $((page + 64)) 1)$(numbers 8 $((page + 32)) 1)"; done | sort -n | tail -1
-  )"
-  if ! members=$(bucket $((root * page_size)) members); then return 0; fi
-  while read -r at key value; do
-    text $((at + key)) "$value"
-    echo
-  done < <(entries "$members")
+  load 0 $((page_size + 80)) || return 1
+  number 64 8 && first=$n
+  number $((page_size + 64)) 8
+  if ((n > first)); then meta=$page_size; fi
+  number $((meta + 32)) 8
+  visit_page "$n" 0 print_if_members
 }
 
-# stored_members: a line of JSON for each, once two looks have found the same
+# stored_members [seconds]: a line of JSON for each, once two reads agree. Fails if they do not in time.
 stored_members() {
-  local found before=none
-  for _ in 1 2 3 4 5 6; do
-    found=$(members_once 2>/dev/null | tr -d '\0')
-    if [[ $found == "$before" ]]; then break; fi
-    before=$found
+  local deadline=$((SECONDS + ${1:-10})) found before=
+  while ((SECONDS < deadline)); do
+    if found=$(members_once) && [[ -n $found ]]; then
+      if [[ $found == "$before" ]]; then
+        echo "$found"
+        return 0
+      fi
+      before=$found
+    fi
   done
-  if [[ $found == "$before" ]]; then echo "$found"; fi
+  return 1
 }

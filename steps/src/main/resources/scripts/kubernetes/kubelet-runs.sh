@@ -4,7 +4,7 @@
 # Effect:  none by itself
 
 # kubelet_runs: one that ends again and again is active in between, and keeps its node Ready with every start. What counts is
-# whether systemd started it again by itself a moment ago; before its host is a node that is usual.
+# whether systemd started it again by itself a moment ago; before its host is a node that is usual. Returns 2 if systemd does not respond.
 kubelet_runs() {
   local name value state='' restarts=0 since=0 up
   while IFS='=' read -r name value; do
@@ -15,6 +15,7 @@ kubelet_runs() {
     esac
   done < <(systemctl show kubelet -p ActiveState -p NRestarts -p ActiveEnterTimestampMonotonic 2>/dev/null || true)
   read -r up _ </proc/uptime
+  if [[ -z $state ]]; then return 2; fi
   if [[ $state != active ]]; then return 1; fi
   ((restarts < 2 || ${up%.*} - since / 1000000 >= 60)) ||
     [[ $(journalctl UNIT=kubelet.service -n 3 -o cat 2>/dev/null || true) != *'Scheduled restart job'* ]]

@@ -7,16 +7,18 @@
 bridge() { ip -4 -o address show cni0 2>/dev/null | awk '{print $4; exit}' || true; }
 
 # routed: whether pods of other nodes are reached, where flannel makes the routes to them. It does so when it starts and when a
-# node comes, and never finds out that a restart of the host's network has taken them away.
+# node comes, and never finds out that a restart of the host's network has taken them away. Returns 2 if the routes cannot be read.
 routed() {
-  local name network family
+  local name network family routes
   while IFS='=' read -r name network; do
     case $name in
       FLANNEL_NETWORK) family=-4 ;;
       FLANNEL_IPV6_NETWORK) family=-6 ;;
       *) continue ;;
     esac
-    if [[ -n $network && -z $(ip "$family" route show root "$network" | grep -vE ' dev (cni0|cali)' || true) ]]; then return 1; fi
+    if [[ -z $network ]]; then continue; fi
+    routes=$(ip "$family" route show root "$network") || return 2
+    if ! grep -qvE ' dev (cni0|cali)|^$' <<<"$routes"; then return 1; fi
   done < <(cat /run/flannel/subnet.env 2>/dev/null || true)
 }
 
@@ -54,26 +56,4 @@ missing_plugin() {
       return
     fi
   done < <(plugins "$file")
-}
-
-# service_address <network> <number>: of the Services, with brackets where a URL wants them; nothing for a network that is written
-# in another way than usual
-service_address() {
-  local a b c d
-  case $1 in
-    *::/*) printf '[%s%x]' "${1%/*}" "$2" ;;
-    *.*)
-      IFS=. read -r a b c d <<<"${1%/*}"
-      echo "$a.$b.$c.$((d + $2))"
-      ;;
-  esac
-}
-
-# ask_api <url> <options of curl…>: fails where nothing answers, and says why
-ask_api() {
-  local said
-  if ! said=$(curl -ksS --noproxy '*' --max-time 5 --retry 1 --retry-connrefused -o /dev/null "${@:2}" "$1" 2>&1); then
-    sed -nE '$s/^curl: (\([0-9]+\) )?//p' <<<"$said"
-    return 1
-  fi
 }

@@ -11,10 +11,14 @@
 #          MODULES   kernel modules that a node needs, separated by spaces
 # Family:  foreign_packages   tells what of the package manager's matters: sources, packages that containerd's displace
 #          package_programs   where there is one: the folder in which the package manager runs programs
+#          install_extra_modules   where there is one: prints the command that installs the running kernel's extra modules
 # Effect:  none
 
 # foreign <kind> <what> [detail]
 foreign() { say foreign "$1|${2//|/ }|${3:-}"; }
+
+# unknown <check> <reason>: a probe failed or timed out. That is neither health nor a fault.
+unknown() { foreign UNKNOWN "$1" "${2:0:300}"; }
 
 foreign_things() {
   local device flag flags path file line lines name port rules swap
@@ -64,7 +68,12 @@ foreign_things() {
     done
   done
 
-  if [[ -e /etc/kubernetes/kubelet.conf ]] && ! kubelet_runs; then foreign KUBELET "$(kubelet_why)"; fi
+  if [[ -e /etc/kubernetes/kubelet.conf ]]; then
+    kubelet_runs || case $? in
+      1) foreign KUBELET "$(kubelet_why)" ;;
+      *) unknown "the kubelet" "systemctl show kubelet failed" ;;
+    esac
+  fi
 
   if [[ ! -e /etc/kubernetes/kubelet.conf ]]; then
     for path in /etc/cni/net.d/*.{conf,conflist,json}; do
@@ -88,8 +97,7 @@ foreign_things() {
   fi
   own_name_servers
   other_jobs
-  etcd_alarm
-  etcd_ghosts
+  etcd_member
   containerd_settings
   static_pod_copies
   missing_keys
@@ -192,27 +200,26 @@ own_name_servers() {
   if [[ $any == false ]]; then foreign NAME_SERVER "" "$file"; fi
 }
 
-# etcd_alarm: asked where kubeadm has it serve its metrics, which needs no certificate
-etcd_alarm() {
+# etcd_member: its alarms, and members that never started, as an attempt to join leaves them. One that only learns keeps every other
+# from joining. A refused connection is not reported here: etcd is stopped or starting, and its pod shows that.
+etcd_member() {
+  local member response code=0
   if [[ ! -e /etc/kubernetes/manifests/etcd.yaml ]]; then return 0; fi
-  if [[ $(curl -s --noproxy '*' --max-time 2 http://127.0.0.1:2381/health || true) =~ ALARM\ ([A-Z]+) ]]; then
-    foreign ETCD_ALARM "${BASH_REMATCH[1]}"
+  response=$(ask_etcd '/health?serializable=true' 2>&1) || code=$?
+  if [[ $response =~ ALARM\ ([A-Z]+) ]]; then foreign ETCD_ALARM "${BASH_REMATCH[1]}"; fi
+  if ((code == 0)); then response=$(ask_etcd /v3/cluster/member/list -f -d '{}' 2>&1) || code=$?; fi
+  if ((code != 0)); then
+    if ((code != 7)); then unknown etcd "$(curl_reason "$response")"; fi
+    return 0
   fi
-}
-
-# etcd_ghosts: members that never started, as an attempt to join leaves them. One that only learns keeps every other from joining.
-etcd_ghosts() {
-  local pki=/etc/kubernetes/pki/etcd member
-  if [[ ! -e /etc/kubernetes/manifests/etcd.yaml ]]; then return 0; fi
   while read -r member; do
     if [[ $member != *'"name":'* && $member =~ (https?://[^\"]+) ]]; then foreign ETCD_GHOST "${BASH_REMATCH[1]}"; fi
-  done < <(curl -s --noproxy '*' --max-time 3 --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key \
-    -d '{}' https://127.0.0.1:2379/v3/cluster/member/list | grep -oE '\{"ID":"[0-9]+"[^}]*\}' || true)
+  done < <(grep -oE '\{"ID":"[0-9]+"[^}]*\}' <<<"$response" || true)
 }
 
 # lacking: what nearly every host has, and this one has not
 lacking() {
-  local network module installed line lines file=/etc/hosts off=/proc/sys/net/ipv6/conf/all/disable_ipv6 named=false
+  local network module remedy='' line lines file=/etc/hosts off=/proc/sys/net/ipv6/conf/all/disable_ipv6 named=false
   for network in ${SERVICES:-}; do
     if command -v ip >/dev/null && ! ip route get "${network%/*}" >/dev/null 2>&1; then foreign UNROUTED "$network"; fi
   done
@@ -224,11 +231,13 @@ lacking() {
     if [[ ${line%%#*} =~ [[:space:]]localhost([[:space:]]|$) ]]; then named=true; fi
   done
   if [[ $named == false ]]; then foreign NO_LOCALHOST "$file"; fi
-  installed=/lib/modules/$(uname -r)
-  if [[ ! -d $installed ]]; then installed=; fi
+  if [[ -d /lib/modules/$(uname -r) ]]; then
+    remedy="install the package with the kernel's extra modules, or another kernel"
+    if declare -F install_extra_modules >/dev/null; then remedy="install the kernel's extra modules: $(install_extra_modules)"; fi
+  fi
   for module in $MODULES; do
     if [[ ! -d /sys/module/$module ]] && ! modprobe --dry-run --quiet "$module" 2>/dev/null; then
-      foreign NO_MODULE "$module" "$installed"
+      foreign NO_MODULE "$module" "$remedy"
     fi
   done
 }
@@ -326,7 +335,7 @@ own_node() {
   if [[ ! -s $certificate || -z ${node:-} ]]; then return 0; fi
   server=$(sed -nE '/^ *server: *(.*)$/ {s//\1/p; q}' /etc/kubernetes/kubelet.conf 2>/dev/null || true)
   if ! said=$(curl -sS --noproxy '*' --max-time 4 --cacert /etc/kubernetes/pki/ca.crt --cert "$certificate" "$server/api/v1/nodes/$node" 2>&1); then
-    foreign NO_API "$server" "$(sed -nE '$s/^curl: (\([0-9]+\) )?//p' <<<"$said")"
+    foreign NO_API "$server" "$(curl_reason "$said")"
     return 0
   fi
   is=$(bridge)
@@ -351,7 +360,10 @@ unwritable() {
 pods_apart() {
   local file=/etc/cni/net.d/${first:-} own said pod
   if [[ ! -e /etc/kubernetes/kubelet.conf || ${first:-} != 10-@(flannel|canal).conflist ]]; then return 0; fi
-  if ! routed; then foreign NO_POD_ROUTES flannel; fi
+  routed || case $? in
+    1) foreign NO_POD_ROUTES flannel ;;
+    *) unknown "the routes to pods" "ip route show failed" ;;
+  esac
   own=$(sed -nE '/^ *"name": *"([^"]+)".*/ {s//\1/p; q}' "$file")
   if [[ -z $own ]]; then return 0; fi
   for file in /var/lib/cni/results/*-eth0; do
@@ -369,18 +381,23 @@ pods_apart() {
 # Services. Any answer will do. DNS has its metrics beside it, which are many packets of the full size, from pods of other nodes,
 # too; where the way to one of them is cut, some questions get no answer.
 services() {
-  local network=${SERVICES%% *} address said pods
+  local network=${SERVICES%% *} address said pods code=0
   address=$(service_address "$network" 1)
   if [[ ! -e /etc/kubernetes/kubelet.conf || -z $address ]]; then return 0; fi
   pods=$(bridge)
   pods=${pods%/*}
-  if ! said=$(ask_api "https://$address/livez" ${pods:+--interface "$pods"}); then
-    if [[ -n $pods ]] && ask_api "https://$address/livez" >/dev/null; then
-      foreign PODS_REFUSED "https://$address" "$said"
-    elif pgrep -x kube-proxy >/dev/null; then
+  said=$(ask_api "https://$address/livez" ${pods:+--interface "$pods"}) || code=$?
+  if ((code != 0)); then
+    if ((code != 7 && code != 28)); then
+      unknown Services "https://$address: $said"
+    elif service_rules_missing "$address"; then
       foreign NO_RULES "https://$address" "$said"
-    else
+    elif [[ -n $pods ]] && ask_api "https://$address/livez" >/dev/null; then
+      if ! said=$(ask_api "https://$address/livez" --interface "$pods"); then foreign PODS_REFUSED "https://$address" "$said"; fi
+    elif no_process 'kube-proxy|cilium-agent'; then
       foreign NO_SERVICES "https://$address" "$said"
+    else
+      unknown Services "https://$address: $said"
     fi
     return 0
   fi
@@ -389,6 +406,13 @@ services() {
   if unanswered "http://$address/metrics?n="{1,2,3} && unanswered "http://$address/metrics?n="{1,2,3,4,5,6}; then
     foreign PACKETS_LOST "$address"
   fi
+}
+
+# no_process <pattern>: succeeds only if pgrep worked and found no process of that name
+no_process() {
+  local code=0
+  pgrep -x "$1" >/dev/null 2>&1 || code=$?
+  ((code == 1))
 }
 
 # unanswered <url…>: of one of them nothing came, or not all of it; a refusal is an answer
@@ -402,10 +426,16 @@ unanswered() {
 # token_key: whether the API server still knows the key that the tokens of pods were signed with. A token names its key by the digest
 # of its public half.
 token_key() {
-  local manifest=/etc/kubernetes/manifests/kube-apiserver.yaml file known='' header
+  local manifest=/etc/kubernetes/manifests/kube-apiserver.yaml file key known='' header
   if [[ ! -e $manifest ]] || ! command -v openssl >/dev/null; then return 0; fi
   while read -r file; do
-    known+=" $(openssl pkey -pubin -in "$file" -outform DER 2>/dev/null | openssl dgst -sha256 -binary | base64 -w 0 | tr '/+' '_-' | tr -d =)"
+    if [[ ! -e $file ]]; then return 0; fi # see missing_keys
+    if ! key=$({ openssl pkey -pubin -in "$file" -outform DER || openssl pkey -pubout -in "$file" -outform DER; } 2>/dev/null |
+      openssl dgst -sha256 -binary | base64 -w 0 | tr '/+' '_-' | tr -d =); then
+      unknown "service account tokens" "openssl cannot read $file"
+      return 0
+    fi
+    known+=" $key"
   done < <(sed -nE 's/^ *- --service-account-key-file=//p' "$manifest")
   for file in /var/lib/kubelet/pods/*/volumes/kubernetes.io~projected/*/token; do
     if [[ ! -s $file ]]; then continue; fi

@@ -101,11 +101,17 @@ while read -r program _ version; do
 done < <(program_versions)
 if [[ -x /opt/cni/bin/loopback ]]; then say software.cniPlugins true; fi
 if declare -F held_packages >/dev/null; then
-  while read -r package; do say software.held "$package"; done < <(held_packages)
+  held=$(held_packages)
+  for package in $held; do say software.held "$package"; done
 fi
 # One question for all units: "containerd active enabled", a line each.
 units=$(systemctl show -p Id -p ActiveState -p UnitFileState containerd kubelet firewalld systemd-resolved 2>/dev/null |
   awk -F= '$1 == "Id" {sub(/\.service$/, "", $2); id = $2} $1 == "ActiveState" {state = $2} $1 == "UnitFileState" {print id, state, $2}' || true)
+# Without this, the units would count as stopped and be repaired.
+if [[ -z $units && -d /run/systemd/system ]]; then
+  echo "could not check the state of containerd and the kubelet: systemctl show failed" >&2
+  exit 1
+fi
 while read -r unit state file; do
   if [[ $unit != containerd && $unit != kubelet ]]; then continue; fi
   if [[ $state == active || $state == reloading ]]; then say software.active "$unit"; fi
@@ -126,7 +132,7 @@ for name in "${control_plane[@]}"; do
     version=$(sed -nE '/^ +(- )?image: *"?[^ "@]*:v?([^:/"@ ]+)("|@.*)?$/ {s//\2/p; q}' "$manifest")
     if [[ -n $version ]]; then say "component.$name" "$version"; fi
     # The kernel cuts a process's name at 15 characters.
-    if ! pgrep -x "${name:0:15}" >/dev/null && command -v pgrep >/dev/null; then foreign STOPPED "$name" "$(last_error "$name")"; fi
+    if no_process "${name:0:15}"; then foreign STOPPED "$name" "$(last_error "$name")"; fi
   fi
 done
 if [[ -e $kubernetes/manifests/kube-controller-manager.yaml ]]; then

@@ -58,7 +58,7 @@ public record Foreign(Kind kind, String what, String detail) {
         UNROUTED,
         /** The file of host names, where it does not name localhost. */
         NO_LOCALHOST,
-        /** A kernel module that a node needs and the host has not; its detail is the folder of modules, where there is one. */
+        /** A kernel module that a node needs and the host has not; its detail is the remedy, or "" if all modules are gone. */
         NO_MODULE,
         /** The setting that switches IPv6 off, where the cluster has IPv6 networks. */
         NO_IPV6,
@@ -120,7 +120,7 @@ public record Foreign(Kind kind, String what, String detail) {
         NO_API,
         /** The address of the API among the Services, where a node does not reach it; its detail is why. */
         NO_SERVICES,
-        /** The same where kube-proxy runs on the node. */
+        /** The same where kube-proxy runs on the node, and its rules were read and lack that address. */
         NO_RULES,
         /** The address of the API among the Services, where only pods of a node do not reach it; its detail is why. */
         PODS_REFUSED,
@@ -140,6 +140,8 @@ public record Foreign(Kind kind, String what, String detail) {
          */
         CLOSED,
         /** A file with a kernel setting that we need; its detail is "name=value". */
-        SETTING
+        SETTING,
+        /** A check whose probe failed or timed out; its detail is the reason. It never leads to a repair. */
+        UNKNOWN
     }
 }

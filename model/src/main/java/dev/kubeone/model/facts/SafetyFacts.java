@@ -3,6 +3,7 @@ package dev.kubeone.model.facts;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -66,17 +67,40 @@ public record SafetyFacts(
     /**
      * One etcd member as its own host sees it.
      *
-     * @param problem why it does not answer or is not healthy, or ""
+     * @param problem why it is known to be unhealthy, or ""
      * @param members how many started voting members it knows
      * @param bytes size of its database
      * @param alarms alarms that it knows of: "NOSPACE"
      * @param unlike how the members in its database differ from those that it goes by; etcd 3.6 goes by the database
+     * @param unknown probes on the host that failed or timed out, with the reason
      */
     public record EtcdFacts(
-            String host, String problem, int members, long bytes, List<String> alarms, List<String> unlike) {
+            String host,
+            String problem,
+            int members,
+            long bytes,
+            List<String> alarms,
+            List<String> unlike,
+            Map<Probe, String> unknown) {
         public EtcdFacts {
             alarms = List.copyOf(alarms);
             unlike = unlike == null ? List.of() : List.copyOf(unlike);
+            unknown = unknown == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(unknown));
         }
+
+        /** Why a probe has no result, or empty if it has one. */
+        public Optional<String> whyUnknown(Probe probe) {
+            return Optional.ofNullable(unknown.get(probe));
+        }
+    }
+
+    /** What is probed on a control plane. */
+    public enum Probe {
+        /** Health, members, size and alarms of etcd. */
+        MEMBER,
+        /** The members in the database file of etcd 3.5. */
+        DATABASE,
+        /** The API server's metrics of deprecated APIs. */
+        API_METRICS
     }
 }

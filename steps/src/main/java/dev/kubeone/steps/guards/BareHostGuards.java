@@ -101,7 +101,7 @@ final class BareHostGuards {
                         + ", which a node needs",
                 module.detail().isEmpty()
                         ? "reboot the host: the modules of the kernel that runs are gone, as after an update of it"
-                        : "install the package with the kernel's further modules, or another kernel");
+                        : module.detail());
     }
 
     private static Optional<Finding> ipv6(ClusterView view, HostView host, Foreign off) {

@@ -1,17 +1,20 @@
 package dev.kubeone.steps.guards;
 
+import dev.kubeone.model.facts.Foreign;
 import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
+import dev.kubeone.model.facts.SafetyFacts.Probe;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.planning.ClusterView;
+import dev.kubeone.steps.planning.HostView;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Every member of etcd is healthy, all know one another, no alarm is raised: one may be away without harm then. */
 public final class EtcdHealthy implements Guard {
-    /** For a member that does not run. A member that joins anew gets its data from the others. */
-    public static final String SEE_LOG =
-            "see its log under /var/log/pods on the host; if its data are damaged while most"
-                    + " members run: kubeadm reset --force on the host, then kubeone-client apply lets it join again";
+    /** After a probe that failed or timed out. */
+    static final String RETRY = "run the command again; if this persists, check the host's load and disk latency";
+
+    private static final String SEE_LOG = "check its log under /var/log/pods on the host";
 
     /** etcd's default quota is 2 GiB; beyond it takes no more writes. */
     private static final long LARGE = 1_600_000_000L;
@@ -23,11 +26,9 @@ public final class EtcdHealthy implements Guard {
 
     @Override
     public List<Blocker> blockers(ClusterView view) {
-        var controlPlanes = view.controlPlanes().size();
         return members(view).stream()
                 .flatMap(member -> Stream.concat(
-                        member.problem().isEmpty() ? known(member, controlPlanes) : unhealthy(member),
-                        member.alarms().stream().map(alarm -> raised(member, alarm))))
+                        state(view, member), member.alarms().stream().map(alarm -> raised(member, alarm))))
                 .toList();
     }
 
@@ -50,17 +51,45 @@ public final class EtcdHealthy implements Guard {
         return view.facts().api().safety().etcd();
     }
 
-    private Stream<Blocker> unhealthy(EtcdFacts member) {
+    /**
+     * What to do about a member that is not healthy. A reset is mentioned only if the host shows that etcd exited with an
+     * error: a failed health check alone is no evidence of damaged data.
+     */
+    public static String advice(HostView host) {
+        var crashed = host.facts().foreign(Foreign.Kind.STOPPED).stream()
+                .anyMatch(process ->
+                        process.what().equals("etcd") && !process.detail().isEmpty());
+        return crashed
+                ? SEE_LOG
+                        + "; only if it reports damaged data and most members are healthy: kubeadm reset --force on the"
+                        + " host, then kubeone-client apply joins it again"
+                : SEE_LOG;
+    }
+
+    private Stream<Blocker> state(ClusterView view, EtcdFacts member) {
+        var unknown = member.whyUnknown(Probe.MEMBER);
+        if (unknown.isPresent()) {
+            return Stream.of(blocker(member.host(), "could not check etcd: " + unknown.get(), RETRY));
+        }
+        return member.problem().isEmpty() ? known(member, view.controlPlanes().size()) : unhealthy(view, member);
+    }
+
+    private Stream<Blocker> unhealthy(ClusterView view, EtcdFacts member) {
         if (member.problem().contains("ALARM")) {
             return Stream.of(blocker(
                     member.host(),
                     "etcd has raised an alarm and takes no writes: " + member.problem(),
                     EtcdAlarm.cure(member.host(), member.problem())));
         }
+        var advice = view.controlPlanes().stream()
+                .filter(host -> host.name().equals(member.host()))
+                .findFirst()
+                .map(EtcdHealthy::advice)
+                .orElse(SEE_LOG);
         return Stream.of(blocker(
                 member.host(),
                 "the etcd member of the host is unhealthy: " + member.problem(),
-                SEE_LOG + "; with one member down no other may be restarted"));
+                advice + "; with one member down no other may be restarted"));
     }
 
     private Stream<Blocker> known(EtcdFacts member, int wanted) {

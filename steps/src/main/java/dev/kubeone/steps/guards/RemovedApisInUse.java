@@ -2,6 +2,7 @@ package dev.kubeone.steps.guards;
 
 import dev.kubeone.catalog.releases.RemovedApis;
 import dev.kubeone.model.facts.SafetyFacts.ApiUse;
+import dev.kubeone.model.facts.SafetyFacts.Probe;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.addons.ObjectSet;
 import dev.kubeone.steps.planning.ClusterView;
@@ -46,10 +47,15 @@ public final class RemovedApisInUse implements Guard {
 
     @Override
     public List<String> warnings(ClusterView view) {
-        return uses(view).entrySet().stream()
+        var used = uses(view).entrySet().stream()
                 .filter(use -> !RemovedApis.gone(use.getKey().removedIn(), view.version()))
-                .map(use -> sentence(use.getKey()) + " (seen by " + String.join(", ", use.getValue()) + ")")
-                .toList();
+                .map(use -> sentence(use.getKey()) + " (seen by " + String.join(", ", use.getValue()) + ")");
+        // Without the reason: it names addresses and times, and warnings are part of the plan's digest.
+        var unknown = view.facts().api().safety().etcd().stream()
+                .filter(state -> state.whyUnknown(Probe.API_METRICS).isPresent())
+                .map(state -> "could not check for clients of removed APIs: the API server on " + state.host()
+                        + " did not return its metrics");
+        return Stream.concat(used, unknown).toList();
     }
 
     private Stream<Blocker> addons(ClusterView view) {

@@ -1,9 +1,12 @@
 package dev.kubeone.steps.guards;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
+import dev.kubeone.model.facts.SafetyFacts.Probe;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.planning.ClusterView;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * etcd 3.6 takes for members what its database holds, where earlier ones go by another record: members that were removed
@@ -24,15 +27,24 @@ public final class ZombieMembers implements Guard {
         return stays
                 ? List.of()
                 : view.facts().api().safety().etcd().stream()
-                        .filter(member -> !member.unlike().isEmpty())
-                        .map(member -> blocker(
-                                member.host(),
-                                "etcd's database disagrees with its members, and the etcd of Kubernetes "
-                                        + view.version() + " goes by the database: "
-                                        + String.join("; ", member.unlike()),
-                                "let etcd 3.5.26 or a later 3.5 correct it: set its image in"
-                                        + " /etc/kubernetes/manifests/etcd.yaml, on one control plane after the other;"
-                                        + " when all members are healthy, start the upgrade"))
+                        .flatMap(member -> blocker(view, member).stream())
                         .toList();
+    }
+
+    private Optional<Blocker> blocker(ClusterView view, EtcdFacts member) {
+        if (member.unlike().isEmpty()) {
+            return member.whyUnknown(Probe.DATABASE)
+                    .map(why -> blocker(
+                            member.host(),
+                            "could not check the members in etcd's database: " + why,
+                            EtcdHealthy.RETRY));
+        }
+        return Optional.of(blocker(
+                member.host(),
+                "etcd's database disagrees with its members, and the etcd of Kubernetes " + view.version()
+                        + " goes by the database: " + String.join("; ", member.unlike()),
+                "let etcd 3.5.26 or a later 3.5 correct it: set its image in"
+                        + " /etc/kubernetes/manifests/etcd.yaml, on one control plane after the other;"
+                        + " when all members are healthy, start the upgrade"));
     }
 }

@@ -6,6 +6,7 @@ import dev.kubeone.hosts.CommandResult;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.HostSession;
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.facts.Foreign;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
@@ -24,6 +25,7 @@ import dev.kubeone.steps.scripts.Script;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -32,20 +34,29 @@ import java.util.stream.Stream;
 
 /** Looks at one host with one command. */
 public final class HostObserver {
-    private static final Duration LIMIT = Duration.ofSeconds(40);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SCRIPT = Script.file("observe/observe.sh")
             .knowing("observe")
             .with(
                     "kubernetes/record.sh",
                     "kubernetes/certificates.sh",
                     "kubernetes/earlier-node.sh",
+                    "kubernetes/etcd.sh",
                     "kubernetes/pod-range.sh",
+                    "kubernetes/service-probe.sh",
                     "kubernetes/kubelet-runs.sh",
                     "kubernetes/static-pods.sh",
                     "kubernetes/forwarding.sh",
                     "observe/foreign.sh",
                     "observe/reach.sh")
             .withoutPrelude();
+
+    /** Results that a slow response alone can cause. */
+    private static final Set<Foreign.Kind> PROBED =
+            Set.of(Foreign.Kind.UNKNOWN, Foreign.Kind.NO_API, Foreign.Kind.NO_SERVICES);
+
+    private static final Set<FailureKind> SCRIPT_FAILED =
+            Set.of(FailureKind.COMMAND_FAILED, FailureKind.COMMAND_TIMED_OUT);
 
     private final Hosts hosts;
     private final OsCatalog catalog;
@@ -62,8 +73,19 @@ public final class HostObserver {
         this.catalog = catalog;
     }
 
-    /** Facts of a host; one that cannot be reached is a fact too. */
+    /** Facts of a host; one that cannot be reached is a fact too. If a probe fails or times out, the host is observed again. */
     public HostFacts observe(KubeOneCluster manifest, HostConfig host) {
+        var facts = observeOnce(manifest, host);
+        return inconclusive(facts) ? observeOnce(manifest, host) : facts;
+    }
+
+    private static boolean inconclusive(HostFacts facts) {
+        return facts.reachable()
+                ? facts.foreign().stream().anyMatch(found -> PROBED.contains(found.kind()))
+                : SCRIPT_FAILED.contains(facts.silence().kind());
+    }
+
+    private HostFacts observeOnce(KubeOneCluster manifest, HostConfig host) {
         var name = host.displayName();
         try {
             var asked = clock.millis();
@@ -107,7 +129,7 @@ public final class HostObserver {
                 "look at the host",
                 host,
                 "the script ended with exit code " + result.exitCode() + ": " + lines[lines.length - 1],
-                "check that the host has bash, coreutils and a readable /etc/os-release");
+                "check that the host is not overloaded and has bash, coreutils and a readable /etc/os-release");
     }
 
     private Map<String, String> environment(KubeOneCluster manifest, HostConfig host) {

@@ -17,6 +17,8 @@ import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.Workload;
 import dev.kubeone.steps.render.KubeadmSettings;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.ScriptReport;
+import dev.kubeone.steps.step.SideBySide;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +28,8 @@ import java.util.TreeMap;
 
 /** Looks at what decides whether a running cluster can be worked on safely. */
 public final class SafetyObserver {
-    private static final Duration LIMIT = Duration.ofSeconds(25);
+    /** More than the sum of the limits of the script's probes. */
+    private static final Duration LIMIT = Duration.ofSeconds(50);
 
     /** Facts travel through histories: of a cluster that is broken all over, a part tells enough. */
     private static final int MOST = 500;
@@ -46,14 +49,9 @@ public final class SafetyObserver {
             ClusterApi api, List<NodeFacts> nodes, List<HostConfig> controlPlanes, DrainPolicy drain) {
         var etcd = new ArrayList<EtcdFacts>();
         var deprecated = new ArrayList<ApiUse>();
-        for (var host : controlPlanes) {
-            try {
-                var state = state(host);
-                etcd.add(state.etcd());
-                deprecated.addAll(state.deprecatedApis());
-            } catch (HostException e) {
-                etcd.add(new EtcdFacts(host.displayName(), e.getMessage(), 0, 0, List.of(), List.of()));
-            }
+        for (var state : states(controlPlanes)) {
+            etcd.add(state.etcd());
+            deprecated.addAll(state.deprecatedApis());
         }
         return new SafetyFacts(
                 budgets(api),
@@ -78,13 +76,36 @@ public final class SafetyObserver {
         return found;
     }
 
+    /** In parallel, so that slow hosts do not add up to the activity's timeout. */
+    List<ControlPlaneState> states(List<HostConfig> controlPlanes) {
+        try {
+            return SideBySide.map(Math.max(1, controlPlanes.size()), controlPlanes, host -> {
+                var state = state(host);
+                return state.conclusive() ? state : state(host);
+            });
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new HostException(
+                    HostException.Kind.UNREACHABLE, "", "checking the control planes was interrupted", "retry", e);
+        }
+    }
+
     private ControlPlaneState state(HostConfig host) {
         var script = Script.file("kubernetes/control-plane-state.sh")
                 .with("kubernetes/etcd.sh", "kubernetes/etcd-store.sh")
                 .text();
-        var result =
-                hosts.session(HostAddresses.of(host)).run(new Command("control-plane-state", script, Map.of(), LIMIT));
-        return new ControlPlaneState(host.displayName(), result.stdout());
+        try {
+            var result = hosts.session(HostAddresses.of(host))
+                    .run(new Command("control-plane-state", script, Map.of(), LIMIT));
+            return result.succeeded()
+                    ? new ControlPlaneState(host.displayName(), result.stdout())
+                    : ControlPlaneState.unknown(
+                            host.displayName(),
+                            ScriptReport.failure("check the control plane", host.displayName(), result)
+                                    .why());
+        } catch (HostException e) {
+            return ControlPlaneState.unknown(host.displayName(), e.getMessage());
+        }
     }
 
     /** What kubeadm itself could not read is none of ours to explain: it refuses the upgrade with its own words. */

@@ -110,7 +110,7 @@ final class ClusterFindings {
                     DriftKind.etcd,
                     host.name(),
                     "its etcd member does not run or is not ready",
-                    EtcdHealthy.SEE_LOG + "; with " + whole + " members " + (whole - 1) / 2
+                    EtcdHealthy.advice(host) + "; with " + whole + " members " + (whole - 1) / 2
                             + " may be lost before the cluster stops");
         }
     }

@@ -31,6 +31,7 @@ record HostFindings(ClusterView view, HostView host) {
         var network = Stream.of(
                 each(Kind.PODS_REFUSED, HostFindings::refused),
                 each(Kind.NO_SERVICES, HostFindings::services),
+                each(Kind.NO_API, api -> unknown("the node's pod range", api.what() + ": " + api.detail())),
                 moved(),
                 lost());
         return Stream.of(
@@ -42,6 +43,7 @@ record HostFindings(ClusterView view, HostView host) {
                         each(Kind.READ_ONLY, HostFindings::readOnly),
                         plugins(),
                         resolver(),
+                        each(Kind.UNKNOWN, check -> unknown(check.what(), check.detail())),
                         host.ready() ? network.flatMap(found -> found) : none())
                 .flatMap(found -> found)
                 .toList();
@@ -53,6 +55,13 @@ record HostFindings(ClusterView view, HostView host) {
 
     private Stream<Told> each(Kind kind, Function<Foreign, Told> told) {
         return host.facts().foreign(kind).stream().map(told);
+    }
+
+    private static Told unknown(String check, String reason) {
+        return Told.system(
+                "unchecked/" + check.replaceAll("\\W+", "-"),
+                "could not check " + check + ": " + reason,
+                "run the command again; if this persists, check the host's load and network");
     }
 
     private static Told apart(Foreign pod) {

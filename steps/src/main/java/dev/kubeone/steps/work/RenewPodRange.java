@@ -91,7 +91,8 @@ public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, Scri
 
     @Override
     public Script script(String variant) {
-        return Script.of(name()).with("kubernetes/pod-range.sh", "kubernetes/earlier-node.sh");
+        return Script.of(name())
+                .with("kubernetes/pod-range.sh", "kubernetes/service-probe.sh", "kubernetes/earlier-node.sh");
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.kubeone.model.facts.SafetyFacts;
 import dev.kubeone.model.facts.SafetyFacts.ApiUse;
 import dev.kubeone.model.facts.SafetyFacts.BudgetFacts;
 import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
+import dev.kubeone.model.facts.SafetyFacts.Probe;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.Example;
@@ -105,15 +106,16 @@ class SafetyGuardsTest {
                                 new ApiUse("flowcontrol.apiserver.k8s.io/v1beta3", "flowschemas", "1.32", "cp-2"),
                                 new ApiUse("resource.k8s.io/v1beta1", "resourceclaims", "1.40", "cp-1")),
                         List.of(
-                                new EtcdFacts("cp-1", "", 2, 1_700_000_000L, List.of("NOSPACE"), List.of()),
-                                new EtcdFacts("cp-2", "etcd does not answer", 0, 0, List.of(), List.of()),
+                                new EtcdFacts("cp-1", "", 2, 1_700_000_000L, List.of("NOSPACE"), List.of(), Map.of()),
+                                new EtcdFacts("cp-2", "RAFT NO LEADER", 0, 0, List.of(), List.of(), Map.of()),
                                 new EtcdFacts(
                                         "cp-3",
                                         "",
                                         3,
                                         4_000_000,
                                         List.of(),
-                                        List.of("cp-0 (https://192.0.2.10:2380) was removed"))),
+                                        List.of("cp-0 (https://192.0.2.10:2380) was removed"),
+                                        Map.of())),
                         List.of("webhook pods.example.com of ValidatingWebhookConfiguration gone (service gone/hook)"),
                         List.of(
                                 "webhook own.example.com of ValidatingWebhookConfiguration own (service own/hook) on node w-1"),
@@ -140,6 +142,32 @@ class SafetyGuardsTest {
         Golden.check("safety-blockers.txt", texts(view).collect(Collectors.joining("\n", "", "\n")));
     }
 
+    @Test
+    void probesWithoutAResultBlockAnUpgradeAndAdviseNothingDestructive() {
+        var timedOut =
+                new EtcdFacts("cp-1", "", 0, 0, List.of(), List.of(), Map.of(Probe.MEMBER, "timed out after 50 s"));
+        var partly = new EtcdFacts(
+                "cp-2", "", 3, 1, List.of(), List.of(), Map.of(Probe.DATABASE, "torn", Probe.API_METRICS, "timeout"));
+        var safety = new SafetyFacts(
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(timedOut, partly, etcd("cp-3")),
+                List.of(),
+                List.of(),
+                List.of(),
+                "",
+                Map.of());
+
+        assertThat(texts(wanted(List.of(), safety, Map.of())))
+                .satisfiesExactly(
+                        text -> assertThat(text).startsWith("cp-1: could not check etcd: timed out after 50 s"),
+                        text -> assertThat(text)
+                                .startsWith("cp-2: could not check the members in etcd's database: torn"),
+                        text -> assertThat(text).startsWith("warning: could not check for clients of removed APIs"))
+                .noneMatch(text -> text.matches(".*(unhealthy|reset|member remove).*"));
+    }
+
     private static Stream<String> texts(ClusterView view) {
         return Stream.concat(
                 GUARDS.stream().flatMap(guard -> guard.blockers(view).stream().map(Blocker::sentence)),
@@ -161,7 +189,7 @@ class SafetyGuardsTest {
     }
 
     private static EtcdFacts etcd(String host) {
-        return new EtcdFacts(host, "", 3, 4_000_000, List.of(), List.of());
+        return new EtcdFacts(host, "", 3, 4_000_000, List.of(), List.of(), Map.of());
     }
 
     private static NodeFacts node(String name, boolean ready) {

@@ -4,28 +4,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.SafetyFacts.ApiUse;
 import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
+import dev.kubeone.model.facts.SafetyFacts.Probe;
 import dev.kubeone.steps.scripts.Script;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ControlPlaneStateTest {
+    private static final int PAGE = 4096;
+
     @Test
     void aHealthyMemberWithAnAlarmAndADeprecatedApi() {
         var state = new ControlPlaneState("cp-1", """
                 health={"health":"true","reason":""}
                 members={"header":{},"members":[{"ID":"1","name":"cp-1"},{"ID":"2","name":"cp-2"},{"ID":"3","name":"","isLearner":true}]}
                 status={"version":"3.6.5","dbSize":"2297856","leader":"1"}
-                alarms={"alarms":[{"memberID":"1","alarm":"NOSPACE"},{"memberID":"2","alarm":"NOSPACE"}]}
+                alarms={"header":{},"alarms":[{"memberID":"1","alarm":"NOSPACE"},{"memberID":"2","alarm":"NOSPACE"}]}
                 deprecated=group="flowcontrol.apiserver.k8s.io",removed_release="1.32",resource="flowschemas",subresource="",version="v1beta3"} 1
                 deprecated=group="",removed_release="",resource="endpoints",subresource="",version="v1"} 1
                 """);
 
-        assertThat(state.etcd()).isEqualTo(new EtcdFacts("cp-1", "", 2, 2297856, List.of("NOSPACE"), List.of()));
+        assertThat(state.etcd())
+                .isEqualTo(new EtcdFacts("cp-1", "", 2, 2297856, List.of("NOSPACE"), List.of(), Map.of()));
         assertThat(state.deprecatedApis())
                 .containsExactly(new ApiUse("flowcontrol.apiserver.k8s.io/v1beta3", "flowschemas", "1.32", "cp-1"));
     }
@@ -33,17 +43,15 @@ class ControlPlaneStateTest {
     /** The database is that of three members of etcd 3.5.21, cut behind its last page. */
     @Test
     void membersThatOnlyTheDatabaseHoldsAreFound(@TempDir Path folder) throws Exception {
-        var database = folder.resolve("db");
-        try (var packed = new GZIPInputStream(getClass().getResourceAsStream("/etcd-3.5-members.db.gz"))) {
-            Files.copy(packed, database);
-        }
-        var script = Script.file("kubernetes/etcd-store.sh").text() + "\nstored_members | sed 's/^/stored=/'";
-        var process = new ProcessBuilder("bash", "-c", script);
-        process.environment().put("ETCD_DATABASE", database.toString());
-        var stored = new String(process.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var stored = storedMembers(database(folder), 10)
+                .lines()
+                .map(line -> "stored=" + line + "\n")
+                .collect(Collectors.joining());
 
         var answers = """
                 health={"health":"true"}
+                status={"dbSize":"1"}
+                alarms={"header":{}}
                 members={"members":[{"ID":"2343026294211479585","name":"b"},{"ID":"15985099378392235387","name":"a"},\
                 {"ID":"7","name":"d","peerURLs":["http://127.0.0.1:12383"]}]}
                 """;
@@ -51,15 +59,59 @@ class ControlPlaneStateTest {
                 .containsExactly("c (http://127.0.0.1:12382) was removed", "d (http://127.0.0.1:12383) is missing");
     }
 
+    /** etcd reuses a page while it is read. Its count of entries is then any number, and following it took minutes. */
     @Test
-    void silenceAndRubbishAreAProblemOfTheMember() {
-        assertThat(new ControlPlaneState("cp-1", "health=\nmembers=\n").etcd().problem())
-                .isEqualTo("etcd does not answer");
-        assertThat(new ControlPlaneState("cp-1", "health=<html>\n").etcd().problem())
-                .isEqualTo("etcd does not answer");
-        assertThat(new ControlPlaneState("cp-1", "health={\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}")
-                        .etcd()
-                        .problem())
-                .isEqualTo("RAFT NO LEADER");
+    void aPageThatWasOverwrittenEndsTheReadWithoutAResult(@TempDir Path folder) throws Exception {
+        var database = database(folder);
+        var bytes = Files.readAllBytes(database);
+        for (var page = 2 * PAGE; page < bytes.length; page += PAGE) {
+            Arrays.fill(bytes, page + 10, page + 12, (byte) 0xff);
+        }
+        Files.write(database, bytes);
+
+        assertThat(storedMembers(database, 1)).isEqualTo("no result\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "health=<html>",
+                "unknown.MEMBER=Operation timed out after 5001 milliseconds",
+                "health={\"health\":\"true\"}\nunknown.MEMBER=Operation timed out after 5001 milliseconds",
+                "health={\"health\":\"true\"}\nmembers={\"code\":14,\"message\":\"etcdserver: request timed out\"}"
+            })
+    void silenceAndUnreadableResponsesAreUnknown(String output) {
+        var etcd = new ControlPlaneState("cp-1", output).etcd();
+
+        assertThat(etcd.problem()).isEmpty();
+        assertThat(etcd.whyUnknown(Probe.MEMBER)).isPresent();
+    }
+
+    @Test
+    void aRefusedConnectionAndEtcdsOwnReportAreProblems() {
+        var refused = new ControlPlaneState("cp-1", "refused=Failed to connect to 127.0.0.1 port 2379").etcd();
+        var leaderless =
+                new ControlPlaneState("cp-1", "health={\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}").etcd();
+
+        assertThat(refused.problem()).isEqualTo("Failed to connect to 127.0.0.1 port 2379");
+        assertThat(leaderless.problem()).isEqualTo("RAFT NO LEADER");
+        assertThat(List.of(refused, leaderless)).allMatch(etcd -> etcd.unknown().isEmpty());
+    }
+
+    private Path database(Path folder) throws IOException {
+        var database = folder.resolve("db");
+        try (var packed = new GZIPInputStream(getClass().getResourceAsStream("/etcd-3.5-members.db.gz"))) {
+            Files.copy(packed, database);
+        }
+        return database;
+    }
+
+    private static String storedMembers(Path database, int seconds) throws IOException {
+        var script =
+                Script.file("kubernetes/etcd-store.sh").text() + "\nstored_members " + seconds + " || echo no result";
+        var process = new ProcessBuilder("timeout", "50", "bash", "-c", script);
+        process.environment().put("ETCD_DATABASE", database.toString());
+        return new String(process.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }

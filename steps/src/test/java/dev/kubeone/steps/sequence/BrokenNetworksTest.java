@@ -92,6 +92,18 @@ class BrokenNetworksTest {
                 .isEqualTo("kube-proxy's rules are gone: https://10.96.0.1 is not reached: Connection refused");
     }
 
+    @Test
+    void aCheckWithoutAResultIsReportedAndRepairsNothing() {
+        var view = cluster(new Foreign(Kind.UNKNOWN, "Services", "Connection timed out"), List.of(), node -> node);
+
+        assertThat(found(view))
+                .singleElement()
+                .asString()
+                .startsWith("w-1: could not check Services: Connection timed out → run the command again");
+        assertThat(view.hosts())
+                .allMatch(host -> new RenewPodRange().needed(view, host).isEmpty());
+    }
+
     private static String repaired(Foreign seen) {
         var view = cluster(seen, List.of(), node -> node);
         var host = view.hosts().stream()

@@ -1,0 +1,86 @@
+package dev.kubeone.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.lab.Program.Ended;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** On a healthy cluster a probe that times out is unknown. A repair needs direct evidence. */
+@OnLabHosts
+@Tag("long")
+class FailingProbesE2E {
+    private static LabCluster cluster;
+    private static Path manifest;
+    private static Path upgrade;
+
+    @BeforeAll
+    static void hosts() {
+        cluster = new LabCluster(1, 1, Map.of());
+        var text = cluster.hosts().manifest("probes");
+        upgrade = cluster.write("upgrade", text);
+        manifest = cluster.write("probes", text.replaceFirst("kubernetes: .*", "kubernetes: 1.33.4"));
+    }
+
+    @AfterAll
+    static void remove() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @BeforeEach
+    void install() {
+        cluster.once(() -> cluster.install(manifest).mustSucceed());
+    }
+
+    /** The API server keeps its connections to etcd; only new ones time out. */
+    @Test
+    void etcdThatCannotBeCheckedIsNotCalledUnhealthy() {
+        Supplier<Ended> plan = () -> cluster.client("plan", "--upgrade", "-m", upgrade.toString());
+
+        var refused = dropping(cluster.hosts().controlPlane(1), "-p tcp --syn -d 127.0.0.1 --dport 2379", plan);
+
+        assertThat(refused.code()).isEqualTo(21);
+        assertThat(refused.output()).contains("could not check etcd").doesNotContain("unhealthy", "kubeadm reset");
+        assertThat(plan.get().mustSucceed().output()).doesNotContain("could not check");
+    }
+
+    @Test
+    void aServiceThatTimesOutIsNotRepaired() {
+        var drift = dropping(
+                cluster.hosts().worker(1),
+                "-p tcp --syn -m conntrack --ctorigdst 10.96.0.1",
+                () -> cluster.client("drift", "-m", manifest.toString()));
+
+        assertThat(drift.code()).isEqualTo(25);
+        assertThat(drift.output()).contains("could not check Services").doesNotContain("rules are gone");
+    }
+
+    @Test
+    void rulesThatAreGoneAreRepaired() {
+        cluster.hosts().onHost(cluster.hosts().worker(1), "iptables -t nat -F KUBE-SERVICES");
+
+        assertThat(cluster.client("apply", "-y", "-m", manifest.toString())
+                        .mustSucceed()
+                        .output())
+                .contains("kube-proxy's rules are gone");
+        assertThat(cluster.hosts().onHost(cluster.hosts().worker(1), "iptables -t nat -S KUBE-SERVICES"))
+                .contains("10.96.0.1/32");
+    }
+
+    private static Ended dropping(String host, String match, Supplier<Ended> command) {
+        cluster.hosts().onHost(host, "iptables -I OUTPUT " + match + " -j DROP");
+        try {
+            return command.get();
+        } finally {
+            cluster.hosts().onHost(host, "iptables -D OUTPUT " + match + " -j DROP");
+        }
+    }
+}

@@ -18,7 +18,7 @@ reaches_api() {
 # hand (RFC 1035, 4.1): hosts need no DNS tools. dd makes one datagram of it.
 records() {
   local label length header type='\x01' question='\x4b\x31\x01\x00\x00\x01\x00\x00\x00\x00\x00\x00'
-  if [[ $API_ADDRESS == *:* ]]; then type='\x1c'; fi
+  if [[ ${API_ADDRESS:-$1} == *:* ]]; then type='\x1c'; fi
   for label in ${2//./ }; do
     printf -v length '\\x%02x' ${#label}
     question+=$length$label
@@ -63,13 +63,17 @@ unreached() {
   fail "$1" "$2"
 }
 
-# check_pod_network <seconds that each part may take>: fails with the first thing that the pod cannot do
-check_pod_network() {
-  local pod server
+# enter_pod: finds the process whose network namespace in_pod uses
+enter_pod() {
   # Processes end while they are looked through; that is no failure.
   process=$({ grep -lE "$POD_UID|${POD_UID//-/_}" /proc/[0-9]*/cgroup 2>/dev/null || true; } | sed -n '1s|^/proc/\([0-9]*\)/.*|\1|p')
   if [[ -z $process ]]; then fail "a pod that is called Running has no process" "look at the kubelet's log: journalctl -u kubelet"; fi
+}
 
+# check_pod_network <seconds that each part may take>: fails with the first thing that the pod cannot do
+check_pod_network() {
+  local pod server
+  enter_pod
   wait_until "$1" "the service address $API_ADDRESS" reaches_api ||
     unreached "a pod does not reach the service address $API_ADDRESS$(complaint kube-proxy)" \
       "look at kube-proxy and the pod network (CNI) on the node, at firewalls, and at NetworkPolicies of kube-system"

@@ -21,7 +21,8 @@ import java.util.Map;
  * @param reachedAfterMs how long everybody waits before a command or a job begins on the host, or, of a cluster, before its
  *     API can be asked; in milliseconds, whatever the world's speed
  * @param failing by job name: how its attempts fail; of a cluster {@code service shop/web}, which answers the exit code,
- *     {@code job shop/smoke}, or {@code deployment shop/web}, which has no replica available
+ *     {@code job shop/smoke}, {@code deployment shop/web}, which has no replica available, {@code pod kube-system/canal},
+ *     whose workload never rolls out, or {@code network policies}, which are not enforced
  * @param podsHeld whether a disruption budget keeps the pods of the node
  * @param podsHeldBy the budget's namespace and name; the model's own if there is none
  * @param facts lines of an observation that are other than the model says, by key: {@code machine.cpus: "1"}

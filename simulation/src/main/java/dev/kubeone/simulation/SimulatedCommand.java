@@ -40,6 +40,7 @@ final class SimulatedCommand {
                         ? said(etcdHealth())
                         : failed("curl: (7) Failed to connect to 127.0.0.1 port 2379");
             case "component-health" -> said("kube-apiserver ok\nkube-controller-manager ok\nkube-scheduler ok\n");
+            case "policy-probe" -> said(policyBlocks() ? "silent" : "responds");
             case "control-plane-state" -> said(controlPlaneState());
             case "etcd-snapshot" -> said(SimulatedSnapshot.taken(revision()));
             case "read-snapshot" -> said(SimulatedSnapshot.content(revision()));
@@ -109,9 +110,17 @@ final class SimulatedCommand {
         return "{\"health\":\"true\",\"reason\":\"\"}\n{\"members\":[" + members + "]}\n";
     }
 
+    private boolean policyBlocks() {
+        return SimulatedPolicyProbe.blocked(
+                world,
+                host.model().membership().orElseThrow().cluster(),
+                command.environment().getOrDefault("POD_UID", ""));
+    }
+
     private String controlPlaneState() {
         var answers = etcdHealth().split("\n");
-        return "health=" + answers[0] + "\nmembers=" + answers[1] + "\nstatus={\"dbSize\":\"4194304\"}\nalarms={}\n";
+        return "health=" + answers[0] + "\nmembers=" + answers[1]
+                + "\nstatus={\"dbSize\":\"4194304\"}\nalarms={\"header\":{}}\n";
     }
 
     /** As many as were written to the cluster, so that it stays the same as long as nobody does. */

@@ -1,6 +1,7 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.simulation.ClusterRecord.Probe;
+import dev.kubeone.steps.kubernetes.PolicyProbe;
 import dev.kubeone.steps.kubernetes.ProbeSet;
 import dev.kubeone.steps.kubernetes.Probes;
 import java.util.List;
@@ -28,6 +29,11 @@ record SimulatedProbes(ClusterStore store) implements Probes {
     @Override
     public void delete(String node) {
         store.change(record -> record.withProbes(ClusterStore.without(record.probes(), node)));
+    }
+
+    @Override
+    public PolicyProbe startForPolicy(String node, String image) {
+        return new SimulatedPolicyProbe(store, node);
     }
 
     /** What keeps a pod from starting on a Ready node is on real hosts only. */

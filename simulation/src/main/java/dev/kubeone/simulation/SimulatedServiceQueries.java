@@ -29,9 +29,11 @@ record SimulatedServiceQueries(ClusterStore store) implements ServiceQueries {
         };
     }
 
-    /** Models have no pods of DNS. */
+    /** One pod, on the first control plane. */
     @Override
     public List<String> podsElsewhere(String namespace, String service, String node) {
-        return List.of();
+        var cluster = store.cluster();
+        var first = cluster.first(cluster.members()).node();
+        return first.equals(node) ? List.of() : List.of(first + "=10.244.0.2");
     }
 }

@@ -1,6 +1,7 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.model.facts.Symptom;
+import dev.kubeone.steps.kubernetes.Readiness;
 import dev.kubeone.steps.kubernetes.Workload;
 import dev.kubeone.steps.kubernetes.Workloads;
 import java.time.Instant;
@@ -29,6 +30,16 @@ record SimulatedWorkloads(ClusterStore store) implements Workloads {
     @Override
     public Optional<String> whyNotAvailable(String namespace, String workload) {
         return store.cluster().whyNotAvailable(namespace + "/" + workload.substring(workload.indexOf('/') + 1));
+    }
+
+    @Override
+    public Readiness readiness(String namespace, String workload) {
+        var key = namespace + "/" + workload.substring(workload.indexOf('/') + 1);
+        return Optional.ofNullable(store.world().clusterFaults().failing().get("pod " + key))
+                .map(Faults.Failing::text)
+                .or(() -> whyNotAvailable(namespace, workload))
+                .map(why -> new Readiness(0, why))
+                .orElse(Readiness.READY);
     }
 
     /** Models that only start are well, and so are those whose fault no pod would show. */

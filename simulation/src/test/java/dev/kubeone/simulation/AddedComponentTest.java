@@ -197,13 +197,11 @@ class AddedComponentTest {
     }
 
     @Test
-    void itsStepSaysThatItIsNotReadyYetAndDoesNotWait() {
-        plan(RunKind.INSTALL).steps().filter(step -> !step.id().equals(ID)).forEach(this::run);
-        var step = step(plan(RunKind.INSTALL));
-        world = new SimulatedWorld(folder, 0.001);
-
-        assertThat(run(step).message())
-                .isEqualTo("2 objects applied; not ready yet: 0 of 1 replicas of collector are available");
+    void anInstallWaitsForItToBeReady() {
+        assertThat(plan(RunKind.INSTALL).steps().filter(step -> step.name().equals("CheckReadiness")))
+                .singleElement()
+                .satisfies(step -> assertThat(step.inputs().get("COMPONENTS"))
+                        .contains("trace-collector:tracing/Deployment/collector"));
     }
 
     @Test

@@ -59,6 +59,7 @@ class InstallOnSimulatedHostsTest {
                         "ApproveServingCertificate",
                         "CheckComponents",
                         "CheckPodNetwork",
+                        "CheckReadiness",
                         "ConfigureKubelet",
                         "ConfigureRepositories",
                         "InstallContainerd",

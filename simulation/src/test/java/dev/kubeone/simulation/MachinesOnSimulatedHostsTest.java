@@ -160,7 +160,8 @@ class MachinesOnSimulatedHostsTest {
                         "cluster/RollOutMachines/pool-a",
                         "cluster/ApplyMachineDeployment/pool-b",
                         "cluster/RollOutMachines/pool-b");
-        var last = plan.stages().get(plan.stages().size() - 1);
+        var last = plan.stages().get(plan.stages().size() - 2);
+        assertThat(ids(plan)).as("pods of components may need the machines").endsWith("cluster/CheckReadiness");
         assertThat(last.title()).isEqualTo("Roll out machines");
         assertThat(last.lanes()).hasSize(1);
         carryOut(plan, newer);

@@ -21,6 +21,7 @@ class StepHarnessTest {
             "CheckCloudNodes",
             "CheckHttp",
             "CheckJob",
+            "CheckNetworkPolicy",
             "ConfigureApiServer",
             "ConfigureComponents",
             "ConfigureKubeProxy",

@@ -62,8 +62,8 @@ class UpgradeOnSimulatedHostsTest {
                         .steps()
                         .map(Step::name)
                         .filter(name -> Features.steps().map(Step::name).noneMatch(name::equals))
-                        .filter(name ->
-                                !List.of("FindVersion", "CheckHttp", "CheckJob").contains(name))
+                        .filter(name -> !List.of("FindVersion", "CheckHttp", "CheckJob", "CheckNetworkPolicy")
+                                .contains(name))
                         .toList());
 
         plan.steps().forEach(step -> run(RunKind.UPGRADE, after, step));

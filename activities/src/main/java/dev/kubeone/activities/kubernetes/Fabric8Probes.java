@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.steps.kubernetes.PolicyProbe;
 import dev.kubeone.steps.kubernetes.ProbeSet;
 import dev.kubeone.steps.kubernetes.Probes;
 import java.time.Duration;
@@ -27,8 +28,21 @@ record Fabric8Probes(ApiCalls api) implements Probes {
     }
 
     @Override
+    public PolicyProbe startForPolicy(String node, String image) {
+        var name = newName();
+        return new Fabric8PolicyProbe(
+                api,
+                name,
+                api.call("start a pod on " + node, client -> new ProbeObjects(client, name).startOne(node, image)));
+    }
+
+    private static String newName() {
+        return NAME + UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    @Override
     public ProbeSet startOn(List<String> nodes, String image) {
-        var name = NAME + UUID.randomUUID().toString().substring(0, 8);
+        var name = newName();
         Runnable remove = () -> api.run("delete the probe pods", client -> new ProbeObjects(client, name).delete());
         return api.call(
                 "start a pod on each node",

@@ -1,6 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.model.facts.Symptom;
+import dev.kubeone.steps.kubernetes.Readiness;
 import dev.kubeone.steps.kubernetes.Workload;
 import dev.kubeone.steps.kubernetes.Workloads;
 import java.util.List;
@@ -20,6 +21,11 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
     public Optional<String> whyNotAvailable(String namespace, String workload) {
         return api.call(
                 "look at " + workload, client -> new WorkloadReading(client).whyNotAvailable(namespace, workload));
+    }
+
+    @Override
+    public Readiness readiness(String namespace, String workload) {
+        return api.call("check " + workload, client -> new RolloutReading(client).of(namespace, workload));
     }
 
     @Override

@@ -1,11 +1,13 @@
 package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.hosts.Redactor;
+import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -51,7 +53,8 @@ final class PodTrouble {
                 .filter(pod -> Boolean.TRUE.equals(pod.getSpec().getHostNetwork()) && !ProbePods.ended(pod)));
     }
 
-    private Optional<String> first(Stream<Pod> pods) {
+    /** The same of the given pods. */
+    Optional<String> first(Stream<Pod> pods) {
         var started = Instant.now().minus(starts);
         return pods.filter(pod -> !ready(pod) && notReadySince(pod).isBefore(started))
                 .flatMap(pod -> why(pod).stream())
@@ -67,7 +70,7 @@ final class PodTrouble {
                 .or(() -> warning(pod));
     }
 
-    private static boolean ready(Pod pod) {
+    static boolean ready(Pod pod) {
         return condition(pod, "Ready", "True").isPresent();
     }
 
@@ -191,9 +194,22 @@ final class PodTrouble {
     }
 
     /** A pod that waits to be scheduled is on no node. */
-    private static String titled(Pod pod) {
+    static String titled(Pod pod) {
         var node = pod.getSpec().getNodeName();
         return pod.getMetadata().getName() + (node == null ? "" : " on " + node);
+    }
+
+    /** The node that a pod runs on. A DaemonSet's pod names it in its affinity until it is scheduled. */
+    static Optional<String> nodeOf(Pod pod) {
+        return Optional.ofNullable(pod.getSpec().getNodeName())
+                .or(() -> Optional.ofNullable(pod.getSpec().getAffinity())
+                        .map(Affinity::getNodeAffinity)
+                        .map(NodeAffinity::getRequiredDuringSchedulingIgnoredDuringExecution)
+                        .stream()
+                        .flatMap(selector -> selector.getNodeSelectorTerms().stream())
+                        .flatMap(term -> term.getMatchFields().stream())
+                        .flatMap(field -> field.getValues().stream())
+                        .findFirst());
     }
 
     private static String when(Event event) {

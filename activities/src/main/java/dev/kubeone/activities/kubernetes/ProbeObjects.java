@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 record ProbeObjects(KubernetesClient client, String name) {
     private static final String SYSTEM = Fabric8ClusterApi.SYSTEM;
-    private static final String LABEL = "kubeone.io/probe";
+    static final String LABEL = "kubeone.io/probe";
     /** No look takes so long: older objects are those of one that was cut off. */
     private static final Duration ABANDONED = Duration.ofMinutes(10);
     /** A kubelet refuses a pod for these reasons and works: it is full, or its taint tells of the pressure already. */
@@ -51,6 +51,12 @@ record ProbeObjects(KubernetesClient client, String name) {
             }
         }
         return new ProbeSet(running, failed, "", service, remove);
+    }
+
+    /** Creates one pod and no Service. */
+    Pod startOne(String node, String image) {
+        deleteAbandoned();
+        return client.resource(pod(node, image)).create();
     }
 
     void delete() {

@@ -144,7 +144,7 @@ final class WorkloadReading {
     }
 
     /** An admission webhook, a quota or a level of Pod Security may be against its pods. */
-    private static String refused(Deployment deployment) {
+    static String refused(Deployment deployment) {
         return deployment.getStatus() == null
                 ? ""
                 : deployment.getStatus().getConditions().stream()

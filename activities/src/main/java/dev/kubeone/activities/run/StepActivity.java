@@ -79,7 +79,8 @@ public final class StepActivity implements DynamicActivity {
     private static StepResult timed(StepResult result, long nanos) {
         return result.hostMs() > 0
                 ? result
-                : new StepResult(result.changed(), result.message(), TimeUnit.NANOSECONDS.toMillis(nanos));
+                : new StepResult(
+                        result.changed(), result.message(), TimeUnit.NANOSECONDS.toMillis(nanos), result.warnings());
     }
 
     /** A failure that names no place happened at the step's. */

@@ -26,6 +26,10 @@ public final class EndText {
         }
         lines.add("");
         lines.add(sentence(status, ink));
+        status.steps().stream()
+                .flatMap(step -> step.warnings().stream())
+                .distinct()
+                .forEach(warning -> lines.add(ink.attention("warning:") + " " + warning));
         lines.addAll(Advice.lines(status, ink));
         hosts(status).ifPresent(text -> lines.add("hosts: " + text));
         lines.addAll(next(status));

@@ -16,6 +16,19 @@ final class TextsTest {
     private static final long NOW = Samples.ZERO + 30_000;
 
     @Test
+    void theClosingSummaryShowsEachWarningOfAStepOnce() {
+        var done = Samples.done();
+        var steps = done.steps().stream()
+                .map(step -> step.toBuilder()
+                        .warnings(List.of("addon workload Deployment/web is not ready"))
+                        .build())
+                .toList();
+
+        assertThat(EndText.lines(done.with("", steps), List.of(), "", Ink.PLAIN))
+                .containsOnlyOnce("warning: addon workload Deployment/web is not ready");
+    }
+
+    @Test
     void aPlanTellsPerHostWhatAndWhyAndWhatIsRight() {
         Golden.check("plan.txt", PlanText.lines(Samples.plan(), Ink.PLAIN, false));
     }

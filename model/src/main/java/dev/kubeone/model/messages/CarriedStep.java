@@ -3,6 +3,7 @@ package dev.kubeone.model.messages;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.run.StepState;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure why it is parked, else null
  * @param quarantined whether it is skipped because the run goes on without its host
  * @param forcedBy who forced it, or ""
+ * @param warnings of its result; runs of older versions have none
  */
 @RecordBuilder
 public record CarriedStep(
@@ -26,4 +28,9 @@ public record CarriedStep(
         String message,
         @Nullable Failure failure,
         boolean quarantined,
-        String forcedBy) {}
+        String forcedBy,
+        List<String> warnings) {
+    public CarriedStep {
+        warnings = warnings == null ? List.of() : List.copyOf(warnings);
+    }
+}

@@ -1,9 +1,11 @@
 package dev.kubeone.model.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.Subject;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure the last failure of a parked step, else null
  * @param kind what it is for; runs of older versions have none: their gates are told by their names
  * @param subject what it is about; runs of older versions have none
+ * @param warnings what a step that succeeded reports for the closing summary
  */
 @RecordBuilder
 public record StepStatus(
@@ -31,11 +34,13 @@ public record StepStatus(
         boolean skippable,
         @Nullable Failure failure,
         StepKind kind,
-        Subject subject) {
+        Subject subject,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
 
     public StepStatus {
         kind = kind == null ? StepKind.ofOlder(name) : kind;
         subject = subject == null ? Subject.ofHost(host) : subject;
+        warnings = warnings == null ? List.of() : List.copyOf(warnings);
     }
 
     /** The same step with another message. */

@@ -25,4 +25,7 @@ public interface Probes {
      * Several sets may exist at a time. The caller closes it.
      */
     ProbeSet startOn(List<String> nodes, String image);
+
+    /** Creates a new pod on the node and does not wait for it. The caller closes it. */
+    PolicyProbe startForPolicy(String node, String image);
 }

@@ -36,6 +36,14 @@ public interface Workloads {
     Optional<String> whyNotAvailable(String namespace, String workload);
 
     /**
+     * Whether all pods of a workload run its current template and are available. Pods of a DaemonSet on nodes whose kubelet
+     * has stopped reporting do not count.
+     *
+     * @param workload kind and name: "DaemonSet/canal"
+     */
+    Readiness readiness(String namespace, String workload);
+
+    /**
      * What of the cluster's own does not work, as far as reading tells: pods of kube-system, leaders, admission webhooks, APIs that
      * nobody serves, namespaces that cannot be deleted, kubelets that the API servers do not reach. What only starts or ends is
      * left out.

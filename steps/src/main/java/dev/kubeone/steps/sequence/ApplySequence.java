@@ -2,6 +2,7 @@ package dev.kubeone.steps.sequence;
 
 import dev.kubeone.steps.planning.ClusterView;
 import dev.kubeone.steps.step.Step;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +48,7 @@ public final class ApplySequence implements Sequence {
         if (joins) {
             install.checkJoined(outline, waiting);
         }
+        install.checkDeployed(present, outline, joins ? waiting : List.of());
         new LeavingHosts(view).outline(outline);
         ClusterFindings.of(joins ? nodes : view).forEach(outline::found);
         return outline.outline();

@@ -19,6 +19,7 @@ public final class InstallSequence implements Sequence {
     private final CheckCloudNodes cloudNodes = own.add(new CheckCloudNodes());
     private final CheckComponents components = own.add(new CheckComponents());
     private final CheckPodNetwork podNetwork = own.add(new CheckPodNetwork());
+    private final ComponentChecks checks = new ComponentChecks(own);
 
     @Override
     public Stream<Step<?>> steps() {
@@ -33,10 +34,13 @@ public final class InstallSequence implements Sequence {
         if (!outline.nothingYet() || !view.hosts().stream().allMatch(InstallSequence::ready)) {
             outline.stage("Check the cluster")
                     .lane("cluster")
-                    .clusterSteps(List.of(cloudNodes, components))
+                    .clusterSteps(List.of(cloudNodes))
+                    .planned(checks.all(view))
+                    .clusterSteps(List.of(components))
                     .end()
                     .eachHost(view.hosts(), List.of(podNetwork))
                     .end();
+            checks.policies(outline, view.hosts());
         }
         // Steps may be the cure of what is found; a cluster that none is planned for is not right for that.
         if (outline.nothingYet()) {
@@ -86,6 +90,11 @@ public final class InstallSequence implements Sequence {
                 .end()
                 .eachHost(hosts, List.of(podNetwork))
                 .end();
+    }
+
+    /** @see ComponentChecks#deployed */
+    void checkDeployed(ClusterView view, OutlineBuilder outline, List<HostView> joined) {
+        checks.deployed(view, outline, joined);
     }
 
     private static boolean ready(HostView host) {

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Writes an outline down in the order of reading: stages, in them lanes, in them steps. Steps that are not needed are
@@ -62,6 +63,11 @@ final class OutlineBuilder {
 
     boolean nothingYet() {
         return stages.isEmpty();
+    }
+
+    /** The steps of all stages that have ended. */
+    Stream<PlannedStep> steps() {
+        return stages.stream().flatMap(stage -> stage.lanes().stream()).flatMap(lane -> lane.steps().stream());
     }
 
     /** Whether an earlier part does this already. */

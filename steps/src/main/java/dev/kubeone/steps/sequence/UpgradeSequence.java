@@ -54,6 +54,7 @@ public final class UpgradeSequence implements Sequence {
     private final CheckJob job = own.add(new CheckJob());
     private final CheckComponents components = own.add(new CheckComponents());
     private final FindVersion find = own.add(new FindVersion());
+    private final ComponentChecks checks = new ComponentChecks(own);
     private final InstallContainerd containerd = new InstallContainerd();
 
     /** On all hosts side by side, before anything stops: nothing waits for a download later, and kubeadm's first pod starts. */
@@ -75,6 +76,7 @@ public final class UpgradeSequence implements Sequence {
         var outline = new OutlineBuilder(view);
         var picture = move(view, outline);
         new Drift(gate, picture.fixingAll(), outline, true).outline();
+        checks.deployed(picture, outline, List.of());
         return outline.outline();
     }
 

@@ -1,7 +1,6 @@
 package dev.kubeone.steps.work;
 
 import dev.kubeone.catalog.components.Component;
-import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.addons.ObjectSet;
@@ -54,23 +53,10 @@ public final class ApplyComponent implements ClusterStep<AppliedObjects.Inputs> 
     @Override
     public StepResult run(StepContext context, AppliedObjects.Inputs inputs) {
         var name = context.input().step().subject().name();
-        var result = AppliedObjects.apply(context, inputs, name, of(name));
-        return new StepResult(result.changed(), result.message() + notReady(context, name), result.hostMs());
+        return AppliedObjects.apply(context, inputs, name, of(name));
     }
 
     private static Predicate<ObjectSet> of(String name) {
         return set -> !set.own() && set.name().equals(name);
-    }
-
-    /** Nobody waits for it: images may be on their way, and a cluster without it works. */
-    private static String notReady(StepContext context, String name) {
-        var component = ComponentCatalog.bundled().find(name).orElseThrow();
-        try (var api = context.api()) {
-            return component.ready().stream()
-                    .flatMap(workload -> api.workloads().whyNotAvailable(component.namespace(), workload).stream())
-                    .findFirst()
-                    .map(why -> "; not ready yet: " + why)
-                    .orElse("");
-        }
     }
 }

@@ -8,6 +8,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.model.run.StepStatus;
 import dev.kubeone.model.run.StepStatusBuilder;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ final class StepRecord {
     private String message = "";
     private @Nullable Failure failure;
     private boolean quarantined;
+    private List<String> warnings = List.of();
 
     StepRecord(PlannedStep step) {
         this.step = step;
@@ -43,6 +45,7 @@ final class StepRecord {
                 .message(message)
                 .failure(failure)
                 .quarantined(quarantined)
+                .warnings(warnings)
                 .forcedBy(step.inputs().getOrDefault(PlannedStep.FORCE, ""))
                 .build();
     }
@@ -56,6 +59,7 @@ final class StepRecord {
         message = carried.message();
         failure = carried.failure();
         quarantined = carried.quarantined();
+        warnings = carried.warnings();
         if (step.mayBeForced()) {
             step = step.forcedBy(carried.forcedBy());
         }
@@ -99,6 +103,7 @@ final class StepRecord {
     void finish(StepResult result, long nowMs) {
         end(StepState.DONE, result.message(), nowMs);
         hostMs = result.hostMs();
+        warnings = result.warnings();
     }
 
     void park(Failure why, long nowMs) {
@@ -127,6 +132,9 @@ final class StepRecord {
 
     void skip(String who, long nowMs) {
         end(StepState.SKIPPED, "skipped by " + who, nowMs);
+        if (step.gate()) {
+            warnings = List.of(who + " skipped a check that had failed (" + text() + ")");
+        }
     }
 
     /** Not done, because the policy says to go on without its host. */
@@ -171,6 +179,7 @@ final class StepRecord {
                 .failure(failure)
                 .kind(step.kind())
                 .subject(step.subject())
+                .warnings(warnings)
                 .build();
     }
 }

@@ -1,0 +1,125 @@
+package dev.kubeone.activities.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.steps.kubernetes.Readiness;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Workloads in a real API server. The test writes the status that controllers and kubelets would. */
+@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+class RolloutReadingIT {
+    private static final String READY = "{phase: Running, conditions: [{type: Ready, status: 'True'}]}";
+    private static final String NO_IMAGE = "{phase: Pending,"
+            + " conditions: [{type: Ready, status: 'False', lastTransitionTime: '2020-01-01T00:00:00Z'}],"
+            + " containerStatuses: [{name: main, image: x, imageID: '', ready: false, restartCount: 0,"
+            + " state: {waiting: {reason: ImagePullBackOff, message: no such image}}}]}";
+    private static final String ONE_OF_TWO =
+            "{observedGeneration: 1, desiredNumberScheduled: 2, currentNumberScheduled: 2,"
+                    + " updatedNumberScheduled: 2, numberAvailable: 1, numberReady: 1, numberMisscheduled: 0}";
+
+    @TempDir
+    private static Path folder;
+
+    private static LoopbackApiServer server;
+    private static KubernetesClient client;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder);
+        client = server.client();
+        node("up", "True");
+        node("no-network", "False");
+        node("silent", "Unknown");
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        client.close();
+        server.close();
+    }
+
+    @Test
+    void aWorkloadThatNoControllerHasSeenIsNotReady() {
+        workload("DaemonSet", "new", "{}");
+
+        assertThat(read("DaemonSet/new").problem()).contains("has not processed DaemonSet new yet");
+        assertThat(read("StatefulSet/none").problem()).isEqualTo("StatefulSet/none does not exist in default");
+    }
+
+    @Test
+    void oldPodsThatStayAvailableDoNotHideAFailingUpdate() {
+        workload(
+                "Deployment",
+                "web",
+                "{observedGeneration: 1, replicas: 2, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1}");
+        pod("web", "up", READY);
+        pod("web", "no-network", NO_IMAGE);
+
+        assertThat(read("Deployment/web").problem())
+                .isEqualTo("0 of 1 pods of Deployment web are updated and available"
+                        + " (pod web-no-network: ImagePullBackOff: no such image)");
+    }
+
+    @Test
+    void aCompleteRolloutIsReady() {
+        var status = "{observedGeneration: 1, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1}";
+        workload("Deployment", "done", status);
+        workload("StatefulSet", "done", status);
+
+        assertThat(read("Deployment/done")).isEqualTo(Readiness.READY);
+        assertThat(read("StatefulSet/done")).isEqualTo(Readiness.READY);
+    }
+
+    @Test
+    void aPodOnANodeThatIsNotReadyCountsUnlessItsKubeletIsSilent() {
+        workload("DaemonSet", "agent", ONE_OF_TWO);
+        pod("agent", "up", READY);
+        pod("agent", "no-network", NO_IMAGE);
+        workload("DaemonSet", "spared", ONE_OF_TWO);
+        pod("spared", "up", READY);
+        pod("spared", "silent", NO_IMAGE);
+
+        assertThat(read("DaemonSet/agent").problem()).contains("1 of 2 pods", "agent-no-network: ImagePullBackOff");
+        assertThat(read("DaemonSet/spared")).isEqualTo(Readiness.READY);
+    }
+
+    private static Readiness read(String workload) {
+        return new RolloutReading(client).of("default", workload);
+    }
+
+    private static void node(String name, String ready) {
+        create("{apiVersion: v1, kind: Node, metadata: {name: %s}, status: {conditions: [{type: Ready, status: '%s'}]}}"
+                .formatted(name, ready));
+    }
+
+    private static void workload(String kind, String name, String status) {
+        create("""
+                {apiVersion: apps/v1, kind: %s, metadata: {name: %2$s, namespace: default}, status: %3$s,
+                 spec: {selector: {matchLabels: {app: %2$s}},
+                   template: {metadata: {labels: {app: %2$s}}, spec: {containers: [{name: main, image: x}]}}}}
+                """.formatted(kind, name, status));
+    }
+
+    private static void pod(String app, String node, String status) {
+        create("""
+                {apiVersion: v1, kind: Pod, metadata: {name: %1$s-%2$s, namespace: default, labels: {app: %1$s}},
+                 spec: {nodeName: %2$s, containers: [{name: main, image: x}]}, status: %3$s}
+                """.formatted(app, node, status));
+    }
+
+    private static void create(String yaml) {
+        var object = Serialization.unmarshal("---\n" + yaml, HasMetadata.class);
+        object.getMetadata()
+                .setResourceVersion(
+                        client.resource(object).create().getMetadata().getResourceVersion());
+        client.resource(object).updateStatus();
+    }
+}

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** The gates that follow deployed components. They come last, because pods may need the nodes that a run adds. */
 final class ComponentChecks {
-    private static final String ADDONS = new ApplyAddons(false).name();
+    private static final String ADDONS = ApplyAddons.beforeReleases().name();
 
     private final CheckReadiness readiness;
     private final CheckNetworkPolicy policy;

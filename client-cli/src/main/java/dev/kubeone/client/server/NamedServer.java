@@ -22,7 +22,7 @@ public final class NamedServer {
         var profile =
                 ServerProfile.read(around.environment(), flags.profile()).with(flags.address(), flags.namespace());
         if (profile.address().isEmpty()) {
-            refuseKeyWithoutAddress(profile);
+            refuseSettingsWithoutAddress(profile, flags);
             return Optional.empty();
         }
         var key = PersonalKey.of(around, UserFolder.state(around));
@@ -30,15 +30,32 @@ public final class NamedServer {
         return Optional.of(Server.of(connection, webUi(connection.address()), around));
     }
 
-    private static void refuseKeyWithoutAddress(ServerProfile profile) {
+    /** Settings that only a remote server needs show that the local server is not the intended one. */
+    private void refuseSettingsWithoutAddress(ServerProfile profile, ServerFlags flags) {
+        var file = around.environment("TEMPORAL_CONFIG_FILE");
+        var name = flags.profile().isEmpty() ? around.environment("TEMPORAL_PROFILE") : flags.profile();
         if (profile.hasKey()) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
-                    "find the Temporal server",
-                    "",
-                    "there is an API key but no address",
-                    "set TEMPORAL_ADDRESS or give --address");
+            throw noAddress("", "there is an API key but no address", "");
         }
+        if (profile.hasTls()) {
+            throw noAddress("", "there are TLS settings but no address", "");
+        }
+        if (!name.isEmpty()) {
+            throw noAddress(file, "profile \"" + name + "\" has no address", "add one to the profile, ");
+        }
+        if (!file.isEmpty()) {
+            throw noAddress(
+                    file, "the file has no profile \"default\" with an address", "select a profile with --profile, ");
+        }
+    }
+
+    private static OperatorException noAddress(String where, String why, String remedy) {
+        return new OperatorException(
+                FailureKind.USAGE,
+                "find the Temporal server",
+                where,
+                why,
+                remedy + "set TEMPORAL_ADDRESS or give --address");
     }
 
     private String webUi(String address) {

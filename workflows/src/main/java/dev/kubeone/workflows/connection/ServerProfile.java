@@ -51,6 +51,7 @@ public final class ServerProfile {
      * @param name of the profile, or "" for the one of the environment
      */
     public static ServerProfile read(Map<String, String> environment, String name) {
+        ConfigFile.requireReadable(environment);
         var options = LoadClientConfigProfileOptions.newBuilder().setEnvOverrides(environment);
         if (!name.isEmpty()) {
             options.setConfigFileProfile(name);
@@ -116,6 +117,12 @@ public final class ServerProfile {
     /** Whether there is an API key. */
     public boolean hasKey() {
         return said(profile.getApiKey()).isPresent();
+    }
+
+    /** Whether TLS is configured and not disabled. */
+    public boolean hasTls() {
+        var tls = profile.getTls();
+        return tls != null && !Boolean.TRUE.equals(tls.isDisabled());
     }
 
     /** @throws OperatorException of kind USAGE if the files of its certificates cannot be used */

@@ -213,10 +213,18 @@ class TemporalConnectionTest {
 
     /** An environment in which no profile of this machine shows. */
     private Map<String, String> environment(String... pair) {
-        var none = folder.resolve("none.toml").toString();
+        var none = withoutSettings().toString();
         return pair.length == 0
                 ? Map.of("TEMPORAL_CONFIG_FILE", none)
                 : Map.of("TEMPORAL_CONFIG_FILE", none, pair[0], pair[1]);
+    }
+
+    private Path withoutSettings() {
+        try {
+            return Files.writeString(folder.resolve("none.toml"), "[profile.default]\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static int freePort() throws IOException {

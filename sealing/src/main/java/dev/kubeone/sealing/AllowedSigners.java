@@ -43,6 +43,19 @@ public final class AllowedSigners {
         if (!parsed.matches(message)) {
             throw new UntrustedException("the signature does not match: what it was made for has been changed");
         }
+        return allowed(namespace, parsed, now);
+    }
+
+    /**
+     * Requires that the key of a signature is allowed a namespace. Does not verify the signature.
+     *
+     * @throws UntrustedException if it is not
+     */
+    public void requireAllowed(String namespace, String signature, Instant now) {
+        allowed(namespace, SshSignature.parse(signature), now);
+    }
+
+    private String allowed(String namespace, SshSignature parsed, Instant now) {
         var fingerprint = SshSignature.fingerprint(parsed.publicKey());
         var named =
                 signers().stream().filter(one -> one.has(parsed.publicKey())).toList();

@@ -27,4 +27,13 @@ final class KnownKeys implements Signatures {
             throw new NotProvenException(String.valueOf(why.getMessage()), why);
         }
     }
+
+    @Override
+    public void requireAllowed(String namespace, String signature) {
+        try {
+            signers.requireAllowed(namespace, signature, clock.instant());
+        } catch (UntrustedException | SealingException why) {
+            throw new NotProvenException(String.valueOf(why.getMessage()), why);
+        }
+    }
 }

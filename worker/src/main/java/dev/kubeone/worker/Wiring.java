@@ -33,7 +33,10 @@ import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.connection.WorkerSetup;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.payloads.UnneededPayloads;
+import dev.kubeone.workflows.schedules.ScheduleActivitiesImpl;
 import dev.kubeone.workflows.trust.RequestCheck;
+import dev.kubeone.workflows.trust.ScheduleProofs;
+import dev.kubeone.workflows.trust.Signatures;
 import io.temporal.common.VersioningBehavior;
 import io.temporal.common.WorkerDeploymentVersion;
 import io.temporal.common.interceptors.WorkerInterceptor;
@@ -102,7 +105,8 @@ final class Wiring implements AutoCloseable {
                 new DirectWeb(),
                 components);
         var look = new LookActivitiesImpl(
-                new WorkerFacts(config.simulated(), Version.current(), key.publicKeyset(), notices.listened(), "", ""),
+                new WorkerFacts(
+                        config.simulated(), Version.current(), key.publicKeyset(), notices.listened(), "", "", true),
                 new HostObserver(world.hosts(), catalog),
                 services,
                 catalog,
@@ -119,6 +123,9 @@ final class Wiring implements AutoCloseable {
         if (!connection.isTestServer()) {
             lost.start();
         }
+        Optional<Signatures> signatures = config.allowedSigners().map(file -> new KnownKeys(file, Clock.systemUTC()));
+        var schedules = new ScheduleActivitiesImpl(
+                connection.client(), new ScheduleProofs(signatures, key::codes), Clock.systemUTC());
         var factory = WorkerSetup.newFactory(
                 connection.client(presence.identity()),
                 Names.taskQueue(config.simulated()),
@@ -127,12 +134,13 @@ final class Wiring implements AutoCloseable {
                 Stream.<Optional<? extends WorkerInterceptor>>of(
                                 Telemetry.from(environment).map(StepTraces::new),
                                 monitoring.map(Monitoring::interceptor),
-                                Optional.of(requestCheck(config, connection, key)),
+                                Optional.of(requestCheck(signatures, config, connection, key)),
                                 Optional.of(new ObservationHeartbeats()))
                         .<WorkerInterceptor>flatMap(Optional::stream)
                         .toList(),
                 look,
                 rehearsals,
+                schedules,
                 steps);
         return new Wiring(connection, factory, services, lost, monitoring);
     }
@@ -198,13 +206,11 @@ final class Wiring implements AutoCloseable {
         connection.close();
     }
 
-    private static RequestCheck requestCheck(WorkerConfig config, TemporalConnection connection, WorkerKey key) {
-        return config.allowedSigners()
-                .map(file -> RequestCheck.by(
-                        new KnownKeys(file, Clock.systemUTC()),
-                        new UsedNonces(config.state().resolve("requests")),
-                        key::codes,
-                        connection.client()))
+    private static RequestCheck requestCheck(
+            Optional<Signatures> signatures, WorkerConfig config, TemporalConnection connection, WorkerKey key) {
+        return signatures
+                .map(known -> RequestCheck.by(
+                        known, new UsedNonces(config.state().resolve("requests")), key::codes, connection.client()))
                 .orElseGet(RequestCheck::none);
     }
 

@@ -57,8 +57,8 @@ class ScheduleIT {
             var before = Firings.results(site).size();
             Firings.await(site, before + 2);
             assertThat(Firings.results(site).get(0))
-                    .as("the schedule's manifest wants the version before")
-                    .contains("upgrade with start-upgrade, or set versions.kubernetes to the version that runs");
+                    .as("the upgrade has updated the schedule's manifest")
+                    .isEqualTo("nothing to do");
             schedule.delete();
         }
     }

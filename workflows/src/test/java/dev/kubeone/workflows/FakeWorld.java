@@ -153,7 +153,7 @@ public final class FakeWorld implements LookActivities {
 
     @Override
     public WorkerFacts observeWorker() {
-        return new WorkerFacts(true, "test", "", tells, "", "");
+        return new WorkerFacts(true, "test", "", tells, "", "", false);
     }
 
     @Override

@@ -27,6 +27,7 @@ final class Commands {
         ALL.put("machines", MachinesCommand::new);
         ALL.put("machinedeployments", MachineDeploymentsCommand::new);
         ALL.put("key", KeyCommand::new);
+        ALL.put("sign", SignCommand::new);
         ALL.put("approve", ApproveCommand::new);
         ALL.put("pause", PauseCommand::new);
         ALL.put("resume", ResumeCommand::new);

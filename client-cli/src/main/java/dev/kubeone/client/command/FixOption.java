@@ -23,6 +23,10 @@ final class FixOption {
             })
     private String kinds;
 
+    boolean given() {
+        return !kinds.isEmpty();
+    }
+
     /** @throws OperatorException of kind USAGE for a word that is none of them */
     Set<DriftKind> kinds(String otherwise) {
         var text = kinds.isEmpty() ? otherwise : kinds;

@@ -4,6 +4,7 @@ import dev.kubeone.client.dialogue.ScheduleDialogue;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
+import java.util.function.ToIntBiFunction;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +33,7 @@ final class ScheduleCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "one of create, list, describe, pause, resume, trigger, delete is needed");
+                spec.commandLine(), "one of create, update, list, describe, pause, resume, trigger, delete is needed");
     }
 
     @Command(name = "create", description = "Creates the schedule of the manifest's cluster.")
@@ -41,9 +42,32 @@ final class ScheduleCommand implements Runnable {
             @Mixin FixOption fix,
             @Mixin TimesOption times,
             @Mixin OutputOption output) {
+        var when = times.complete();
+        return withManifest(manifest, fix, output, (dialogue, run) -> dialogue.create(run, when));
+    }
+
+    @Command(
+            name = "update",
+            description = {
+                "Replace the manifest of a cluster's schedule and sign it with your key.",
+                "Options that are not given keep their values. A successful apply, install or upgrade updates the manifest "
+                        + "automatically."
+            })
+    int update(
+            @Mixin ManifestOption manifest,
+            @Mixin FixOption fix,
+            @Mixin TimesOption times,
+            @Mixin OutputOption output) {
+        var when = times.changes();
+        return withManifest(manifest, fix, output, (dialogue, run) -> dialogue.update(run, !fix.given(), when));
+    }
+
+    private int withManifest(
+            ManifestOption manifest,
+            FixOption fix,
+            OutputOption output,
+            ToIntBiFunction<ScheduleDialogue, RunRequest> action) {
         var kinds = fix.kinds("none");
-        var spec = times.spec();
-        var catchUp = times.catchUp();
         var file = manifest.load(root.around());
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
@@ -55,7 +79,7 @@ final class ScheduleCommand implements Runnable {
                     false,
                     "schedule of " + root.around().who(),
                     RunOptions.NONE.withFix(kinds));
-            return new ScheduleDialogue(output.screen(root), server).create(run, spec, times.rhythm(), catchUp);
+            return action.applyAsInt(new ScheduleDialogue(output.screen(root), server), run);
         }
     }
 

@@ -1,22 +1,23 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.run.ScheduleTimes;
+import dev.kubeone.client.run.ScheduleTimes.Rhythm;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import io.temporal.client.schedules.ScheduleIntervalSpec;
-import io.temporal.client.schedules.ScheduleSpec;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
 /** When a schedule fires. */
 final class TimesOption {
-    private static final Duration SHORTEST = Duration.ofSeconds(30);
+    private static final Duration SHORTEST_CATCH_UP = Duration.ofSeconds(30);
+    private static final Duration USUAL_CATCH_UP = Duration.ofMinutes(10);
 
-    @ArgGroup(multiplicity = "1")
-    private When when;
+    @ArgGroup
+    private @Nullable When when;
 
     /** One of the two. */
     static final class When {
@@ -24,72 +25,78 @@ final class TimesOption {
                 names = "--every",
                 paramLabel = "LENGTH",
                 description = "Fire again after this time: 10m, 2h, 1d; not less than 30s.")
-        private String every;
+        private @Nullable String every;
 
         @Option(
                 names = "--cron",
                 paramLabel = "EXPRESSION",
                 description = "Fire at these times: minute, hour, day of month, month, day of week: \"0 3 * * *\".")
-        private String cron;
+        private @Nullable String cron;
     }
 
-    @Option(
-            names = "--time-zone",
-            defaultValue = "UTC",
-            paramLabel = "NAME",
-            description = "Of --cron, such as Europe/Berlin; default ${DEFAULT-VALUE}.")
-    private String zone;
+    @Option(names = "--time-zone", paramLabel = "NAME", description = "Of --cron, such as Europe/Berlin; default UTC.")
+    private @Nullable String zone;
 
     @Option(
             names = "--jitter",
-            defaultValue = "0s",
             paramLabel = "LENGTH",
             description = "Fire up to this much later, at random, so that many clusters do not fire at once.")
-    private String jitter;
+    private @Nullable String jitter;
 
     @Option(
             names = "--catch-up",
-            defaultValue = "10m",
             paramLabel = "LENGTH",
-            description =
-                    "After the server was down, still fire what is not later than this; default ${DEFAULT-VALUE}.")
-    private String catchUp;
+            description = "After the server was down, still fire what is not later than this; 10m in a new schedule.")
+    private @Nullable String catchUp;
 
-    ScheduleSpec spec() {
-        var spec = ScheduleSpec.newBuilder().setJitter(Lengths.read("--jitter", jitter));
-        if (when.every != null) {
-            var every = Lengths.round("--every", when.every);
-            return spec.setIntervals(List.of(new ScheduleIntervalSpec(every))).build();
+    /** The times of a new schedule. */
+    ScheduleTimes complete() {
+        if (when == null) {
+            throw wrong("the schedule's times", "--every or --cron is required");
         }
-        return spec.setCronExpressions(List.of(when.cron))
-                .setTimeZoneName(zone())
-                .build();
+        return times(catchUp == null ? USUAL_CATCH_UP : catchUp());
     }
 
-    /** The times as a person reads them. */
-    String rhythm() {
-        return when.every != null ? "every " + when.every : "at \"" + when.cron + "\" " + zone;
+    /** Only what was given. */
+    ScheduleTimes changes() {
+        if (zone != null && (when == null || when.cron == null)) {
+            throw wrong("--time-zone", "it can only be changed together with --cron");
+        }
+        return times(catchUp());
     }
 
-    Duration catchUp() {
+    private ScheduleTimes times(@Nullable Duration window) {
+        return new ScheduleTimes(rhythm(), jitter == null ? null : Lengths.read("--jitter", jitter), window);
+    }
+
+    private @Nullable Rhythm rhythm() {
+        if (when == null) {
+            return null;
+        }
+        if (when.every != null) {
+            return Rhythm.every(when.every, Lengths.round("--every", when.every));
+        }
+        return when.cron == null ? null : Rhythm.cron(when.cron, zone());
+    }
+
+    private @Nullable Duration catchUp() {
+        if (catchUp == null) {
+            return null;
+        }
         var length = Lengths.read("--catch-up", catchUp);
-        return length.compareTo(SHORTEST) < 0 ? SHORTEST : length;
+        return length.compareTo(SHORTEST_CATCH_UP) < 0 ? SHORTEST_CATCH_UP : length;
     }
 
     private String zone() {
         try {
-            return ZoneId.of(zone).getId();
+            return zone == null ? "UTC" : ZoneId.of(zone).getId();
         } catch (DateTimeException e) {
-            throw wrong("--time-zone", zone, "there is no such time zone");
+            throw wrong("--time-zone", "\"" + zone + "\": there is no such time zone");
         }
     }
 
-    private static OperatorException wrong(String option, String text, String why) {
+    private static OperatorException wrong(String what, String why) {
         return new OperatorException(
-                FailureKind.USAGE,
-                "read " + option,
-                "",
-                "\"" + text + "\": " + why,
-                "see kubeone-client schedule create --help");
+                FailureKind.USAGE, "read " + what, "", why, "see kubeone-client schedule create --help");
     }
 }

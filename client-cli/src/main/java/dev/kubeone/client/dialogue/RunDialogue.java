@@ -127,23 +127,29 @@ public final class RunDialogue {
                 () -> approval(runs, reference, run, follow));
         if (look.status().filter(status -> status.state().over()).isPresent()
                 || look.status().isEmpty()) {
-            return follow.report(reference, cluster, look);
+            return report(server, follow, reference, cluster, look);
         }
         return detach
                 ? leave(server, reference, cluster, look)
                 : Detach.possibleDuring(
                         Advice.comeBack(cluster),
                         screen.around().err(),
-                        () -> toTheEnd(follow, runs, reference, run, cluster));
+                        () -> report(server, follow, reference, cluster, toTheEnd(follow, runs, reference, run)));
     }
 
-    private int toTheEnd(Follow follow, Runs runs, RunReference reference, TemporalRun run, String cluster) {
+    private RunSnapshot toTheEnd(Follow follow, Runs runs, RunReference reference, TemporalRun run) {
         var look = follow.toTheEnd(this::answered);
         while (awaits(look) && screen.around().inputIsTerminal()) {
             approval(runs, reference, run, follow);
             look = follow.toTheEnd(this::answered);
         }
-        return follow.report(reference, cluster, look);
+        return look;
+    }
+
+    private int report(Server server, Follow follow, RunReference reference, String cluster, RunSnapshot look) {
+        var code = follow.report(reference, cluster, look);
+        look.status().filter(status -> status.state().over()).ifPresent(new ScheduleDialogue(screen, server)::afterRun);
+        return code;
     }
 
     private int leave(Server server, RunReference reference, String cluster, RunSnapshot look) {

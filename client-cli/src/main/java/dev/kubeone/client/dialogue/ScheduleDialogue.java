@@ -1,16 +1,20 @@
 package dev.kubeone.client.dialogue;
 
+import dev.kubeone.client.run.ScheduleTimes;
 import dev.kubeone.client.run.ScheduleView;
 import dev.kubeone.client.run.Schedules;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.Durations;
 import dev.kubeone.client.text.Moments;
 import dev.kubeone.client.text.Table;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunRequest;
-import io.temporal.client.schedules.ScheduleSpec;
-import java.time.Duration;
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.run.RunStatus;
+import dev.kubeone.workflows.contract.OutdatedSchedule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Makes schedules, shows them, stops them. */
 public final class ScheduleDialogue {
@@ -22,15 +26,53 @@ public final class ScheduleDialogue {
         this.schedules = new Schedules(server);
     }
 
-    public int create(RunRequest run, ScheduleSpec times, String rhythm, Duration catchUp) {
-        schedules.create(run, times, rhythm, catchUp);
-        return show(run.manifest().name());
+    public int create(RunRequest run, ScheduleTimes times) {
+        return show(schedules.create(run, times, screen.around().clock().instant()));
+    }
+
+    /** @param keepOptions whether the schedule keeps what it fixes */
+    public int update(RunRequest run, boolean keepOptions, ScheduleTimes times) {
+        return show(schedules.update(
+                run, keepOptions, times, screen.around().clock().instant()));
     }
 
     public int show(String cluster) {
-        var view = schedules.describe(cluster);
+        return show(schedules.describe(cluster));
+    }
+
+    private int show(ScheduleView view) {
         screen.answer(view, lines(view));
         return 0;
+    }
+
+    /** Reports what a run that is over has meant for its cluster's schedule. The run's exit code does not depend on it. */
+    void afterRun(RunStatus run) {
+        var cluster = run.cluster();
+        try {
+            schedules.find(cluster).ifPresent(view -> afterRun(view, run));
+        } catch (OperatorException unknown) {
+            warn("could not check the schedule of " + cluster + ": "
+                    + unknown.failure().why());
+        }
+    }
+
+    private void afterRun(ScheduleView view, RunStatus run) {
+        var manifest = view.manifest();
+        if (!manifest.outdated().isEmpty() && run.kind() == RunKind.RESET) {
+            screen.say("The schedule of " + view.cluster() + " changes nothing until the next install. To remove it: "
+                    + "kubeone-client schedule delete " + view.cluster());
+        } else if (!manifest.outdated().isEmpty()) {
+            warn("the schedule of " + view.cluster() + " is outdated and changes nothing (" + manifest.outdated()
+                    + ") → " + OutdatedSchedule.REMEDY);
+        } else if (!view.attention().isEmpty()) {
+            warn(view.cluster() + ": " + view.attention());
+        } else if (manifest.setAtMs() >= run.startedAtMs()) {
+            screen.say("The schedule of " + view.cluster() + " now uses this manifest.");
+        }
+    }
+
+    private void warn(String text) {
+        screen.around().err().println("warning: " + text);
     }
 
     public int list() {
@@ -68,13 +110,29 @@ public final class ScheduleDialogue {
         if (!view.note().isEmpty()) {
             lines.add("  note: " + view.note());
         }
-        lines.add("  brings back " + view.fix() + ", reports the rest");
+        lines.add("  fixes " + view.fix() + ", reports the rest");
+        var manifest = view.manifest();
+        lines.add("  manifest of " + Moments.text(manifest.setAtMs()) + ", "
+                + (manifest.signedBy().isEmpty() ? "unsigned" : "signed by " + manifest.signedBy())
+                + (manifest.outdated().isEmpty() ? "" : ", outdated: " + manifest.outdated()));
         lines.add("  last " + Moments.text(view.lastAtMs()) + ", next "
                 + (view.paused() ? "not before it is resumed" : next(view)));
+        var firing = view.lastFiring();
+        if (firing != null) {
+            lines.add("  last outcome: " + outcome(view) + (firing.message().isEmpty() ? "" : ": " + firing.message()));
+        }
         lines.add("  fired " + view.runs() + " times, " + view.skipped() + " skipped because one still ran, "
                 + view.missed() + " missed");
         lines.add("  what they found: kubeone-client history " + view.cluster());
+        if (!view.attention().isEmpty()) {
+            lines.add(screen.ink().attention("Needs attention: ") + view.attention());
+        }
         return lines;
+    }
+
+    private static String outcome(ScheduleView view) {
+        var firing = view.lastFiring();
+        return firing == null ? "-" : firing.outcome().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     private String next(ScheduleView view) {
@@ -84,14 +142,26 @@ public final class ScheduleDialogue {
     }
 
     private static List<String> table(List<ScheduleView> views) {
-        var table = new Table("CLUSTER", "WHEN", "STATE", "BRINGS BACK", "LAST", "NEXT");
+        var table = new Table("CLUSTER", "WHEN", "STATE", "FIXES", "LAST", "OUTCOME", "NEXT");
         views.forEach(view -> table.row(
                 view.cluster(),
                 view.rhythm(),
-                view.paused() ? "paused" : "on",
+                state(view),
                 view.fix(),
                 Moments.text(view.lastAtMs()),
+                outcome(view),
                 Moments.text(view.nextAtMs())));
-        return table.lines();
+        var lines = new ArrayList<>(table.lines());
+        views.stream()
+                .filter(view -> !view.attention().isEmpty())
+                .forEach(view -> lines.add(view.cluster() + ": " + view.attention()));
+        return lines;
+    }
+
+    private static String state(ScheduleView view) {
+        if (view.paused()) {
+            return "paused";
+        }
+        return view.attention().isEmpty() ? "on" : "needs attention";
     }
 }

@@ -8,6 +8,7 @@ import dev.kubeone.model.messages.RehearsalRequest;
 import dev.kubeone.model.rehearsal.Rehearsal;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RehearseWorkflow;
+import dev.kubeone.workflows.contract.RunSummary;
 import io.temporal.client.WorkflowFailedException;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;

@@ -9,6 +9,7 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunAttributes;
+import dev.kubeone.workflows.contract.RunSummary;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowOptions;

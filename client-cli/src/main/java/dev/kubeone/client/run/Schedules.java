@@ -4,173 +4,157 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
-import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
-import dev.kubeone.workflows.contract.ScheduledReconcileWorkflow;
-import dev.kubeone.workflows.payloads.LargePayloads;
+import dev.kubeone.workflows.schedules.ScheduleStore;
+import dev.kubeone.workflows.schedules.StoredSchedule;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.temporal.api.enums.v1.ScheduleOverlapPolicy;
-import io.temporal.client.WorkflowOptions;
-import io.temporal.client.schedules.Schedule;
-import io.temporal.client.schedules.ScheduleActionStartWorkflow;
-import io.temporal.client.schedules.ScheduleAlreadyRunningException;
 import io.temporal.client.schedules.ScheduleClient;
 import io.temporal.client.schedules.ScheduleClientOptions;
 import io.temporal.client.schedules.ScheduleException;
 import io.temporal.client.schedules.ScheduleHandle;
-import io.temporal.client.schedules.ScheduleOptions;
-import io.temporal.client.schedules.SchedulePolicy;
-import io.temporal.client.schedules.ScheduleSpec;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The schedules of clusters: one each, under an id made of the cluster's name. */
 public final class Schedules {
-    private static final String FIX = "fix";
-    private static final String RHYTHM = "rhythm";
-
     private final Server server;
+    private final ScheduleStore store;
+    private final ScheduleViews views;
 
     public Schedules(Server server) {
         this.server = server;
+        this.store = new ScheduleStore(server.client());
+        this.views = new ScheduleViews(server);
+    }
+
+    /** @throws OperatorException of kind USAGE if the cluster has a schedule already, or the server refuses it */
+    public ScheduleView create(RunRequest run, ScheduleTimes times, Instant now) {
+        var cluster = run.manifest().name();
+        var converter = server.client().getOptions().getDataConverter();
+        var schedule = signed(times.appliedTo(StoredSchedule.of(run, server.taskQueue(), now, converter)));
+        return of(cluster, () -> views.of(store.create(schedule)));
     }
 
     /**
-     * Makes a cluster's schedule.
+     * Replaces the manifest of a cluster's schedule, and signs the schedule with this user's key.
      *
-     * @param rhythm the same as the times, as a person reads it
-     * @param catchUp how late a look may still be made up for after the server was down
-     * @throws OperatorException of kind USAGE if there is one already, or the server refuses it
+     * @param keepOptions whether the schedule keeps what it fixes, instead of taking that from the request
      */
-    public void create(RunRequest run, ScheduleSpec times, String rhythm, Duration catchUp) {
+    public ScheduleView update(RunRequest run, boolean keepOptions, ScheduleTimes times, Instant now) {
         var cluster = run.manifest().name();
-        try {
-            SearchColumns.start(
-                    options(run),
-                    RunKind.RECONCILE,
-                    run.manifest(),
-                    options -> create(run, times, rhythm, catchUp, options));
-        } catch (ScheduleAlreadyRunningException there) {
-            throw explained(
-                    cluster,
-                    "there is one already",
-                    "delete it first: kubeone-client schedule delete " + cluster,
-                    there);
-        } catch (ScheduleException refused) {
-            throw translated(cluster, refused);
-        }
+        return of(
+                cluster,
+                () -> views.of(store.change(ofThisQueue(store.read(cluster)), current -> {
+                    var wanted = keepOptions ? run.with(options(current)) : run;
+                    return signed(times.appliedTo(current).withRun(wanted, now));
+                })));
     }
 
-    private WorkflowOptions options(RunRequest run) {
-        var cluster = run.manifest().name();
-        return WorkflowOptions.newBuilder()
-                .setWorkflowId(Names.schedule(cluster))
-                .setTaskQueue(server.taskQueue())
-                .setWorkflowTaskTimeout(Names.WORKFLOW_TASK_TIMEOUT)
-                .setStaticSummary("Scheduled reconciliation of " + cluster)
-                // The SDK cannot read a schedule back that has a summary and no details.
-                .setStaticDetails(RunSummary.details(run))
-                .build();
+    private static RunOptions options(StoredSchedule schedule) {
+        return schedule.request()
+                .map(ScheduledRequest::run)
+                .map(RunRequest::options)
+                .orElse(RunOptions.NONE);
     }
 
-    private ScheduleHandle create(
-            RunRequest run, ScheduleSpec times, String rhythm, Duration catchUp, WorkflowOptions options) {
-        var request = new ScheduledRequest(run, RunSummary.line(RunKind.RECONCILE, run));
-        requireSmall(request);
-        var schedule = Schedule.newBuilder()
-                .setAction(action(request, options))
-                .setSpec(times)
-                .setPolicy(SchedulePolicy.newBuilder()
-                        .setOverlap(ScheduleOverlapPolicy.SCHEDULE_OVERLAP_POLICY_SKIP)
-                        .setCatchupWindow(catchUp)
-                        .build())
-                .build();
-        var fixes = run.options().fix().isEmpty()
-                ? "nothing"
-                : String.join(", ", run.options().fix().stream().map(Enum::name).toList());
-        return client().createSchedule(
-                        options.getWorkflowId(),
-                        schedule,
-                        ScheduleOptions.newBuilder()
-                                .setMemo(Map.of(FIX, fixes, RHYTHM, rhythm))
-                                .build());
-    }
-
-    private void requireSmall(ScheduledRequest request) {
-        var bytes = server.client()
-                .getOptions()
-                .getDataConverter()
-                .toPayload(request)
-                .orElseThrow()
-                .getSerializedSize();
-        if (bytes > LargePayloads.MOST_INLINE) {
+    private StoredSchedule ofThisQueue(StoredSchedule schedule) {
+        if (!schedule.taskQueue().equals(server.taskQueue())) {
             throw new OperatorException(
                     FailureKind.USAGE,
-                    "schedule reconciliation",
-                    request.run().manifest().name(),
-                    "manifest, addons and files have " + bytes / 1_000 + " KB when packed, and a schedule holds "
-                            + LargePayloads.MOST_INLINE / 1_000,
-                    "run kubeone-client reconcile from a timer of your own, which takes up to 32 MB");
+                    "update the schedule",
+                    schedule.cluster(),
+                    "it belongs to task queue " + schedule.taskQueue() + ", and this client uses " + server.taskQueue(),
+                    "set KUBEONE_HOSTS as it was when the schedule was created");
         }
+        return schedule;
     }
 
-    private ScheduleActionStartWorkflow action(ScheduledRequest request, WorkflowOptions options) {
-        var action = ScheduleActionStartWorkflow.newBuilder()
-                .setWorkflowType(ScheduledReconcileWorkflow.class)
-                .setArguments(request)
-                .setOptions(options);
-        server.signing()
-                .ifPresent(signing -> action.setHeader(signing.schedule(
-                        options.getWorkflowId(), ScheduledReconcileWorkflow.class.getSimpleName(), request)));
-        return action.build();
+    /** Those that are unsigned, or whose signature a worker has rejected. */
+    public List<StoredSchedule> needingSignature() {
+        return of(
+                "",
+                () -> all().filter(schedule -> schedule.request().isPresent())
+                        .filter(views::needsSignature)
+                        .toList());
+    }
+
+    /**
+     * Signs a schedule as it is.
+     *
+     * @param shown the schedule as the user has seen it
+     * @throws OperatorException of kind USAGE if its request has changed since
+     */
+    public ScheduleView sign(StoredSchedule shown) {
+        var cluster = shown.cluster();
+        return of(
+                cluster,
+                () -> views.of(store.change(store.read(cluster), current -> {
+                    if (!current.input().equals(shown.input())) {
+                        throw new OperatorException(
+                                FailureKind.USAGE,
+                                "sign the schedule",
+                                cluster,
+                                "it has changed since it was shown",
+                                "kubeone-client sign " + cluster);
+                    }
+                    return signed(store.outdated(current)
+                            .map(current::withOutdatedMark)
+                            .orElse(current));
+                })));
+    }
+
+    private StoredSchedule signed(StoredSchedule schedule) {
+        return server.signing()
+                .map(signing -> signing.schedule(
+                        Names.schedule(schedule.cluster()), schedule.request().orElseThrow(), schedule.input()))
+                .map(schedule::withHeader)
+                .orElse(schedule);
     }
 
     /** All of them, by cluster. */
     public List<ScheduleView> list() {
-        return of(
-                "",
-                schedules -> schedules
-                        .listSchedules()
-                        .map(one -> Names.clusterOfSchedule(one.getScheduleId()))
-                        .filter(cluster -> !cluster.isEmpty())
-                        .sorted()
-                        .map(this::describe)
-                        .toList());
+        return of("", () -> all().map(views::of).toList());
+    }
+
+    /** The server's list lags behind deletions. */
+    private Stream<StoredSchedule> all() {
+        return client().listSchedules()
+                .map(one -> Names.clusterOfSchedule(one.getScheduleId()))
+                .filter(cluster -> !cluster.isEmpty())
+                .sorted()
+                .flatMap(cluster -> store.find(cluster).stream());
     }
 
     /** One of them, with what it did last. */
     public ScheduleView describe(String cluster) {
-        return of(cluster, schedules -> {
-            var description = schedules.getHandle(Names.schedule(cluster)).describe();
-            return ScheduleView.of(
-                    cluster,
-                    String.valueOf(description.getMemo(RHYTHM, String.class)),
-                    String.valueOf(description.getMemo(FIX, String.class)),
-                    description.getSchedule().getState(),
-                    description.getInfo());
-        });
+        return of(cluster, () -> views.of(store.read(cluster)));
+    }
+
+    /** The schedule that this client's runs of the cluster update, if there is one. */
+    public Optional<ScheduleView> find(String cluster) {
+        return of(cluster, () -> store.find(cluster, server.taskQueue()).map(views::of));
     }
 
     /** Does something with a cluster's schedule. */
     public void with(String cluster, Consumer<ScheduleHandle> action) {
-        of(cluster, schedules -> {
-            action.accept(schedules.getHandle(Names.schedule(cluster)));
+        of(cluster, () -> {
+            action.accept(client().getHandle(Names.schedule(cluster)));
             return cluster;
         });
     }
 
-    private <T> T of(String cluster, Function<ScheduleClient, T> question) {
+    private <T> T of(String cluster, Supplier<T> request) {
         try {
-            return question.apply(client());
-        } catch (ScheduleException failed) {
-            throw translated(cluster, failed);
-        } catch (StatusRuntimeException failed) {
+            return request.get();
+        } catch (ScheduleException | StatusRuntimeException failed) {
             throw translated(cluster, failed);
         }
     }
@@ -191,6 +175,8 @@ public final class Schedules {
             case NOT_FOUND ->
                 explained(
                         cluster, "it has none", "make one: kubeone-client schedule create -m FILE --every 10m", failed);
+            case ALREADY_EXISTS ->
+                explained(cluster, "there is one already", "change it: kubeone-client schedule update -m FILE", failed);
             case UNIMPLEMENTED ->
                 explained(
                         cluster,

@@ -12,9 +12,17 @@ package dev.kubeone.model.messages;
  *     histories
  * @param voucher by which workers know later that this principal has started the run, when its beginning is no longer
  *     kept; "" where signatures are not checked, and in older histories
+ * @param tracksSchedules whether it has the activities that keep a cluster's schedule current; false in rehearsals and in
+ *     older histories
  */
 public record WorkerFacts(
-        boolean simulated, String version, String publicKeyset, boolean tells, String askedBy, String voucher) {
+        boolean simulated,
+        String version,
+        String publicKeyset,
+        boolean tells,
+        String askedBy,
+        String voucher,
+        boolean tracksSchedules) {
     public WorkerFacts {
         publicKeyset = publicKeyset == null ? "" : publicKeyset;
         askedBy = askedBy == null ? "" : askedBy;
@@ -23,11 +31,11 @@ public record WorkerFacts(
 
     /** A worker that notifies nobody. */
     public static WorkerFacts silent(boolean simulated, String version, String publicKeyset) {
-        return new WorkerFacts(simulated, version, publicKeyset, false, "", "");
+        return new WorkerFacts(simulated, version, publicKeyset, false, "", "", false);
     }
 
     /** The same, for a run that this principal has asked for. */
     public WorkerFacts askedBy(String principal, String proof) {
-        return new WorkerFacts(simulated, version, publicKeyset, tells, principal, proof);
+        return new WorkerFacts(simulated, version, publicKeyset, tells, principal, proof, tracksSchedules);
     }
 }

@@ -77,6 +77,13 @@ public interface ClusterRun {
     @UpdateValidatorMethod(updateName = "force")
     void validateForce(DecisionRequest request);
 
+    /** Authorizes a run that was started without a signature, and retries the steps that were refused for it. */
+    @UpdateMethod
+    Answer sign(DecisionRequest request);
+
+    @UpdateValidatorMethod(updateName = "sign")
+    void validateSign(DecisionRequest request);
+
     /** Ends the run at the next safe point: running steps end first, nothing is left half done that can be finished. */
     @UpdateMethod
     Answer cancel(DecisionRequest request);

@@ -38,6 +38,12 @@ public final class Names {
         return "cluster/" + cluster;
     }
 
+    /** The cluster that a workflow locks, or "" if it locks none. */
+    public static String clusterOfWorkflow(String id) {
+        var prefix = clusterWorkflow("");
+        return id.startsWith(prefix) ? id.substring(prefix.length()) : "";
+    }
+
     /** Id of a run that only plans; it holds nothing. */
     public static String planWorkflow(String cluster, String unique) {
         return "plan/" + cluster + "/" + unique;

@@ -168,6 +168,16 @@ abstract class ClusterRunWorkflow implements ClusterRun {
     }
 
     @Override
+    public Answer sign(DecisionRequest request) {
+        return decide(decisions::sign, request);
+    }
+
+    @Override
+    public void validateSign(DecisionRequest request) {
+        decisions.refuseSign();
+    }
+
+    @Override
     public Answer cancel(DecisionRequest request) {
         return decide(decisions::cancel, request);
     }

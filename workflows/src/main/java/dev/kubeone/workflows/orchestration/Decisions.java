@@ -1,5 +1,6 @@
 package dev.kubeone.workflows.orchestration;
 
+import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.messages.Answer;
 import dev.kubeone.model.messages.ApproveRequest;
 import dev.kubeone.model.messages.DecisionRequest;
@@ -162,6 +163,21 @@ final class Decisions {
         run.decisions().add(request.who(), "force", about(step, request));
         step.force(request.who(), RunRecord.now());
         return answer(step.text() + " is retried, forced by " + request.who());
+    }
+
+    void refuseSign() {
+        refuseOver("sign");
+    }
+
+    /** The signature is the update's header, which workers read from the history. */
+    Answer sign(DecisionRequest request) {
+        run.decisions().add(request.who(), "sign", request.reason());
+        var refused = run.steps().parked().stream()
+                .filter(step -> step.failure().kind() == FailureKind.CREDENTIALS)
+                .toList();
+        refused.forEach(step -> step.retry(RunRecord.now()));
+        return answer("signed by " + request.who()
+                + (refused.isEmpty() ? "" : "; " + count(refused.size()) + " to be retried"));
     }
 
     void refuseCancel(DecisionRequest request) {

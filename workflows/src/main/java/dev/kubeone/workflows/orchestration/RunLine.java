@@ -19,6 +19,7 @@ final class RunLine {
     private final Targets targets;
     private final ClusterObservation observation;
     private final Continuation continuation;
+    private final ClusterSchedule schedule;
 
     RunLine(RunRecord run, Runnable publish, Continuation continuation) {
         this.continuation = continuation;
@@ -27,12 +28,16 @@ final class RunLine {
         this.targets = new Targets(run.request().manifest());
         targets.leaving(run.leaving());
         this.observation = new ClusterObservation(run, targets);
+        this.schedule = new ClusterSchedule(run);
     }
 
     /** Ends with the run's record in a state that is over. */
     void walk() {
         try {
-            if (!run.walking()) {
+            if (run.shown().isEmpty()) {
+                begin();
+            }
+            if (!run.walking() && !run.state().over()) {
                 prepare();
             }
             if (!run.state().over()) {
@@ -43,11 +48,12 @@ final class RunLine {
             var why = StepFailure.read(observationFailed, run.phase().text(), "");
             run.end(run.decisions().cancelRequested() ? RunState.CANCELLED : RunState.FAILED, why);
         }
+        schedule.ended();
     }
 
     /** Returns with an approved plan or with the run over. */
     private void prepare() {
-        var plan = run.shown().orElseGet(this::first);
+        var plan = run.shown().orElseGet(this::observe);
         var change = run.planChange();
         while (!ended(plan)) {
             run.show(plan, change);
@@ -73,10 +79,10 @@ final class RunLine {
         run.show(plan, change);
     }
 
-    private Plan first() {
+    private void begin() {
         enter(RunState.OBSERVING, "the worker's answer");
         run.carriedOutBy(observation.worker());
-        return observe();
+        schedule.refusal().ifPresent(outdated -> run.end(RunState.REFUSED, outdated));
     }
 
     private Plan observe() {
@@ -115,6 +121,7 @@ final class RunLine {
         } else {
             run.startWalking();
             run.plan().quarantined().forEach(run.steps()::quarantine);
+            schedule.beforeChanges();
             runner.walk();
         }
         var readmission = new Readmission(run, targets, publish, continuation);
@@ -157,6 +164,7 @@ final class RunLine {
         if (plan.kind() == RunKind.RECONCILE && !run.request().planOnly()) {
             observation.remember(plan);
         }
+        schedule.succeeded(plan);
         if (plan.findings().isEmpty()) {
             run.end(well, null);
         } else {

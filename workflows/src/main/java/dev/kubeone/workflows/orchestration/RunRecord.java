@@ -157,6 +157,11 @@ final class RunRecord {
         return worker.tells();
     }
 
+    /** Whether the worker keeps the cluster's schedule current. */
+    boolean tracksSchedules() {
+        return worker.tracksSchedules();
+    }
+
     void show(Plan shown, List<String> change) {
         plan = shown;
         planChange = change;

@@ -4,7 +4,9 @@ import dev.kubeone.model.manifest.MaintenanceWindow;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.workflows.contract.FailureCodec;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.contract.OutdatedSchedule;
 import dev.kubeone.workflows.contract.ReconcileWorkflow;
 import dev.kubeone.workflows.contract.RunAttributes;
 import dev.kubeone.workflows.contract.RunEnd;
@@ -22,6 +24,7 @@ import java.util.Locale;
 public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileWorkflow {
     @Override
     public String fire(ScheduledRequest request) {
+        refuseIfOutdated(request.run().manifest().name());
         var run = withinWindows(request.run());
         try {
             var status = Workflow.newChildWorkflowStub(ReconcileWorkflow.class, options(request))
@@ -40,6 +43,17 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
             }
             // Failed as its run is, so that lists and alerts see it here, too.
             throw RunEnd.status(e).<RuntimeException>map(RunEnd::failure).orElse(e);
+        }
+    }
+
+    /**
+     * The run checks again under the cluster's lock; stopping here keeps an outdated manifest out of the cluster's history.
+     * A run that still holds the cluster may yet update the schedule, so that is not a failure.
+     */
+    private static void refuseIfOutdated(String cluster) {
+        var reason = Workflow.getMemo(OutdatedSchedule.MEMO, String.class);
+        if (reason != null && !ClusterSchedule.clusterLocked()) {
+            throw FailureCodec.encodeFinal(OutdatedSchedule.failure(cluster, reason.toString()));
         }
     }
 

@@ -14,6 +14,10 @@ public final class NotProvenException extends RuntimeException {
         super(why, cause);
     }
 
+    static NotProvenException unsigned() {
+        return new NotProvenException("nobody has signed it");
+    }
+
     /** Never null. */
     @Override
     public String getMessage() {

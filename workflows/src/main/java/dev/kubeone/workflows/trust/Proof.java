@@ -55,6 +55,13 @@ record Proof(String statement, String namespace, String signature) {
         return new Proven(read(statement, Statement.class), principal);
     }
 
+    /** The principal that has signed this, for whichever role, provided that its key also has the given one. */
+    String signerWith(Role role, Signatures signatures) {
+        var principal = signatures.principal(namespace, statement.getBytes(StandardCharsets.UTF_8), signature);
+        signatures.requireAllowed(role.namespace(), signature);
+        return principal;
+    }
+
     record Proven(Statement statement, String principal) {
         void mustSay(String what, String said, String actual) {
             if (!said.equals(actual)) {

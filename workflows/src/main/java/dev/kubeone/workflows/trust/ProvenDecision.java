@@ -11,8 +11,7 @@ final class ProvenDecision {
 
     /** @throws NotProvenException if this decision, on this run, now, was signed by nobody who may take it */
     static void require(UpdateInput input, Signatures signatures) {
-        var proof = Proof.in(input.getHeader().getValues())
-                .orElseThrow(() -> new NotProvenException("nobody has signed it"));
+        var proof = Proof.in(input.getHeader().getValues()).orElseThrow(NotProvenException::unsigned);
         var proven = proof.proven(Roles.toDecide(input.getUpdateName()), signatures);
         var said = proven.statement();
         var info = Workflow.getInfo();

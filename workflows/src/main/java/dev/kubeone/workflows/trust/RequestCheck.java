@@ -21,10 +21,12 @@ import java.util.Optional;
  * that was not. History names who it was.
  */
 public final class RequestCheck extends WorkerInterceptorBase {
-    private static final String ACTION = "check who asks";
+    /** What failed, in a failure that reports a missing or rejected signature. */
+    public static final String ACTION = "check who asks";
+
     private static final String NEXT =
             "ask with kubeone-client and a key that the worker's allowed signers name for this"
-                    + " (kubeone-client key shows yours)";
+                    + " (kubeone-client key shows yours); for an unsigned schedule or open run: kubeone-client sign";
 
     private final Optional<ProvenRuns> runs;
     private final Optional<Signatures> signatures;

@@ -10,7 +10,7 @@ public enum Role {
     OPERATE,
     /** Approval of plans: of one that is shown, or in advance ({@code --auto-approve}, fixes of a schedule). */
     APPROVE,
-    /** The admin kubeconfig, resets, and steps forced past their guards. */
+    /** The admin kubeconfig, resets, steps forced past their guards, and signing an open run. */
     ADMIN;
 
     /** The namespace that signatures of this role are made for: {@code kubeone:operate}. */

@@ -41,7 +41,8 @@ final class Roles {
     static Role toDecide(String name) {
         return switch (name) {
             case "approve" -> Role.APPROVE;
-            case "force" -> Role.ADMIN;
+            // An unsigned run may have been approved, or had steps forced, by any client of the server.
+            case "force", LateSignatures.UPDATE -> Role.ADMIN;
             default -> Role.OPERATE;
         };
     }

@@ -11,5 +11,8 @@ final class RunTypes {
     static final Set<String> TYPES =
             Arrays.stream(RunKind.values()).map(Names::workflowType).collect(Collectors.toUnmodifiableSet());
 
+    /** The type of a schedule's firings, which start a run. */
+    static final String SCHEDULED = "ScheduledReconcileWorkflow";
+
     private RunTypes() {}
 }

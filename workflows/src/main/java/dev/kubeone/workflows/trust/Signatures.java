@@ -8,4 +8,11 @@ public interface Signatures {
      * @throws NotProvenException if nobody has who may do so; the message says why
      */
     String principal(String namespace, byte[] text, String signature);
+
+    /**
+     * Requires that the key which made a signature is also allowed another namespace.
+     *
+     * @throws NotProvenException if it is not
+     */
+    void requireAllowed(String namespace, String signature);
 }

@@ -1,5 +1,6 @@
 package dev.kubeone.workflows.trust;
 
+import dev.kubeone.model.messages.ScheduledRequest;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.client.WorkflowUpdateHandle;
 import io.temporal.common.converter.DataConverter;
@@ -8,6 +9,7 @@ import io.temporal.common.interceptors.WorkflowClientCallsInterceptor;
 import io.temporal.common.interceptors.WorkflowClientCallsInterceptorBase;
 import io.temporal.common.interceptors.WorkflowClientInterceptorBase;
 import java.time.Clock;
+import java.util.Map;
 import java.util.UUID;
 
 /** Signs every start and every decision of a client, in a header of the request. */
@@ -28,19 +30,20 @@ public final class SigningClient extends WorkflowClientInterceptorBase {
      * the schedule lasts.
      *
      * @param id of the schedule, which the ids of its runs begin with
+     * @param input the request as the schedule stores it, perhaps encoded by another release
      */
-    public Header schedule(String id, String type, Object input) {
-        var proof = Proof.of(
-                statement(
-                        Statement.SCHEDULE,
-                        id,
-                        type,
-                        "",
-                        digest(input),
-                        UUID.randomUUID().toString()),
-                Roles.toStart(type, input),
-                signer);
-        return new Header(proof.into(Header.empty().getValues()));
+    public io.temporal.api.common.v1.Header schedule(String id, ScheduledRequest request, Payloads input) {
+        var statement = statement(
+                Statement.SCHEDULE,
+                id,
+                RunTypes.SCHEDULED,
+                "",
+                InputDigest.of(input),
+                UUID.randomUUID().toString());
+        var proof = Proof.of(statement, Roles.toStart(RunTypes.SCHEDULED, request), signer);
+        return io.temporal.api.common.v1.Header.newBuilder()
+                .putAllFields(proof.into(Map.of()))
+                .build();
     }
 
     @Override

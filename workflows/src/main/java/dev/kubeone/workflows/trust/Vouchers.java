@@ -1,5 +1,7 @@
 package dev.kubeone.workflows.trust;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.List;
 
 /**
@@ -9,4 +11,10 @@ import java.util.List;
 public interface Vouchers {
     /** Codes of a text that only these workers can make: by the key in use first, then by former ones. */
     List<String> codes(String text);
+
+    /** Whether one of these workers has made this code of the text. */
+    default boolean accepts(String text, String code) {
+        var given = code.getBytes(StandardCharsets.UTF_8);
+        return codes(text).stream().anyMatch(own -> MessageDigest.isEqual(own.getBytes(StandardCharsets.UTF_8), given));
+    }
 }

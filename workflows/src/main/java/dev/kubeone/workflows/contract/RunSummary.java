@@ -1,4 +1,4 @@
-package dev.kubeone.client.run;
+package dev.kubeone.workflows.contract;
 
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.RunRequest;
@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** What the Web UI's list and header say about a run. */
-final class RunSummary {
+public final class RunSummary {
     // The server refuses summaries above 200 bytes; a cluster's name is at most 63.
     private static final int LONGEST_NAME = 63;
 
     private RunSummary() {}
 
     /** "Install prod 1.34.4 on 3 control planes, 1 worker". */
-    static String line(RunKind kind, RunRequest request) {
+    public static String line(RunKind kind, RunRequest request) {
         var manifest = request.manifest();
         var name = manifest.name();
         var shown = name.length() > LONGEST_NAME ? name.substring(0, LONGEST_NAME) : name;
@@ -43,7 +43,8 @@ final class RunSummary {
         };
     }
 
-    static String details(RunRequest request) {
+    /** The details of a run, in Markdown. */
+    public static String details(RunRequest request) {
         var manifest = request.manifest();
         return "- Requested by " + request.requestedBy() + "\n"
                 + "- Control planes: " + names(manifest.controlPlane().hosts()) + "\n"

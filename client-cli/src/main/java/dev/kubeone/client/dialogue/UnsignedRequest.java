@@ -1,0 +1,72 @@
+package dev.kubeone.client.dialogue;
+
+import dev.kubeone.client.text.Moments;
+import dev.kubeone.client.text.Words;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.manifest.writing.ManifestWriter;
+import dev.kubeone.model.messages.RunRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A schedule or an open run that is about to be signed. Everything is taken from the request that workers would execute.
+ *
+ * @param kind "schedule" or "run"
+ * @param action what it does: "upgrade to 1.34.4"
+ * @param requestedBy an unverified claim
+ * @param addons digest of the addons directory, or ""
+ * @param manifest as YAML, secrets masked
+ */
+public record UnsignedRequest(
+        String kind,
+        String cluster,
+        String action,
+        String requestedBy,
+        long createdAtMs,
+        List<String> hosts,
+        String addons,
+        String manifest) {
+    public UnsignedRequest {
+        hosts = List.copyOf(hosts);
+    }
+
+    static UnsignedRequest of(String kind, String action, RunRequest run, long createdAtMs) {
+        var manifest = run.manifest();
+        return new UnsignedRequest(
+                kind,
+                manifest.name(),
+                action + ", Kubernetes " + manifest.versions().kubernetes() + options(run),
+                run.requestedBy(),
+                createdAtMs,
+                manifest.hosts().stream().map(UnsignedRequest::host).toList(),
+                run.files().sha256(),
+                ManifestWriter.yaml(manifest));
+    }
+
+    private static String options(RunRequest run) {
+        var options = run.options();
+        var fix = options.fix().stream().map(Enum::name).collect(Collectors.joining(","));
+        return (fix.isEmpty() ? "" : ", --fix " + fix)
+                + (options.removeHosts() ? ", --remove-hosts" : "")
+                + (options.removeBinaries() ? ", --remove-binaries" : "");
+    }
+
+    private static String host(HostConfig host) {
+        var name = host.displayName();
+        return name.equals(host.publicAddress()) ? name : name + " (" + host.publicAddress() + ")";
+    }
+
+    /** Control characters are replaced: an unsigned request must not be able to hide a part of itself. */
+    List<String> lines(boolean withManifest) {
+        var lines = new ArrayList<String>();
+        lines.add(cluster + ": " + kind + ": " + action);
+        lines.add("  created: " + Moments.text(createdAtMs) + ", requested by " + requestedBy + " (unverified)");
+        lines.add("  hosts:   " + String.join(", ", hosts));
+        lines.add("  addons:  " + (addons.isEmpty() ? "none" : "sha256:" + Words.shortHash(addons)));
+        if (withManifest) {
+            manifest.lines().forEach(line -> lines.add("    " + line));
+        }
+        return lines.stream().map(line -> line.replaceAll("\\p{Cc}", "?")).toList();
+    }
+}

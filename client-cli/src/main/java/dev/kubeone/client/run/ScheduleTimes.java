@@ -1,0 +1,66 @@
+package dev.kubeone.client.run;
+
+import dev.kubeone.workflows.schedules.StoredSchedule;
+import io.temporal.api.schedule.v1.IntervalSpec;
+import io.temporal.api.schedule.v1.Schedule;
+import io.temporal.api.schedule.v1.ScheduleSpec;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes to when a schedule fires. What is null stays as it is.
+ *
+ * @param catchUp how late a firing may still be started after the server was down
+ */
+public record ScheduleTimes(
+        @Nullable Rhythm rhythm,
+        @Nullable Duration jitter,
+        @Nullable Duration catchUp) {
+    /**
+     * An interval or a cron expression.
+     *
+     * @param text "every 10m"
+     */
+    public record Rhythm(String text, ScheduleSpec spec) {
+        public static Rhythm every(String text, Duration interval) {
+            return new Rhythm(
+                    "every " + text,
+                    ScheduleSpec.newBuilder()
+                            .addInterval(IntervalSpec.newBuilder().setInterval(seconds(interval)))
+                            .build());
+        }
+
+        public static Rhythm cron(String expression, String zone) {
+            return new Rhythm(
+                    "at \"" + expression + "\" " + zone,
+                    ScheduleSpec.newBuilder()
+                            .addCronString(expression)
+                            .setTimezoneName(zone)
+                            .build());
+        }
+    }
+
+    StoredSchedule appliedTo(StoredSchedule schedule) {
+        var changed = schedule.with(this::apply);
+        return rhythm == null ? changed : changed.withRhythm(rhythm.text());
+    }
+
+    private void apply(Schedule.Builder schedule) {
+        if (rhythm != null) {
+            schedule.setSpec(
+                    rhythm.spec().toBuilder().setJitter(schedule.getSpec().getJitter()));
+        }
+        if (jitter != null) {
+            schedule.getSpecBuilder().setJitter(seconds(jitter));
+        }
+        if (catchUp != null) {
+            schedule.getPoliciesBuilder().setCatchupWindow(seconds(catchUp));
+        }
+    }
+
+    private static com.google.protobuf.Duration seconds(Duration length) {
+        return com.google.protobuf.Duration.newBuilder()
+                .setSeconds(length.toSeconds())
+                .build();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.kubeone.client.run;
+
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.messages.Answer;
+import dev.kubeone.model.messages.DecisionRequest;
+import dev.kubeone.workflows.trust.LateSignatures;
+import dev.kubeone.workflows.trust.RunStart;
+import java.util.List;
+
+/** Open runs that were started without a signature. Workers that check signatures refuse their steps. */
+public final class UnsignedRuns {
+    private final Server server;
+
+    public UnsignedRuns(Server server) {
+        this.server = server;
+    }
+
+    /** Those of all clusters, by cluster. */
+    public List<RunDescription> list() {
+        return new RunCatalogue(server)
+                .clusters().stream().filter(this::contains).toList();
+    }
+
+    public boolean contains(RunDescription run) {
+        return run.state().open() && new LateSignatures(server.client()).unsigned(run.workflowId(), run.runId());
+    }
+
+    /** What the run was started with. Its memo and summary are only claims. */
+    public RunStart start(RunDescription run) {
+        return RunStart.read(server.client(), run.workflowId(), run.runId());
+    }
+
+    /** @throws dev.kubeone.model.failure.OperatorException if no worker responds, or it rejects this user's key */
+    public Answer sign(RunDescription run, String who) {
+        return new Runs(server)
+                .decisions(run.reference())
+                .decide(LateSignatures.UPDATE, new DecisionRequest("", who, ""));
+    }
+}

@@ -1,0 +1,240 @@
+package dev.kubeone.lab;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.run.RunState;
+import dev.kubeone.model.run.RunStatus;
+import dev.kubeone.sealing.SigningKey;
+import dev.kubeone.workflows.connection.RpcDeadlines;
+import dev.kubeone.workflows.connection.ServerProfile;
+import dev.kubeone.workflows.connection.TemporalConnection;
+import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.schedules.ScheduleStore;
+import dev.kubeone.workflows.schedules.StoredSchedule;
+import dev.kubeone.workflows.trust.Signer;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+/** A real Temporal server with the shipped worker and client, and one simulated cluster. */
+final class SimulatedSite implements AutoCloseable {
+    static final String CLUSTER = "prod";
+
+    /** The user whose key has every role. */
+    static final String OWNER = "owner";
+
+    private static final String MANIFEST = """
+            apiVersion: kubeone.k8c.io/v1beta2
+            kind: KubeOneCluster
+            name: prod
+            versions: {kubernetes: %s}
+            cloudProvider: {none: {}}
+            addons: {enable: true, path: addons}
+            controlPlane:
+              hosts:
+              - {publicAddress: 192.0.2.11, hostname: cp-1, sshUsername: op, sshPrivateKeyFile: /key}
+            """;
+
+    private final Path folder;
+    private final String address;
+    private final Program server;
+    private final TemporalConnection connection;
+    private final List<Program> workers = new ArrayList<>();
+
+    SimulatedSite(Path folder) {
+        this.folder = folder;
+        var port = String.valueOf(freePort());
+        this.address = "127.0.0.1:" + port;
+        this.server = Program.start(
+                Map.of(),
+                List.of(
+                        Checkout.temporal().toString(),
+                        "server",
+                        "start-dev",
+                        "--headless",
+                        "--ip",
+                        "127.0.0.1",
+                        "--port",
+                        port));
+        this.connection = patiently("the Temporal server")
+                .ignoreException(OperatorException.class)
+                .until(() -> TemporalConnection.open(ServerProfile.plain(address), RpcDeadlines.COMMAND), any -> true);
+        allow(OWNER, "*");
+        addAddon("first");
+        setVersion("1.33.13");
+    }
+
+    static int freePort() {
+        try (var socket = new ServerSocket(0)) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static ConditionFactory patiently(String what) {
+        return Awaitility.await(what).atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofMillis(200));
+    }
+
+    /** Starts a worker with this KUBEONE_TRUST, in place of the one that runs. */
+    void startWorker(String trust) {
+        workers.forEach(Program::close);
+        var environment = new TreeMap<>(environment("worker"));
+        environment.put("KUBEONE_TRUST", trust);
+        environment.put(
+                "KUBEONE_ALLOWED_SIGNERS", folder.resolve("allowed_signers").toString());
+        environment.put("KUBEONE_SIMULATION_SPEED", "100");
+        environment.put("KUBEONE_WORKER_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        var worker = Program.start(environment, List.of(Checkout.WORKER.toString()));
+        workers.add(worker);
+        patiently("the worker to poll").until(() -> worker.text().contains(" polls queue "));
+    }
+
+    /** Gives a user a key, and the key these roles. */
+    void allow(String user, String namespaces) {
+        var key = as(user, "key").mustSucceed().output().strip().split(" ", 2)[1];
+        write("allowed_signers", user + " namespaces=\"" + namespaces + "\" " + key + "\n", StandardOpenOption.APPEND);
+    }
+
+    void setVersion(String version) {
+        write("kubeone.yaml", MANIFEST.formatted(version), StandardOpenOption.TRUNCATE_EXISTING);
+    }
+
+    void addAddon(String name) {
+        write(
+                "addons/" + name + ".yaml",
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + ", namespace: default}}\n",
+                StandardOpenOption.TRUNCATE_EXISTING);
+    }
+
+    /** @param yaml what goes wrong on the cluster's host; "" for nothing */
+    void setFault(String yaml) {
+        write("worker/kubeone/simulated/faults/cp-1.yaml", yaml, StandardOpenOption.TRUNCATE_EXISTING);
+    }
+
+    /** Runs the client as the owner. */
+    Program.Ended client(String... arguments) {
+        return as(OWNER, arguments);
+    }
+
+    /** Runs the client in the directory of the manifest. */
+    Program.Ended as(String user, String... arguments) {
+        var command = new ArrayList<>(List.of("env", "-C", folder.toString(), Checkout.CLIENT.toString()));
+        command.addAll(List.of(arguments));
+        return Program.run(environment(user), command.toArray(String[]::new));
+    }
+
+    /** Starts an apply that waits for approval, signed by a user. The client starts one only on a terminal. */
+    void startUnapproved(String user, RunRequest request) {
+        var key = SigningKey.read(folder.resolve(user + "/kubeone/signing-key"));
+        var options = WorkflowOptions.newBuilder()
+                .setWorkflowId(Names.clusterWorkflow(CLUSTER))
+                .setTaskQueue(Names.SIMULATED_TASK_QUEUE)
+                .build();
+        try (var signed = TemporalConnection.open(
+                ServerProfile.plain(address), RpcDeadlines.COMMAND, Optional.of(new User(user, key)))) {
+            var run = signed.client().newUntypedWorkflowStub("ApplyWorkflow", options);
+            run.start(new RunRequest(request.manifest(), request.files(), false, false, user, request.options()));
+            patiently("the plan")
+                    .ignoreExceptions()
+                    .until(() -> run.query("status", RunStatus.class).state() == RunState.AWAITING_APPROVAL);
+        }
+    }
+
+    private record User(String who, SigningKey key) implements Signer {
+        @Override
+        public String sign(String namespace, byte[] text) {
+            return key.sign(namespace, text);
+        }
+    }
+
+    /** What the client prints with {@code -o json}. */
+    JsonNode json(String... arguments) throws IOException {
+        var command = new ArrayList<>(List.of(arguments));
+        command.addAll(List.of("-o", "json"));
+        return new ObjectMapper()
+                .readTree(client(command.toArray(String[]::new)).mustSucceed().output());
+    }
+
+    /** A client of the server that signs nothing. */
+    WorkflowClient temporal() {
+        return connection.client();
+    }
+
+    StoredSchedule schedule() {
+        return new ScheduleStore(temporal()).read(CLUSTER);
+    }
+
+    /** Edits the schedule on the server, as another tool would. */
+    void editSchedule(UnaryOperator<StoredSchedule> edit) {
+        new ScheduleStore(temporal()).change(schedule(), edit);
+    }
+
+    /** Triggers the schedule and waits until that firing is over. */
+    void fire() {
+        var before = schedule().info().getActionCount();
+        client("schedule", "trigger", CLUSTER).mustSucceed();
+        var actions = patiently("the firing to start")
+                .until(() -> schedule().info(), info -> info.getActionCount() > before)
+                .getRecentActionsList();
+        awaitClosed(actions.get(actions.size() - 1).getStartWorkflowResult().getWorkflowId());
+    }
+
+    /** Waits until the cluster's latest run is over. */
+    void awaitRun() {
+        awaitClosed(Names.clusterWorkflow(CLUSTER));
+    }
+
+    private void awaitClosed(String workflow) {
+        patiently(workflow + " to close")
+                .until(() ->
+                        temporal().newUntypedWorkflowStub(workflow).describe().getStatus()
+                                != WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING);
+    }
+
+    private Map<String, String> environment(String user) {
+        return Map.of(
+                "TEMPORAL_ADDRESS",
+                address,
+                "KUBEONE_HOSTS",
+                "simulated",
+                "HOSTNAME",
+                user,
+                "XDG_STATE_HOME",
+                folder.resolve(user).toString());
+    }
+
+    private void write(String name, String text, StandardOpenOption mode) {
+        try {
+            var file = folder.resolve(name);
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, text, StandardOpenOption.CREATE, mode);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        workers.forEach(Program::kill);
+        connection.close();
+        server.close();
+    }
+}

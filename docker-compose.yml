@@ -41,6 +41,9 @@ services:
       POSTGRES_USER: temporal
       POSTGRES_PWD: ${POSTGRES_PASSWORD:?}
       BIND_ON_IP: 0.0.0.0
+      DYNAMIC_CONFIG_FILE_PATH: /etc/temporal/dynamic-config.yaml
+    volumes:
+      - ./deploy/dynamic-config.yaml:/etc/temporal/dynamic-config.yaml:ro
     ports:
       - "127.0.0.1:7233:7233"
     healthcheck:

@@ -1,7 +1,5 @@
 package dev.kubeone.worker;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -9,8 +7,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * The server that docker-compose.yml runs, with its settings, its schema and its namespace, on PostgreSQL: what a
- * production installation has.
+ * The server binary of docker-compose.yml on PostgreSQL, as processes that a test can kill. The lab's ComposeIT tests the
+ * compose file itself.
  */
 final class ServerOnPostgres implements TestServer {
     private static final String SERVER = "temporal-server";
@@ -46,7 +44,7 @@ final class ServerOnPostgres implements TestServer {
                 "FRONTEND_GRPC_PORT",
                 String.valueOf(port),
                 "DYNAMIC_CONFIG_FILE_PATH",
-                file("dynamic.yaml", "{}").toString()));
+                Path.of("../deploy/dynamic-config.yaml").toAbsolutePath().toString()));
         for (var other : new String[] {
             "FRONTEND_HTTP_PORT",
             "FRONTEND_MEMBERSHIP_PORT",
@@ -58,14 +56,6 @@ final class ServerOnPostgres implements TestServer {
             "WORKER_MEMBERSHIP_PORT"
         }) {
             environment.put(other, String.valueOf(DevServer.freePort()));
-        }
-    }
-
-    private Path file(String name, String text) {
-        try {
-            return Files.writeString(folder.resolve(name), text + "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,5 +1,14 @@
 {{- $dns := .Config.Features.CoreDNS }}
-{{- $hosts := add (len .Config.ControlPlane.Hosts) (len .Config.StaticWorkers.Hosts) }}
+{{- /* Hosts that can run CoreDNS: kubeadm gives it two tolerations. Counting others would leave a pod Pending. */}}
+{{- $hosts := 0 }}
+{{- range concat (.Config.ControlPlane.Hosts | default list) (.Config.StaticWorkers.Hosts | default list) }}
+  {{- $eligible := 1 }}
+  {{- range .Taints }}
+    {{- $tolerated := or (eq .Key "CriticalAddonsOnly") (and (eq .Key "node-role.kubernetes.io/control-plane") (eq .Effect "NoSchedule")) }}
+    {{- if not (or $tolerated (eq .Effect "PreferNoSchedule")) }}{{ $eligible = 0 }}{{ end }}
+  {{- end }}
+  {{- $hosts = add $hosts $eligible }}
+{{- end }}
 # Applied over what kubeadm has made: all other fields are kubeadm's.
 apiVersion: apps/v1
 kind: Deployment

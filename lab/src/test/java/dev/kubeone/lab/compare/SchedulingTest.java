@@ -7,6 +7,7 @@ import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.components.ComponentCatalog;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Components can become ready, and can be updated, on a cluster of one control plane node and no workers. */
@@ -36,6 +37,20 @@ class SchedulingTest {
                         workload.place(), rendered.object(workload.place()).path("spec"));
             }
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NoSchedule, 1", "NoExecute, 1", "PreferNoSchedule, 2"})
+    void coreDnsDoesNotWaitForANodeWhoseTaintItDoesNotTolerate(String effect, int nodes) {
+        var rendered = Rendered.of(
+                "coredns",
+                "{controlPlane: {hosts: [{publicAddress: 192.0.2.11}]}, staticWorkers: {hosts: [{publicAddress: 192.0.2.12,"
+                        + " taints: [{key: dedicated, effect: " + effect + "}]}]}}");
+
+        assertThat(rendered.object("Deployment/coredns")
+                        .at("/spec/template/spec/topologySpreadConstraints/0/minDomains")
+                        .asInt())
+                .isEqualTo(nodes);
     }
 
     /** A second pod on the node would need the same host ports. */

@@ -75,7 +75,9 @@ class ScheduleIT {
                             .build())
                     .build();
             site.startWorker();
-            assertThat(site.result(site.start(manifest), 180).state()).isEqualTo(RunState.DONE);
+            var install = site.start(manifest);
+            assertThat(site.result(install, 180).state()).isEqualTo(RunState.DONE);
+            site.keepHistory(install, "install-updates-its-schedule");
             var fault = folder.resolve("state/simulated/faults/w-1.yaml");
             Files.createDirectories(fault.getParent());
             Files.writeString(fault, "facts: {sysctl.net.ipv4.ip_forward: \"0\"}\n");

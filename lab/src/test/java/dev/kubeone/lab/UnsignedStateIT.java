@@ -41,6 +41,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
         disabledReason = "SKIPPED: only the lab provides the Temporal server")
 @ResourceLock(LabHosts.USUAL)
 class UnsignedStateIT {
+    private static final String FAULT = "an injected fault";
     private static final String UNSIGNED = "nobody has signed it";
 
     private SimulatedSite site;
@@ -66,6 +67,8 @@ class UnsignedStateIT {
         startParked(upgrade);
         createSchedule(upgrade);
         site.startWorker("signatures");
+        // A new worker must first replay the run, which can take longer than the client waits.
+        awaitParkedBy(FAULT);
         site.client("retry", CLUSTER).mustSucceed();
         awaitParkedBy(UNSIGNED);
 
@@ -133,7 +136,7 @@ class UnsignedStateIT {
         site.setFault("failing: {KubeadmUpgradeApply: {}}\n");
         var options = options(Names.clusterWorkflow(CLUSTER));
         site.temporal().newUntypedWorkflowStub("UpgradeWorkflow", options).start(upgrade);
-        awaitParkedBy("an injected fault");
+        awaitParkedBy(FAULT);
         site.setFault("");
     }
 

@@ -59,14 +59,12 @@ class ControlPlaneStateTest {
                 .containsExactly("c (http://127.0.0.1:12382) was removed", "d (http://127.0.0.1:12383) is missing");
     }
 
-    /** etcd reuses a page while it is read. Its count of entries is then any number, and following it took minutes. */
+    /** etcd reuses a page for a value while it is read. The page then seems to have tens of thousands of entries. */
     @Test
     void aPageThatWasOverwrittenEndsTheReadWithoutAResult(@TempDir Path folder) throws Exception {
         var database = database(folder);
         var bytes = Files.readAllBytes(database);
-        for (var page = 2 * PAGE; page < bytes.length; page += PAGE) {
-            Arrays.fill(bytes, page + 10, page + 12, (byte) 0xff);
-        }
+        Arrays.fill(bytes, 2 * PAGE, bytes.length, (byte) 'b');
         Files.write(database, bytes);
 
         assertThat(storedMembers(database, 1)).isEqualTo("no result\n");

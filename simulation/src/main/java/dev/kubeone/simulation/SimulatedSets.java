@@ -100,8 +100,10 @@ record SimulatedSets(ClusterStore store) implements ObjectSets {
 
     /** Keys put every object without a namespace into "default". */
     private static String id(String key) {
-        return key.replaceFirst("^(Namespace|PersistentVolume|CustomResourceDefinition) default/", "$1 ")
-                .replaceFirst(" ", "/");
+        var kind = key.substring(0, key.indexOf(' '));
+        var clusterWide = List.of("Namespace", "PersistentVolume", "CustomResourceDefinition")
+                .contains(kind);
+        return kind + "/" + key.substring(key.indexOf(clusterWide ? '/' : ' ') + 1);
     }
 
     private Pruned prune(Map<String, Leftover> leftovers) {

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,8 +23,9 @@ import org.slf4j.LoggerFactory;
 /** Keeps Helm from deleting user data and the objects of addons, and prunes in its place. */
 final class ReleasePruning {
     private static final Logger LOG = LoggerFactory.getLogger(ReleasePruning.class);
-    private static final Pattern DATA_KIND =
-            Pattern.compile("(?m)^kind:\\W*(PersistentVolume|Namespace|CustomResourceDefinition)");
+    /** The kind of a document that cannot be parsed is unknown, so it is kept if it mentions one of these anywhere. */
+    private static final Set<String> DATA_KINDS = Set.of("PersistentVolume", "Namespace", "CustomResourceDefinition");
+
     private static final Set<String> HELM_MANAGERS = Set.of("java", "helm");
 
     private final KubernetesClient client;
@@ -103,7 +103,7 @@ final class ReleasePruning {
                                         each.object().getMetadata().getUid()))
                                 .map(each -> each.stored().json()),
                         newest.manifest().unreadable().stream()
-                                .filter(DATA_KIND.asPredicate().negate()))
+                                .filter(text -> DATA_KINDS.stream().noneMatch(text::contains)))
                 .toList();
         if (documents.size()
                 < newest.manifest().objects().size()

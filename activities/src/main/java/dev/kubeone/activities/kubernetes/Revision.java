@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -38,7 +37,7 @@ final class Revision {
 
     private static final String DATA = "release";
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Pattern SEPARATOR = Pattern.compile("(?m)^---");
+    private static final String SEPARATOR = "\n---";
 
     private final Secret secret;
     private @Nullable ObjectNode record;
@@ -50,10 +49,23 @@ final class Revision {
 
     /** @param unreadable documents that Helm's YAML parser accepts and ours does not */
     record Documents(List<KubeObject> objects, List<String> unreadable) {
+        /** The text between YAML document markers. Each is parsed alone, so that an unreadable one does not hide the others. */
+        private static List<String> texts(String text) {
+            var texts = new ArrayList<String>();
+            var lines = "\n" + text;
+            var start = 0;
+            for (var end = lines.indexOf(SEPARATOR); end >= 0; end = lines.indexOf(SEPARATOR, start)) {
+                texts.add(lines.substring(start, end + 1));
+                start = end + SEPARATOR.length();
+            }
+            texts.add(lines.substring(start));
+            return texts;
+        }
+
         static Documents of(String text) {
             var objects = new ArrayList<KubeObject>();
             var unreadable = new ArrayList<String>();
-            for (var document : SEPARATOR.split(text, -1)) {
+            for (var document : texts(text)) {
                 try {
                     objects.addAll(Manifests.parseRendered(document));
                 } catch (BadManifestException e) {

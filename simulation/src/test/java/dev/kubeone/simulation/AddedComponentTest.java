@@ -206,7 +206,7 @@ class AddedComponentTest {
 
     @Test
     void anotherManifestThanThatOfThePlanIsRefused() {
-        plan(RunKind.INSTALL).steps().filter(step -> !step.id().equals(ID)).forEach(this::run);
+        plan(RunKind.INSTALL, without).steps().forEach(this::run);
         var elsewhere = manifest.toBuilder()
                 .registryConfiguration(new RegistryConfiguration("registry.example.com:5000", false))
                 .build();

@@ -67,6 +67,7 @@ class CrashMatrixIT {
     private static final Set<String> OF_OTHER_CLUSTERS = Set.of(
             "ApplyMachineDeployment",
             "CheckCloudNodes",
+            "CheckNetworkPolicy",
             "PublishMachineCredentials",
             "RemoveMachines",
             "RollOutMachines",

@@ -90,7 +90,8 @@ class RehearsedRunIT {
                         "Check workloads after batch 3 of 3",
                         "Check the cluster",
                         // CoreDNS is spread over nodes again: an upgrade restores its Deployment as kubeadm has it.
-                        "Reconcile addons");
+                        "Reconcile addons",
+                        "Check the deployed components");
         assertThat(rehearsal.stages())
                 .flatExtracting(RehearsedStage::steps)
                 .allMatch(step -> step.state() == StepState.DONE && step.endedAtMs() >= step.startedAtMs());

@@ -17,6 +17,8 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
 # shellcheck source=lab/lib/mirror-programs.sh
 . "$lab/lib/mirror-programs.sh"
+# shellcheck source=lab/lib/mirror-kubernetes.sh
+. "$lab/lib/mirror-kubernetes.sh"
 # shellcheck source=lab/lib/mirror-packages.sh
 . "$lab/lib/mirror-packages.sh"
 # shellcheck source=lab/lib/mirror-rpms.sh

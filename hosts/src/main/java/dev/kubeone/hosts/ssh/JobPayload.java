@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 final class JobPayload {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,179}");
     private static final Pattern SCOPE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,199}");
-    private static final String RUNNER = RemoteBash.resource("run-job.sh");
+    private static final String RUNNER =
+            RemoteBash.resource("job-output.sh") + "\n" + RemoteBash.resource("run-job.sh");
     private static final String UNIT = RemoteBash.resource("job-unit.sh");
 
     private JobPayload() {}

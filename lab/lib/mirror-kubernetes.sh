@@ -1,0 +1,95 @@
+# shellcheck shell=bash
+# Purpose: the mirror's Kubernetes binaries: downloaded if possible, otherwise built from the Go module.
+# Inputs:  variables of mirror.sh, which sources this file
+# Effect:  defines functions. Each skips what the mirror already has.
+# shellcheck disable=SC2154 # assigned in mirror.sh
+set -euo pipefail
+
+# The staging modules of k8s.io/kubernetes are replaced by paths in its go.mod;
+# published they are v0.<minor>.<patch>.
+kubernetes_module() { # <version>
+  local version=$1 source
+  source=$(go mod download -json "k8s.io/kubernetes@$version" | sed -nE 's/^\t"Dir": "(.*)",?$/\1/p')
+  {
+    echo "module lab"
+    awk '$1 == "go" {print}' "$source/go.mod"
+    grep -E '^godebug' "$source/go.mod" || true
+    echo "require k8s.io/kubernetes $version"
+    echo "replace ("
+    awk -v v="v0.${version#v1.}" '$2 == "=>" && $3 ~ /^\.\/staging\// {print " " $1 " => " $1 " " v}' "$source/go.mod"
+    echo ")"
+  } >go.mod
+  {
+    printf '//go:build tools\npackage lab\nimport (\n'
+    printf ' _ "k8s.io/kubernetes/cmd/%s"\n' "${node_binaries[@]}" "${control_plane_binaries[@]}"
+    echo ")"
+  } >tools.go
+  go mod tidy -e
+}
+
+kubernetes_flags() { # <version>
+  local version=$1 rest=${1#v1.} package
+  for package in k8s.io/component-base/version k8s.io/client-go/pkg/version; do
+    printf -- '-X %s.%s ' \
+      "$package" "gitVersion=$version" "$package" "gitMajor=1" "$package" "gitMinor=${rest%%.*}" \
+      "$package" "gitTreeState=clean" "$package" "gitCommit=0000000000000000000000000000000000000000" \
+      "$package" "buildDate=2026-01-01T00:00:00Z"
+  done
+}
+
+# Where the official programs can be had they are taken, then those of conda-forge; only else are they built.
+official_programs() {
+  [[ ${LAB_BUILD:-0} != 1 ]] && curl -fsS -m 5 -o /dev/null https://dl.k8s.io/release/stable.txt 2>/dev/null
+}
+
+download_program() { # <version> <name> <file>
+  local url=https://dl.k8s.io/release/$1/bin/linux/amd64/$2
+  curl -fsSL -o "$3.part" "$url"
+  [[ $(sha256sum "$3.part" | cut -d' ' -f1) == "$(curl -fsSL "$url.sha256")" ]]
+  chmod 755 "$3.part"
+  mv "$3.part" "$3"
+}
+
+# conda-forge builds some versions of all seven programs. Needs micromamba; fails where it has none of this version.
+packaged_programs() { # <version> <folder>
+  local place=$mirror/src/conda-$1 version=${1#v} name
+  if [[ ${LAB_BUILD:-0} == 1 ]] || ! command -v micromamba >/dev/null; then return 1; fi
+  rm -rf "$place"
+  micromamba create -y -q -p "$place" -c conda-forge "kubernetes-server=$version" "kubernetes-node=$version" \
+    "kubernetes-client=$version" >>"$mirror/log/conda.log" 2>&1 || return 1
+  for name in "${node_binaries[@]}" "${control_plane_binaries[@]}"; do
+    install -m 755 "$place/bin/$name" "$2/$name.part" || return 1
+    mv "$2/$name.part" "$2/$name" || return 1
+  done
+  rm -rf "$place"
+}
+
+build_program() { # <version> <name> <file>
+  local source=$mirror/src/kubernetes-$1
+  mkdir -p "$source"
+  (
+    cd "$source"
+    if [[ ! -e ready ]]; then
+      kubernetes_module "$1"
+      touch ready
+    fi
+    CGO_ENABLED=0 go build -mod=mod -trimpath -ldflags "-s -w $(kubernetes_flags "$1")" -o "$source/$2" "k8s.io/kubernetes/cmd/$2"
+  ) >>"$mirror/log/go-kubernetes-$1.log" 2>&1
+  mv "$source/$2" "$3"
+}
+
+kubernetes_binaries() { # <version>
+  local out=$mirror/release/$1/bin/linux/amd64 name packaged=""
+  mkdir -p "$out"
+  for name in "${node_binaries[@]}" "${control_plane_binaries[@]}"; do
+    if [[ -s $out/$name.sha256 ]]; then continue; fi
+    if official_programs; then
+      download_program "$1" "$name" "$out/$name"
+    elif [[ $packaged ]] || packaged_programs "$1" "$out"; then
+      packaged=1
+    else
+      build_program "$1" "$name" "$out/$name"
+    fi
+    with_sha256 "$out/$name"
+  done
+}

@@ -1,0 +1,88 @@
+# shellcheck shell=bash
+# Purpose: the progress display of ./quickstart, and the tools that it needs: a JDK, the build and Temporal.
+# Inputs:  variables of quickstart, which sources this file
+# Effect:  defines functions
+# shellcheck disable=SC2154 # assigned in quickstart
+set -euo pipefail
+
+show() { printf '%s\n' "$*"; }
+
+stamp() { printf '%d:%02d' $(((SECONDS - began) / 60)) $(((SECONDS - began) % 60)); }
+
+# step TITLE USUAL_TIME COMMAND…: the command's output goes to the log; here its time is counted, and
+# its last words are shown when it fails.
+step() {
+  local title=$1 usual=$2 start=$SECONDS pid code=0 said
+  shift 2
+  printf '\n== %s\n' "$title" >>"$log"
+  "$@" >>"$log" 2>&1 </dev/null &
+  pid=$!
+  said=$SECONDS
+  if [[ ! -t 1 ]]; then show "[$(stamp)] $title (usually $usual)"; fi
+  while kill -0 "$pid" 2>/dev/null; do
+    if [[ -t 1 ]]; then
+      printf '\r\033[K[%s] %s (usually %s), %d s …' "$(stamp)" "$title" "$usual" $((SECONDS - start))
+    elif ((SECONDS - said >= 30)); then
+      said=$SECONDS
+      show "[$(stamp)]   still at it after $((SECONDS - start)) s: $(tail -n 1 "$log" | cut -c 1-100)"
+    fi
+    sleep 0.5
+  done
+  wait "$pid" || code=$?
+  if [[ -t 1 ]]; then printf '\r\033[K'; fi
+  if ((code != 0)); then
+    show "[$(stamp)] $title: failed after $((SECONDS - start)) s. The last lines of $log:"
+    tail -n 20 "$log" | sed 's/^/    /'
+    return "$code"
+  fi
+  show "[$(stamp)] $title: done in $((SECONDS - start)) s"
+}
+
+java_is_there() {
+  local javac=${JAVA_HOME:+$JAVA_HOME/bin/}javac version
+  version=$("$javac" -version 2>&1) || return 1
+  version=${version#javac }
+  [[ ${version%%.*} =~ ^[0-9]+$ ]] && ((${version%%.*} >= 17))
+}
+
+install_java() {
+  apt-get update -qq
+  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends openjdk-17-jdk-headless curl unzip ca-certificates
+}
+
+ensure_java() {
+  if java_is_there; then return; fi
+  if [[ $EUID != 0 ]] || ! command -v apt-get >/dev/null; then
+    show "A JDK 17 or newer is needed and was not found. Install one (Debian and Ubuntu: apt-get install openjdk-17-jdk-headless) and start again." >&2
+    exit 1
+  fi
+  step "Installing a JDK" "1 min" install_java
+}
+
+up_to_date() {
+  [[ -e $here/target/kubeone/lib/build ]] &&
+    [[ -z $(find "$here" \( -name target -o -name .git -o -path "$here/lab" -o -path "$here/docs" \) -prune -o \
+      \( -path '*/src/*' -o -name pom.xml \) -type f -newer "$here/target/kubeone/lib/.built" -print -quit 2>/dev/null || echo unknown) ]]
+}
+
+# Formatting is checked by ./mvnw verify; here it would only cost downloads.
+build() {
+  cd "$here"
+  ./mvnw -q -B -ntp -DskipTests -Dspotless.check.skip=true -Djacoco.skip=true -pl distribution -am package
+  touch target/kubeone/lib/.built
+}
+
+# A background process of the parent cannot be waited for with "wait" here.
+wait_for() {
+  while kill -0 "$1" 2>/dev/null; do sleep 0.2; done
+  cat "$folder/temporal.log"
+  [[ -x $(tail -n 1 "$folder/temporal.log") ]]
+}
+
+versions() {
+  show "Kubernetes            $kubernetes (mirror: $("$here/lab/lib/mirror.sh" check "v$kubernetes" >/dev/null 2>&1 && echo complete || echo not complete))"
+  show "Java                  $( (java -version 2>&1 || echo none) | head -n 1)"
+  show "Docker                $(docker version -f '{{.Server.Version}}' 2>/dev/null || echo 'none answers')"
+  show "Temporal server       $( ("${XDG_CACHE_HOME:-$HOME/.cache}/kubeone/bin/temporal" --version 2>/dev/null || temporal --version 2>/dev/null || echo 'not here yet') | head -n 1)"
+  show "kubeone-client        $("$client" version 2>/dev/null </dev/null | head -n 1 || echo 'not built yet')"
+}

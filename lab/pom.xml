@@ -40,6 +40,31 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- AddingAnOperationTest compiles a scratch copy across all modules. -->
+      <groupId>dev.kubeone</groupId>
+      <artifactId>client-cli</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.kubeone</groupId>
+      <artifactId>steps</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Tests of pages change a record, and its builder with it. -->
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-processor</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>

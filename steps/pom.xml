@@ -50,6 +50,15 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <!-- A subject's scripts and templates are in the same directory as its classes. -->
+        <directory>src/main/java</directory>
+        <excludes>
+          <exclude>**/*.java</exclude>
+        </excludes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -10,9 +10,9 @@ held_packages() { dpkg-query -W -f '${db:Status-Want} ${Package}\n' | sed -n 's/
 # package_programs: where it runs scripts of packages
 package_programs() { echo /var/lib/dpkg/info; }
 
-# foreign_packages: package sources of the same places as ours; what goes when containerd's package comes, as apt would do it.
+# package_facts: package sources of the same places as ours; what goes when containerd's package comes, as apt would do it.
 # Apt reads the sources without ours: beside one of the same address under another key it would read none.
-foreign_packages() {
+package_facts() {
   local parts=/etc/apt/sources.list.d others read file entry address suite package
   others=$(mktemp -d)
   for file in "$parts"/*; do
@@ -23,22 +23,22 @@ foreign_packages() {
     --format '$(SOURCESENTRY)|$(REPO_URI)|$(RELEASE)' 2>&1); then
     while IFS='|' read -r entry address suite; do
       entry=${entry/#"$others"/"$parts"}
-      foreign SOURCE "${entry%:*}" "$address $suite"
+      fact sources "${entry%:*}" "$address $suite"
     done < <(grep -F "$SOURCES" <<<"$read" | sort -u || true)
   else
-    foreign SOURCES_BROKEN "$(sed -n "s|$others|$parts|g; s/^E: //p" <<<"$read" | head -1)"
+    fact sourcesError "$(sed -n "s|$others|$parts|g; s/^E: //p" <<<"$read" | head -1)"
   fi
   if [[ $(dpkg-query -W -f '${db:Status-Status}' containerd.io 2>/dev/null) != installed ]]; then
     # By pattern: for a name that none of its sources has, apt would refuse the whole question.
     while read -r _ package _; do
-      foreign RUNTIME "$package"
+      fact conflicts "$package"
     done < <(apt-get -o "Dir::Etc::sourceparts=$others" -qq -s remove '?installed ?name("^(containerd|runc)$")' 2>/dev/null | grep '^Remv ' || true)
     if ! read=$(apt-get -o "Dir::Etc::sourceparts=$others" check 2>&1) && [[ $read == *'unmet dependencies:'* ]]; then
-      foreign UNMET "$(sed -n '/unmet dependencies:/{n; s/^ *//; s/ : / /; s/  */ /g; p; q}' <<<"$read")"
+      fact unmetDependency "$(sed -n '/unmet dependencies:/{n; s/^ *//; s/ : / /; s/  */ /g; p; q}' <<<"$read")"
     fi
   fi
   rm -rf "$others"
-  while read -r file package; do foreign PINNED "$package" "$file"; done < <(pinned_away)
+  while read -r file package; do fact pins "$package" "$file"; done < <(pinned_away)
 }
 
 # pinned_away: files with which apt never installs what a node needs: "FILE PACKAGES"

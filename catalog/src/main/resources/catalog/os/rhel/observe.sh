@@ -8,8 +8,8 @@ held_packages() {
   if [[ -r $list ]]; then sed -nE 's/^([0-9]+:)?([a-z.-]+)-[0-9].*$/\2/p' "$list"; fi
 }
 
-# foreign_packages: what goes when containerd's package comes. Two repositories of the same address are no conflict to dnf.
-foreign_packages() {
+# package_facts: what goes when containerd's package comes. Two repositories of the same address are no conflict to dnf.
+package_facts() {
   local package at
   local -a going=()
   if rpm -q containerd.io >/dev/null 2>&1; then return; fi
@@ -18,7 +18,7 @@ foreign_packages() {
   done
   # With each goes what needs it. For "no package requires…" rpm prints a sentence.
   for ((at = 0; at < ${#going[@]}; at++)); do
-    foreign RUNTIME "${going[at]}"
+    fact conflicts "${going[at]}"
     while read -r package; do
       if [[ $package != *' '* && " ${going[*]} " != *" $package "* ]]; then going+=("$package"); fi
     done < <(rpm -q --qf '%{NAME}\n' --whatrequires "${going[at]}" || true)

@@ -1,18 +1,30 @@
 package dev.kubeone.client;
 
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
 final class ArchitectureTest {
+    private static final JavaClasses CLIENT = new ClassFileImporter()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .importPackages("dev.kubeone.client");
+
     @Test
     void packagesNeedEachOtherInOneDirection() {
-        var client = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("dev.kubeone.client");
+        slices().matching("dev.kubeone.client.(*)..").should().beFreeOfCycles().check(CLIENT);
+    }
 
-        slices().matching("dev.kubeone.client.(*)..").should().beFreeOfCycles().check(client);
+    @Test
+    void onlyPauseSleeps() {
+        var waiting = CLIENT.stream()
+                .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                .filter(call -> call.getName().matches("sleep|park|parkNanos|parkUntil|wait|timedWait|tryAcquire"))
+                .map(call -> call.getOriginOwner().getSimpleName());
+
+        assertThat(waiting).containsOnly("Pause");
     }
 }

@@ -3,9 +3,13 @@ package dev.kubeone.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.Program.Ended;
+import dev.kubeone.model.facts.CheckFact;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +77,38 @@ class FailingProbesE2E {
                 .contains("kube-proxy's rules are gone");
         assertThat(cluster.hosts().onHost(cluster.hosts().worker(1), "iptables -t nat -S KUBE-SERVICES"))
                 .contains("10.96.0.1/32");
+    }
+
+    @Test
+    void aHostWithHungEtcdAndApiServerIsStillObserved() {
+        var host = cluster.hosts().controlPlane(1);
+        try (var process = new InProcess("probes", cluster.folder())) {
+            var wanted = process.manifest(cluster.hosts().manifest("probes"));
+            var healthy = process.observe(wanted);
+            cluster.hosts().onHost(host, "pkill -STOP -x 'etcd|kube-apiserver'");
+            try {
+                var start = Instant.now();
+                var hung = process.observe(wanted);
+                System.out.println("observed with etcd and the API server hung in "
+                        + Duration.between(start, Instant.now()).toMillis() + " ms");
+
+                assertThat(hung.reachable()).isTrue();
+                assertThat(hung.checks()).noneMatch(fact -> fact.is(CheckFact.INCOMPLETE));
+                assertThat(hung.checks().stream()
+                                .filter(fact -> fact.is(CheckFact.UNKNOWN))
+                                .map(fact -> fact.value(0)))
+                        .containsExactlyInAnyOrder("etcd", "the API server", "Services");
+                assertThat(hung.software()).isEqualTo(healthy.software());
+                assertThat(hung.components().apiServerNames())
+                        .isNotEmpty()
+                        .isEqualTo(healthy.components().apiServerNames());
+            } finally {
+                cluster.hosts().onHost(host, "pkill -CONT -x 'etcd|kube-apiserver'");
+            }
+        }
+        Awaitility.await("the cluster to recover")
+                .atMost(Duration.ofMinutes(4))
+                .until(() -> cluster.client("drift", "-m", manifest.toString()).code() == 0);
     }
 
     private static Ended dropping(String host, String match, Supplier<Ended> command) {

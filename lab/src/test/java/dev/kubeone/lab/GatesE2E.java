@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.steps.work.CheckHttp;
-import dev.kubeone.steps.work.CheckJob;
+import dev.kubeone.steps.workloads.CheckHttp;
+import dev.kubeone.steps.workloads.CheckJob;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;

@@ -228,7 +228,7 @@ class HostsAsTheyAreE2E {
     @Test
     @Order(5)
     void afterAResetEverythingOfTheOperatorsIsAsBefore() {
-        run(process.plan(RunKind.RESET, manifest, RunOptions.NONE.withRemoveBinaries(true)));
+        run(process.plan(RunKind.RESET, manifest, RunOptions.of(new RunKind.ResetOptions(true, false))));
 
         assertThat(lab.onHost(first, THEIRS)).isEqualTo(before);
     }

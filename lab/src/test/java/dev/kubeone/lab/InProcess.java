@@ -11,6 +11,7 @@ import dev.kubeone.hosts.Hosts;
 import dev.kubeone.hosts.ssh.SshHosts;
 import dev.kubeone.hosts.ssh.SshOptions;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.reading.ManifestReader;
@@ -26,11 +27,11 @@ import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.observe.HostObserver;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.secrets.Secrets;
-import dev.kubeone.steps.sequence.Sequences;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepServices;
 import java.nio.charset.StandardCharsets;
@@ -84,6 +85,11 @@ final class InProcess implements AutoCloseable {
         return look.plan(new PlanRequest(kind, manifest, addons, new ClusterFacts(seen, api), options));
     }
 
+    /** The facts of the leader. */
+    HostFacts observe(KubeOneCluster manifest) {
+        return new HostObserver(hosts, OsCatalog.shipped()).observe(manifest, manifest.leader());
+    }
+
     /** @param run its id: a step that has ended in a run is not begun again in the same one */
     StepResult run(KubeOneCluster manifest, PlannedStep step, String run, long fence) {
         var input = StepInputBuilder.builder()
@@ -95,7 +101,7 @@ final class InProcess implements AutoCloseable {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(ObjectSource.of(step, manifest, addons))
                 .build();
-        return Sequences.step(step.name()).run(new StepContext(input, services, this::hear));
+        return Operations.step(step.name()).run(new StepContext(input, services, this::hear));
     }
 
     /** As a step reaches it. Close it. */

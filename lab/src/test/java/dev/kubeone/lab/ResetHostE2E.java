@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
-import dev.kubeone.steps.work.ResetHost;
+import dev.kubeone.steps.operation.reset.ResetHost;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;

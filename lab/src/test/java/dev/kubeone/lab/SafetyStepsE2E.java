@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.steps.work.CheckWorkloads;
-import dev.kubeone.steps.work.DrainNode;
-import dev.kubeone.steps.work.SnapshotEtcd;
-import dev.kubeone.steps.work.UncordonNode;
+import dev.kubeone.steps.drain.DrainNode;
+import dev.kubeone.steps.drain.UncordonNode;
+import dev.kubeone.steps.etcd.SnapshotEtcd;
+import dev.kubeone.steps.workloads.CheckWorkloads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;

@@ -38,6 +38,13 @@ class ScriptsTest {
         assertThat(ended.code()).as(ended.output()).isZero();
     }
 
+    @Test
+    void noScriptHasMoreThan200Lines() throws IOException {
+        for (var script : scripts()) {
+            assertThat(Files.readAllLines(script).size()).as(script.toString()).isLessThanOrEqualTo(200);
+        }
+    }
+
     private static boolean shellcheckIsThere() {
         return Program.run(Map.of(), "sh", "-c", "command -v shellcheck").code() == 0;
     }

@@ -8,7 +8,7 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.ScriptStep;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ class StepHarnessE2E {
     }
 
     private void prove(RunKind kind, KubeOneCluster manifest, PlannedStep step, long fence) {
-        var scripted = Sequences.step(step.name()) instanceof ScriptStep;
+        var scripted = Operations.step(step.name()) instanceof ScriptStep;
         if (scripted && !step.gate()) {
             kill(manifest, step, fence);
         }

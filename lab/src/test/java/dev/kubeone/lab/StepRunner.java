@@ -13,7 +13,7 @@ import dev.kubeone.model.messages.StepInputBuilder;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.StepPolicy;
-import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;

@@ -1,7 +1,7 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.catalog.objects.KubeObject;
-import dev.kubeone.steps.render.HostFiles;
+import dev.kubeone.steps.step.ManagedFiles;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,7 +19,7 @@ record AppliedObject(KubeObject object) {
     }
 
     String digest() {
-        return HostFiles.digest(object.json());
+        return ManagedFiles.digest(object.json());
     }
 
     /** What puts a network on a node writes its configuration there. */

@@ -2,11 +2,12 @@ package dev.kubeone.simulation;
 
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.simulation.SimulatedHost.Identity;
-import dev.kubeone.steps.render.ContainerdConfig;
-import dev.kubeone.steps.render.HostFiles;
-import dev.kubeone.steps.render.KubeletSettings;
-import dev.kubeone.steps.render.TrustedCertificates;
-import dev.kubeone.steps.work.InstallContainerd;
+import dev.kubeone.steps.kubeadm.KubeletSettings;
+import dev.kubeone.steps.os.HostFiles;
+import dev.kubeone.steps.pki.TrustedCertificates;
+import dev.kubeone.steps.runtime.ContainerdConfig;
+import dev.kubeone.steps.runtime.InstallContainerd;
+import dev.kubeone.steps.step.ManagedFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -244,12 +245,18 @@ final class HostModel {
         }
     }
 
+    void recordCompletion(LedgerEntry entry) {
+        files.put(
+                entry.environment().getOrDefault("FILE", ""),
+                ManagedFiles.digest(entry.environment().getOrDefault("MARKER", "")));
+    }
+
     /** Empty content means that there is no file. */
     private void file(String path, String content) {
         if (content.isEmpty()) {
             files.remove(path);
         } else {
-            files.put(path, HostFiles.digest(content));
+            files.put(path, ManagedFiles.digest(content));
         }
     }
 

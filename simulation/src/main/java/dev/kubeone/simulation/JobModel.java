@@ -1,7 +1,7 @@
 package dev.kubeone.simulation;
 
-import dev.kubeone.steps.render.KubeletSettings;
-import dev.kubeone.steps.render.TrustedCertificates;
+import dev.kubeone.steps.kubeadm.KubeletSettings;
+import dev.kubeone.steps.pki.TrustedCertificates;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +148,13 @@ record JobModel(
                         Situation::noObstacle,
                         environment -> List.of("kubeone: changed 8 files on record"),
                         HostModel::recordFiles));
+        BY_NAME.put(
+                "RecordCompletion",
+                new JobModel(
+                        Duration.ofSeconds(1),
+                        Situation::noObstacle,
+                        environment -> List.of("kubeone: changed " + environment.get("FILE")),
+                        HostModel::recordCompletion));
         BY_NAME.put(
                 "RegisterNode",
                 new JobModel(

@@ -1,6 +1,6 @@
 package dev.kubeone.simulation;
 
-import dev.kubeone.steps.guards.FreePorts;
+import dev.kubeone.steps.firewall.FreePorts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

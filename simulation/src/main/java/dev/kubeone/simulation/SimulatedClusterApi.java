@@ -5,17 +5,17 @@ import dev.kubeone.steps.kubernetes.AppliedRecord;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterObjects;
 import dev.kubeone.steps.kubernetes.ControlPlanes;
-import dev.kubeone.steps.kubernetes.Drains;
-import dev.kubeone.steps.kubernetes.GateJobs;
 import dev.kubeone.steps.kubernetes.JoinTokens;
 import dev.kubeone.steps.kubernetes.KubeadmAddons;
-import dev.kubeone.steps.kubernetes.Machines;
 import dev.kubeone.steps.kubernetes.Nodes;
 import dev.kubeone.steps.kubernetes.ObjectSets;
-import dev.kubeone.steps.kubernetes.Probes;
 import dev.kubeone.steps.kubernetes.Releases;
 import dev.kubeone.steps.kubernetes.ServiceQueries;
-import dev.kubeone.steps.kubernetes.Workloads;
+import dev.kubeone.steps.kubernetes.machines.Machines;
+import dev.kubeone.steps.kubernetes.pods.Drains;
+import dev.kubeone.steps.kubernetes.pods.GateJobs;
+import dev.kubeone.steps.kubernetes.pods.Probes;
+import dev.kubeone.steps.kubernetes.pods.Workloads;
 import java.util.stream.Stream;
 
 /** The API of a cluster that is a model: views of one store. */

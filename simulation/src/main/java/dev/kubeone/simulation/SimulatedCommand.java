@@ -27,11 +27,11 @@ final class SimulatedCommand {
             case "hello", "listen", "connect" -> said("");
             case "RemoveLedger" -> removeLedger();
             case "read-kubeconfig" -> said(host.model().controlPlane() ? kubeconfig(host.model()) : "");
-            case "kubernetes/read-ca.sh" ->
+            case "pki/read-ca.sh" ->
                 host.model().membership().isPresent()
                         ? said(SimulatedCa.pem())
                         : failed("cat: /etc/kubernetes/pki/ca.crt: No such file or directory");
-            case "kubernetes/read-pki.sh" ->
+            case "pki/read-pki.sh" ->
                 host.model().controlPlane()
                         ? said(sharedCertificates())
                         : failed("tar: /etc/kubernetes/pki: Cannot open: No such file or directory");

@@ -1,10 +1,10 @@
 package dev.kubeone.simulation;
 
-import dev.kubeone.steps.kubernetes.Budget;
-import dev.kubeone.steps.kubernetes.Budget.Requirement;
-import dev.kubeone.steps.kubernetes.Drains;
-import dev.kubeone.steps.kubernetes.Eviction;
-import dev.kubeone.steps.kubernetes.NodePod;
+import dev.kubeone.steps.kubernetes.pods.Budget;
+import dev.kubeone.steps.kubernetes.pods.Budget.Requirement;
+import dev.kubeone.steps.kubernetes.pods.Drains;
+import dev.kubeone.steps.kubernetes.pods.Eviction;
+import dev.kubeone.steps.kubernetes.pods.NodePod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

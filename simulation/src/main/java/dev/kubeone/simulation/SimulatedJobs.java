@@ -1,8 +1,8 @@
 package dev.kubeone.simulation;
 
-import dev.kubeone.steps.kubernetes.GateJobs;
-import dev.kubeone.steps.kubernetes.JobRun;
-import dev.kubeone.steps.kubernetes.JobRun.State;
+import dev.kubeone.steps.kubernetes.pods.GateJobs;
+import dev.kubeone.steps.kubernetes.pods.JobRun;
+import dev.kubeone.steps.kubernetes.pods.JobRun.State;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

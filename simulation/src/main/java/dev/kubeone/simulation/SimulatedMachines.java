@@ -6,12 +6,12 @@ import dev.kubeone.model.facts.ApiFactsNodeFactsBuilder;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.simulation.MachinePool.Made;
 import dev.kubeone.simulation.MachinePool.Spec;
-import dev.kubeone.steps.kubernetes.Machine;
-import dev.kubeone.steps.kubernetes.Machine.MachineNode;
-import dev.kubeone.steps.kubernetes.MachineDeployment;
-import dev.kubeone.steps.kubernetes.MachineMaker;
-import dev.kubeone.steps.kubernetes.Machines;
-import dev.kubeone.steps.render.HostFiles;
+import dev.kubeone.steps.kubernetes.machines.Machine;
+import dev.kubeone.steps.kubernetes.machines.Machine.MachineNode;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
+import dev.kubeone.steps.kubernetes.machines.MachineMaker;
+import dev.kubeone.steps.kubernetes.machines.Machines;
+import dev.kubeone.steps.step.ManagedFiles;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,13 +123,13 @@ record SimulatedMachines(ClusterStore store) implements Machines {
         var changed = new ArrayList<String>();
         change(record -> {
             var before = record.pools().get(deployment.name());
-            var digest = HostFiles.digest(deployment.json());
+            var digest = ManagedFiles.digest(deployment.json());
             if (before != null && before.spec().digest().equals(digest)) {
                 return record;
             }
             changed.add(digest);
             var generation = before == null ? 1 : before.spec().generation() + 1;
-            var template = HostFiles.digest(
+            var template = ManagedFiles.digest(
                     deployment.tree().path("spec").path("template").toString());
             var spec = spec(deployment, generation, digest);
             return record.with(
@@ -161,7 +161,7 @@ record SimulatedMachines(ClusterStore store) implements Machines {
     @Override
     public List<Difference> differences(KubeObject deployment) {
         var pool = now().pools().get(deployment.name());
-        var digest = HostFiles.digest(deployment.json());
+        var digest = ManagedFiles.digest(deployment.json());
         if (pool == null) {
             return List.of(Difference.missing(deployment.title()));
         }

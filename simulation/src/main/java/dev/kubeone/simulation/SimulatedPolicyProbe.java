@@ -1,7 +1,7 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.simulation.ClusterRecord.Probe;
-import dev.kubeone.steps.kubernetes.PolicyProbe;
+import dev.kubeone.steps.kubernetes.pods.PolicyProbe;
 import java.util.List;
 import java.util.Optional;
 

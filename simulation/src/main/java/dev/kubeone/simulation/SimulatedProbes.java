@@ -1,9 +1,9 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.simulation.ClusterRecord.Probe;
-import dev.kubeone.steps.kubernetes.PolicyProbe;
-import dev.kubeone.steps.kubernetes.ProbeSet;
-import dev.kubeone.steps.kubernetes.Probes;
+import dev.kubeone.steps.kubernetes.pods.PolicyProbe;
+import dev.kubeone.steps.kubernetes.pods.ProbeSet;
+import dev.kubeone.steps.kubernetes.pods.Probes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

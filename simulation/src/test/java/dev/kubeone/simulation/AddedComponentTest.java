@@ -36,7 +36,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.StepContext;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -287,6 +287,6 @@ class AddedComponentTest {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(source)
                 .build();
-        return Sequences.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), line -> {}));
+        return Operations.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), line -> {}));
     }
 }

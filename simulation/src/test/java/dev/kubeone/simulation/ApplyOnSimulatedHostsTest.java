@@ -23,7 +23,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -174,6 +174,6 @@ class ApplyOnSimulatedHostsTest {
                 .build();
         List<String> output = new ArrayList<>();
         var services = SimulatedServices.of(world, new SnapshotFolder(folder.resolve("snapshots")));
-        Sequences.step(step.name()).run(new StepContext(input, services, output::add));
+        Operations.step(step.name()).run(new StepContext(input, services, output::add));
     }
 }

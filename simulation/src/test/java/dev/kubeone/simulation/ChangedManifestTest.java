@@ -26,7 +26,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -178,7 +178,7 @@ class ChangedManifestTest {
                 .source(ObjectSource.of(step, manifest, FileBundle.EMPTY))
                 .build();
         List<String> output = new ArrayList<>();
-        Sequences.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
+        Operations.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
     }
 
     private static HostConfig target(KubeOneCluster manifest, PlannedStep step) {

@@ -24,7 +24,7 @@ import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepTime;
@@ -168,6 +168,6 @@ class ComponentChecksTest {
                 return time;
             }
         };
-        return Sequences.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), progress));
+        return Operations.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), progress));
     }
 }

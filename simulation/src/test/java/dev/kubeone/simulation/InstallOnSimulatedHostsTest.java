@@ -22,7 +22,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.StepContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -152,7 +152,7 @@ class InstallOnSimulatedHostsTest {
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         List<String> output = new ArrayList<>();
-        return Sequences.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
+        return Operations.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
     }
 
     private HostConfig target(PlannedStep step) {

@@ -33,7 +33,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
@@ -185,7 +185,7 @@ class MachinesOnSimulatedHostsTest {
         carryOut(plan, one);
         assertThat(kubelets()).hasSize(8);
 
-        var removal = plan(RunKind.APPLY, one, ALL.withRemoveHosts(true));
+        var removal = plan(RunKind.APPLY, one, RunOptions.of(new RunKind.ApplyOptions(ALL.fix(), true)));
         assertThat(ids(removal)).containsExactly("cluster/RemoveMachines/pool-b");
         carryOut(removal, one);
         assertThat(kubelets()).hasSize(5);
@@ -247,7 +247,7 @@ class MachinesOnSimulatedHostsTest {
     void aResetTakesMachinesAwayFirstUnlessTheyAreToStay() {
         carryOut(plan(RunKind.INSTALL, manifest, ALL), manifest);
 
-        assertThat(ids(plan(RunKind.RESET, manifest, RunOptions.NONE.withKeepMachines(true))))
+        assertThat(ids(plan(RunKind.RESET, manifest, RunOptions.of(new RunKind.ResetOptions(false, true)))))
                 .noneMatch(id -> id.contains("RemoveMachines"));
         var plan = plan(RunKind.RESET, manifest, RunOptions.NONE);
         assertThat(plan.stages().get(0).title()).isEqualTo("Remove machines");
@@ -309,7 +309,7 @@ class MachinesOnSimulatedHostsTest {
                 .source(ObjectSource.of(step, wanted, ExampleCluster.addons()))
                 .build();
         var services = SimulatedServices.of(world, new SnapshotFolder(folder.resolve("snapshots")));
-        return Sequences.step(step.name()).run(new StepContext(input, services, new Skipping(time, said)));
+        return Operations.step(step.name()).run(new StepContext(input, services, new Skipping(time, said)));
     }
 
     private record Skipping(StepTime time, List<String> said) implements Progress {

@@ -23,7 +23,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -188,7 +188,7 @@ class ReconcileOnSimulatedHostsTest {
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         List<String> output = new ArrayList<>();
-        Sequences.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
+        Operations.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
     }
 
     private HostConfig target(PlannedStep step) {

@@ -27,17 +27,17 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.steps.drain.DrainNode;
+import dev.kubeone.steps.drain.UncordonNode;
+import dev.kubeone.steps.etcd.SnapshotEtcd;
 import dev.kubeone.steps.kubernetes.Cordon;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.snapshots.Snapshot;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
-import dev.kubeone.steps.work.CheckWorkloads;
-import dev.kubeone.steps.work.DrainNode;
-import dev.kubeone.steps.work.SnapshotEtcd;
-import dev.kubeone.steps.work.UncordonNode;
+import dev.kubeone.steps.workloads.CheckWorkloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ class SafetyStepsTest {
         var facts = new ClusterFacts(hosts, ApiFacts.NONE);
         look.plan(new PlanRequest(RunKind.INSTALL, manifest, ExampleCluster.addons(), facts, RunOptions.NONE))
                 .steps()
-                .forEach(step -> run(Sequences.step(step.name()), step, "install"));
+                .forEach(step -> run(Operations.step(step.name()), step, "install"));
     }
 
     @Test

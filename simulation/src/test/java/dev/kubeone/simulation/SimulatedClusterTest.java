@@ -14,7 +14,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.kubernetes.ClusterApi;
-import dev.kubeone.steps.render.HostFiles;
+import dev.kubeone.steps.os.HostFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

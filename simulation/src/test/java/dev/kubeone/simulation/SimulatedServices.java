@@ -3,7 +3,7 @@ package dev.kubeone.simulation;
 import dev.kubeone.activities.snapshots.SnapshotFolder;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.helm.HelmTemplates;
-import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.steps.step.StepServices;

@@ -20,7 +20,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.workflows.connection.WorkflowJson;
 import io.temporal.common.converter.DataConverter;
@@ -110,7 +110,7 @@ class SizesTest {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
-        Sequences.step(step.name())
+        Operations.step(step.name())
                 .run(new StepContext(
                         input,
                         SimulatedServices.of(world, new SnapshotFolder(folder.resolve("snapshots"))),

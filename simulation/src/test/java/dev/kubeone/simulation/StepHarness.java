@@ -23,7 +23,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepClock;
@@ -88,7 +88,7 @@ final class StepHarness {
     }
 
     private void prove(RunKind kind, KubeOneCluster manifest, PlannedStep step, String run, int fence) {
-        var scripted = Sequences.step(step.name()) instanceof ScriptStep;
+        var scripted = Operations.step(step.name()) instanceof ScriptStep;
         if (scripted && !step.gate()) {
             cutOff(manifest, step, run, fence);
         }
@@ -153,7 +153,7 @@ final class StepHarness {
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         var services = SimulatedServices.of(world, new SnapshotFolder(folder.resolve("snapshots")));
-        return Sequences.step(step.name()).run(new StepContext(input, services, new Skipping(time)));
+        return Operations.step(step.name()).run(new StepContext(input, services, new Skipping(time)));
     }
 
     private static HostConfig target(KubeOneCluster manifest, PlannedStep step) {

@@ -3,7 +3,7 @@ package dev.kubeone.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.Step;
 import java.nio.file.Path;
 import java.util.Set;
@@ -55,7 +55,7 @@ class StepHarnessTest {
         harness.prove(RunKind.UPGRADE, ExampleCluster.named("demo", "1.35.4", 2));
         harness.prove(RunKind.RESET, ExampleCluster.named("demo", "1.35.4", 2));
 
-        var missing = Sequences.all().map(Step::name).collect(Collectors.toCollection(TreeSet::new));
+        var missing = Operations.steps().map(Step::name).collect(Collectors.toCollection(TreeSet::new));
         missing.removeAll(harness.proven());
         assertThat(missing).isEqualTo(new TreeSet<>(NOT_YET));
     }

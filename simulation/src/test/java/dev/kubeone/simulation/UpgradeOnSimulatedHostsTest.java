@@ -20,9 +20,9 @@ import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.feature.Features;
+import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.nio.file.Path;
@@ -58,7 +58,8 @@ class UpgradeOnSimulatedHostsTest {
         plan.steps().forEach(step -> names.add(step.name()));
         assertThat(names)
                 .contains("ConfigureRepositories", "RecordFiles")
-                .containsAll(Sequences.of(RunKind.UPGRADE)
+                .containsAll(Operations.of(RunKind.UPGRADE)
+                        .sequence()
                         .steps()
                         .map(Step::name)
                         .filter(name -> Features.steps().map(Step::name).noneMatch(name::equals))
@@ -199,7 +200,7 @@ class UpgradeOnSimulatedHostsTest {
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         List<String> output = new ArrayList<>();
-        return Sequences.step(step.name())
+        return Operations.step(step.name())
                 .run(new StepContext(
                         input,
                         SimulatedServices.of(world, new SnapshotFolder(folder.resolve("snapshots"))),

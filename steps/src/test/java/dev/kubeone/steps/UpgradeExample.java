@@ -18,9 +18,10 @@ import dev.kubeone.model.manifest.Versions;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.RunOptions;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.planning.DesiredCluster;
-import dev.kubeone.steps.render.ComponentFlags;
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.kubeadm.ComponentFlags;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.DesiredCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -192,7 +193,7 @@ public final class UpgradeExample {
                         manifest,
                         Example.COMPONENTS,
                         FileBundle.EMPTY.with(named),
-                        RunOptions.NONE.withRemoveBinaries(removeBinaries)),
+                        RunOptions.of(new RunKind.ResetOptions(removeBinaries, false))),
                 new ClusterFacts(hosts, apiReachable ? api : ApiFacts.NONE),
                 OsCatalog.shipped());
     }

@@ -18,7 +18,7 @@ import dev.kubeone.hosts.ssh.SshOptions;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.simulation.SimulatedWorld;
-import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.secrets.Secrets;

@@ -1,18 +1,33 @@
 package dev.kubeone.worker;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.check.HostCheck;
+import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.step.Step;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Clock;
+import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Dependencies point one way, and a step is one class and one line. */
@@ -152,23 +167,39 @@ class ArchitectureTest {
                         "dev.kubeone.activities..", "dev.kubeone.steps..", "dev.kubeone.hosts..", "io.fabric8.."));
     }
 
+    /** Planning decides from its arguments alone. A step's {@code run} may do all of this; its class is not covered. */
     @Test
     void planningIsPure() {
+        var planning = resideInAnyPackage(
+                        "..steps.plan",
+                        "..steps.operation..",
+                        "..steps.sequence",
+                        "..steps.index",
+                        "..steps.feature",
+                        "..steps.check",
+                        "..steps.render",
+                        "..steps.kubeadm",
+                        "..steps.apiserver",
+                        "..steps.versions")
+                .or(assignableTo(Guard.class))
+                .or(assignableTo(Feature.class))
+                .or(assignableTo(HostCheck.class))
+                .and(not(assignableTo(Step.class)));
+        assertThat(PRODUCT.that(planning))
+                .extracting(JavaClass::getSimpleName)
+                .contains("Planner", "Features", "OperatingSystem", "EtcdCheck", "EtcdHealthy", "UpgradeSequence");
+
         holds(noClasses()
-                .that()
-                .resideInAnyPackage(
-                        "dev.kubeone.steps.planning..",
-                        "dev.kubeone.steps.guards..",
-                        "dev.kubeone.steps.sequence..",
-                        "dev.kubeone.steps.render..")
+                .that(planning)
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "dev.kubeone.hosts.ssh..",
-                        "io.fabric8..",
-                        "java.net.http..",
-                        "java.nio.file..",
-                        "java.util.concurrent.."));
+                .dependOnClassesThat(resideInAnyPackage(
+                                "dev.kubeone.hosts..", "java.net..", "java.nio.file..", "java.util.concurrent..")
+                        .or(belongToAnyOf(
+                                StepContext.class, ClusterApi.class, Clock.class, Random.class, Thread.class))));
+        holds(noClasses()
+                .that(planning)
+                .should()
+                .callMethodWhere(target(nameMatching("now|currentTimeMillis|nanoTime|getenv|random|randomUUID"))));
     }
 
     @Test
@@ -176,9 +207,39 @@ class ArchitectureTest {
         holds(slices().matching("dev.kubeone.(**)").should().beFreeOfCycles());
     }
 
+    /** Other code waits through one of these, which tests can speed up. A wait with a timeout counts: it can be a sleep. */
     @Test
     void nobodySleeps() {
-        holds(noClasses().should().callMethod(Thread.class, "sleep", long.class));
+        var waiting = PRODUCT.stream()
+                .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                .filter(call -> call.getTargetOwner().getPackageName().matches("java\\..*|io\\.temporal\\..*"))
+                .filter(call -> call.getName().matches("sleep|park|parkNanos|parkUntil|wait|timedWait")
+                        || (call.getName().equals("tryAcquire")
+                                && call.getTarget().getRawParameterTypes().size() > 1))
+                .map(call -> call.getOriginOwner().getName().replaceAll(".*[.]|[$].*", ""))
+                .distinct();
+
+        assertThat(waiting)
+                .containsExactlyInAnyOrder(
+                        "ClusterObservation",
+                        "Concurrent",
+                        "ObjectApply",
+                        "SimulatedClock",
+                        "SshConnection",
+                        "StepTime");
+    }
+
+    @Test
+    void noPackageOfStepsHasMoreThan25Classes() {
+        var sizes = PRODUCT.stream()
+                .filter(type -> type.getPackageName().startsWith("dev.kubeone.steps")
+                        && type.isTopLevelClass()
+                        && !type.getSimpleName().equals("package-info"))
+                .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
+
+        assertThat(sizes)
+                .isNotEmpty()
+                .allSatisfy((name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(25));
     }
 
     @Test
@@ -190,7 +251,7 @@ class ArchitectureTest {
                         && !type.getModifiers().contains(JavaModifier.ABSTRACT))
                 .forEach(type -> written.add(type.getSimpleName()));
         var listed = new TreeSet<String>();
-        Sequences.known().map(Step::name).forEach(listed::add);
+        Operations.known().map(Step::name).forEach(listed::add);
         assertThat(listed).isEqualTo(written);
     }
 

@@ -12,7 +12,7 @@ import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.Step;
 import io.temporal.api.common.v1.WorkflowExecution;
 import java.io.IOException;
@@ -95,7 +95,8 @@ class CrashMatrixIT {
     @Test
     void killedWheneverAKindOfStepEnds(@TempDir Path folder) {
         try (var site = new Site(folder, 25)) {
-            var steps = Sequences.of(RunKind.INSTALL)
+            var steps = Operations.of(RunKind.INSTALL)
+                    .sequence()
                     .steps()
                     .map(Step::name)
                     .filter(name -> !OF_OTHER_CLUSTERS.contains(name))

@@ -41,7 +41,7 @@ class OsFamilyNamesTest {
     void scriptsForAnyHostNameNoFamilyAndNoPackageManager() {
         var name = Pattern.compile("(?<![a-z])(" + words(TOOLS.stream()) + ")(?![a-z])");
         assertThat(lines(
-                        CHECKOUT.resolve("steps/src/main/resources/scripts"),
+                        CHECKOUT.resolve("steps/src/main/java"),
                         ".sh",
                         line -> !line.startsWith("#") && name.matcher(line).find()))
                 .isEmpty();

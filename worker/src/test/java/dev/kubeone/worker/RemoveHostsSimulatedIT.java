@@ -7,6 +7,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.StaticWorkers;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.simulation.ExampleCluster;
@@ -57,7 +58,7 @@ class RemoveHostsSimulatedIT {
     }
 
     private static RunStatus apply(Site site, KubeOneCluster manifest, boolean removeHosts) {
-        var options = RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class)).withRemoveHosts(removeHosts);
+        var options = RunOptions.of(new RunKind.ApplyOptions(EnumSet.allOf(DriftKind.class), removeHosts));
         return site.result(site.startApply(manifest, options), 120);
     }
 }

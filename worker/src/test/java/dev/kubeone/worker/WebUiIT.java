@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.UpgradePolicy;
 import dev.kubeone.model.messages.Answer;
-import dev.kubeone.model.messages.ApproveEach;
 import dev.kubeone.model.messages.ApproveRequest;
 import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.plan.ApproveEach;
+import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
@@ -54,7 +55,7 @@ class WebUiIT {
     }
 
     private static void upgrade(Browser browser, DevServer server, Site site) throws IOException {
-        var eachBatch = RunOptions.NONE.withApproveEach(List.of(ApproveEach.BATCH));
+        var eachBatch = RunOptions.of(new RunKind.UpgradeOptions(List.of(ApproveEach.BATCH)));
         var run = site.startUpgrade(wanted(), eachBatch);
         var look = new Look(browser, server, run);
         var asking = await(site, run, status -> status.state() == RunState.AWAITING_APPROVAL);

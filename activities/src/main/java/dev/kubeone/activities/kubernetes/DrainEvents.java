@@ -1,6 +1,6 @@
 package dev.kubeone.activities.kubernetes;
 
-import dev.kubeone.steps.kubernetes.NodePod;
+import dev.kubeone.steps.kubernetes.pods.NodePod;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

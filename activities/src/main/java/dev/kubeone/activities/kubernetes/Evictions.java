@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
-import dev.kubeone.steps.kubernetes.Eviction;
-import dev.kubeone.steps.kubernetes.NodePod;
+import dev.kubeone.steps.kubernetes.pods.Eviction;
+import dev.kubeone.steps.kubernetes.pods.NodePod;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;

@@ -1,9 +1,9 @@
 package dev.kubeone.activities.kubernetes;
 
-import dev.kubeone.steps.kubernetes.Budget;
-import dev.kubeone.steps.kubernetes.Drains;
-import dev.kubeone.steps.kubernetes.Eviction;
-import dev.kubeone.steps.kubernetes.NodePod;
+import dev.kubeone.steps.kubernetes.pods.Budget;
+import dev.kubeone.steps.kubernetes.pods.Drains;
+import dev.kubeone.steps.kubernetes.pods.Eviction;
+import dev.kubeone.steps.kubernetes.pods.NodePod;
 import java.util.List;
 import java.util.Optional;
 

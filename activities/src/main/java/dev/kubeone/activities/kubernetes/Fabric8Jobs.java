@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
-import dev.kubeone.steps.kubernetes.GateJobs;
-import dev.kubeone.steps.kubernetes.JobRun;
+import dev.kubeone.steps.kubernetes.pods.GateJobs;
+import dev.kubeone.steps.kubernetes.pods.JobRun;
 
 /** Jobs of a real cluster that say whether a run may go on. */
 record Fabric8Jobs(ApiCalls api) implements GateJobs {

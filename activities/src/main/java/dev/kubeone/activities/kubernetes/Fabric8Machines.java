@@ -2,9 +2,9 @@ package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.plan.Difference;
-import dev.kubeone.steps.kubernetes.MachineDeployment;
-import dev.kubeone.steps.kubernetes.MachineMaker;
-import dev.kubeone.steps.kubernetes.Machines;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
+import dev.kubeone.steps.kubernetes.machines.MachineMaker;
+import dev.kubeone.steps.kubernetes.machines.Machines;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.client.KubernetesClient;

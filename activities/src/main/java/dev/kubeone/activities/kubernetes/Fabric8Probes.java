@@ -1,8 +1,8 @@
 package dev.kubeone.activities.kubernetes;
 
-import dev.kubeone.steps.kubernetes.PolicyProbe;
-import dev.kubeone.steps.kubernetes.ProbeSet;
-import dev.kubeone.steps.kubernetes.Probes;
+import dev.kubeone.steps.kubernetes.pods.PolicyProbe;
+import dev.kubeone.steps.kubernetes.pods.ProbeSet;
+import dev.kubeone.steps.kubernetes.pods.Probes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

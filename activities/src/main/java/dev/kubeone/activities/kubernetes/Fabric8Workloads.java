@@ -1,9 +1,9 @@
 package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.model.facts.Symptom;
-import dev.kubeone.steps.kubernetes.Readiness;
-import dev.kubeone.steps.kubernetes.Workload;
-import dev.kubeone.steps.kubernetes.Workloads;
+import dev.kubeone.steps.kubernetes.pods.Readiness;
+import dev.kubeone.steps.kubernetes.pods.Workload;
+import dev.kubeone.steps.kubernetes.pods.Workloads;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.steps.kubernetes.JobRun;
+import dev.kubeone.steps.kubernetes.pods.JobRun;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;

@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
-import dev.kubeone.steps.kubernetes.MachineDeployment;
-import dev.kubeone.steps.kubernetes.MachineMaker;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
+import dev.kubeone.steps.kubernetes.machines.MachineMaker;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,9 +1,9 @@
 package dev.kubeone.activities.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.kubeone.steps.kubernetes.Machine;
-import dev.kubeone.steps.kubernetes.Machine.MachineNode;
-import dev.kubeone.steps.kubernetes.MachineDeployment;
+import dev.kubeone.steps.kubernetes.machines.Machine;
+import dev.kubeone.steps.kubernetes.machines.Machine.MachineNode;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Node;

@@ -1,8 +1,8 @@
 package dev.kubeone.activities.kubernetes;
 
-import dev.kubeone.steps.kubernetes.Budget;
-import dev.kubeone.steps.kubernetes.Budget.Requirement;
-import dev.kubeone.steps.kubernetes.NodePod;
+import dev.kubeone.steps.kubernetes.pods.Budget;
+import dev.kubeone.steps.kubernetes.pods.Budget.Requirement;
+import dev.kubeone.steps.kubernetes.pods.NodePod;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.OwnerReference;

@@ -1,6 +1,6 @@
 package dev.kubeone.activities.kubernetes;
 
-import dev.kubeone.steps.kubernetes.Readiness;
+import dev.kubeone.steps.kubernetes.pods.Readiness;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;

@@ -98,7 +98,7 @@ public final class TunnelledApis implements ClusterApis {
         var result = hosts.session(HostAddresses.of(host))
                 .run(new Command(
                         "read-kubeconfig",
-                        Script.file("kubernetes/read-kubeconfig.sh").text(),
+                        Script.file("pki/read-kubeconfig.sh").text(),
                         Map.of("ONLY_READY", Boolean.toString(onlyReady)),
                         READ));
         return new Secret(result.succeeded() ? result.stdout() : "");

@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.model.facts.Symptom;
-import dev.kubeone.steps.kubernetes.Workload;
+import dev.kubeone.steps.kubernetes.pods.Workload;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;

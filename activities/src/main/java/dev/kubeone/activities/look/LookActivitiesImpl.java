@@ -23,18 +23,18 @@ import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
-import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.plan.RunKind.Facts;
 import dev.kubeone.sealing.Sealer;
-import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.machines.MachineCommands;
 import dev.kubeone.steps.machines.MachineObserver;
 import dev.kubeone.steps.observe.AddonDrift;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.plan.Planner;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.planning.DesiredCluster;
+import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.StepServices;
 import dev.kubeone.workflows.contract.FailureCodec;
@@ -107,26 +107,26 @@ public final class LookActivitiesImpl implements LookActivities {
         try (var api = apis.connect(healthyFirst(holders, request))) {
             var machines = new MachineObserver(api, request.manifest(), secrets);
             var facts = api.facts().toBuilder()
-                    .machineDeployments(machines.observe(request.kind() != RunKind.RESET))
+                    .machineDeployments(machines.observe(request.kind().needs(Facts.OBJECTS)))
                     .build();
-            return switch (request.kind()) {
-                case UPGRADE, APPLY ->
-                    drift(api, facts, request)
-                            .with(observer.safety()
-                                    .observe(
-                                            api,
-                                            facts.nodes(),
-                                            holders,
-                                            request.manifest().drain()));
-                case INSTALL, RECONCILE -> drift(api, facts, request);
-                default -> facts;
-            };
+            var compared = request.kind().needs(Facts.OBJECTS) ? drift(api, facts, request) : facts;
+            return request.kind().needs(Facts.SAFETY)
+                    ? compared.with(observer.safety()
+                            .observe(
+                                    api,
+                                    facts.nodes(),
+                                    holders,
+                                    request.manifest().drain()))
+                    : compared;
         } catch (OperatorException e) {
             if (ASKED_WRONGLY.contains(e.failure().kind())) {
                 throw FailureCodec.encode(e.failure(), e);
             }
             // An API that does not answer is a fact; a guard decides what it means.
-            return ApiFacts.NONE.toBuilder().problem(e.failure().sentence()).build();
+            var down = ApiFacts.NONE.toBuilder().problem(e.failure().sentence()).build();
+            return request.kind().needs(Facts.SAFETY)
+                    ? down.with(observer.safety().withoutApi(holders))
+                    : down;
         }
     }
 
@@ -146,10 +146,9 @@ public final class LookActivitiesImpl implements LookActivities {
                 .filter(NodeFacts::ready)
                 .map(NodeFacts::name)
                 .toList();
-        // An install ends with a check of its own.
-        var tried = request.kind() == RunKind.INSTALL
-                ? List.<Symptom>of()
-                : observer.pods().observe(api, facts.nodes(), request);
+        var tried = request.kind().needs(Facts.PROBE_PODS)
+                ? observer.pods().observe(api, facts.nodes(), request)
+                : List.<Symptom>of();
         return AddonDrift.observe(api, facts, request, components, secrets).toBuilder()
                 .symptoms(Stream.concat(api.workloads().symptoms(ready).stream(), tried.stream())
                         .toList())
@@ -161,7 +160,7 @@ public final class LookActivitiesImpl implements LookActivities {
         try {
             var desired = new DesiredCluster(request.manifest(), components, request.files(), request.options());
             var view = ClusterView.of(desired, request.facts(), catalog);
-            return new Planner(catalog).plan(request.kind(), view);
+            return Planner.plan(request.kind(), view);
         } catch (OperatorException e) {
             throw FailureCodec.encode(e.failure(), e);
         }

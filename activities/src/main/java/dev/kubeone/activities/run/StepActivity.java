@@ -6,7 +6,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepInput;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.steps.hosts.HostFailures;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepServices;
@@ -50,14 +50,14 @@ public final class StepActivity implements DynamicActivity {
 
     /** What a script has begun on its host goes on there: it is left only while it changes nothing. */
     private static boolean mayStop(String type, ActivityProgress progress) {
-        return !(Sequences.step(type) instanceof ScriptStep script) || script.onlyLooks() || progress.scriptWaits();
+        return !(Operations.step(type) instanceof ScriptStep script) || script.onlyLooks() || progress.scriptWaits();
     }
 
     private StepResult run(String type, StepContext context, RunLogs.Log log) {
         try {
             var started = System.nanoTime();
             var result = timed(
-                    new ReconnectingStep(context, absences).run(Sequences.step(type)), System.nanoTime() - started);
+                    new ReconnectingStep(context, absences).run(Operations.step(type)), System.nanoTime() - started);
             log.line("done: " + result.message());
             return result;
         } catch (HostException e) {

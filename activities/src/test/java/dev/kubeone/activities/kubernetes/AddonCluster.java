@@ -21,15 +21,16 @@ import dev.kubeone.model.messages.StepInputBuilder;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
-import dev.kubeone.steps.addons.Components;
-import dev.kubeone.steps.feature.Features;
+import dev.kubeone.steps.addons.UserDataPruned;
+import dev.kubeone.steps.addons.objects.Components;
+import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.observe.AddonDrift;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.planning.DesiredCluster;
+import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.secrets.Secrets;
-import dev.kubeone.steps.sequence.Sequences;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepServices;
@@ -153,10 +154,7 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
                         .flatMap(feature -> feature.onCluster().stream())
                         .flatMap(step -> step.all(view).stream())
                         .toList(),
-                features.stream()
-                        .flatMap(feature -> feature.guards(RunKind.APPLY).stream())
-                        .flatMap(guard -> guard.warnings(view).stream())
-                        .toList());
+                new UserDataPruned().warnings(view));
     }
 
     /** Plans, runs the plan and checks that the next one is empty. Returns the messages of the steps. */
@@ -184,7 +182,7 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
                     .files(plan.wanted().files().named())
                     .source(ObjectSource.of(step, manifest, plan.wanted().files()))
                     .build();
-            messages.add(Sequences.step(step.name())
+            messages.add(Operations.step(step.name())
                     .run(new StepContext(input, services, progress))
                     .message());
         }

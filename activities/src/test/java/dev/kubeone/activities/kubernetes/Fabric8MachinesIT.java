@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
-import dev.kubeone.steps.kubernetes.MachineDeployment;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import dev.kubeone.steps.machines.Hints;
 import dev.kubeone.steps.machines.MachineRollout;
 import dev.kubeone.steps.machines.StuckMachines;

@@ -2,7 +2,7 @@ package dev.kubeone.activities.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.steps.kubernetes.Budget;
+import dev.kubeone.steps.kubernetes.pods.Budget;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;

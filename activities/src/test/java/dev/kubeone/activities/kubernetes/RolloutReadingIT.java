@@ -2,7 +2,7 @@ package dev.kubeone.activities.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.steps.kubernetes.Readiness;
+import dev.kubeone.steps.kubernetes.pods.Readiness;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;

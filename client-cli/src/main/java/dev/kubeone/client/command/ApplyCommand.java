@@ -31,6 +31,6 @@ final class ApplyCommand extends StartRunCommand {
 
     @Override
     RunOptions options() {
-        return RunOptions.NONE.withFix(fix.kinds("all")).withRemoveHosts(removeHosts);
+        return RunOptions.of(new RunKind.ApplyOptions(fix.kinds("all"), removeHosts));
     }
 }

@@ -1,6 +1,6 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.model.messages.ApproveEach;
+import dev.kubeone.model.plan.ApproveEach;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;

@@ -37,7 +37,7 @@ final class ReconcileCommand extends StartRunCommand {
 
     @Override
     RunOptions options() {
-        return RunOptions.NONE.withFix(fix.kinds("all"));
+        return RunOptions.of(new RunKind.ReconcileOptions(fix.kinds("all")));
     }
 
     @Override

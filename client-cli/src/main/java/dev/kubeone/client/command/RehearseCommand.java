@@ -72,7 +72,7 @@ final class RehearseCommand implements Callable<Integer> {
     public Integer call() {
         var wish = new RehearseDialogue.Wish(
                 upgrade ? RunKind.UPGRADE : RunKind.INSTALL,
-                RunOptions.NONE.withApproveEach(approveEach.each()),
+                RunOptions.of(new RunKind.UpgradeOptions(approveEach.each())),
                 version(),
                 startsAtMs(),
                 held);

@@ -33,6 +33,6 @@ final class StartResetCommand extends StartRunCommand {
 
     @Override
     RunOptions options() {
-        return RunOptions.NONE.withRemoveBinaries(removeBinaries).withKeepMachines(keepMachines);
+        return RunOptions.of(new RunKind.ResetOptions(removeBinaries, keepMachines));
     }
 }

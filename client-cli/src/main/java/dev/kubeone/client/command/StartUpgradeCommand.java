@@ -24,6 +24,6 @@ final class StartUpgradeCommand extends StartRunCommand {
 
     @Override
     RunOptions options() {
-        return RunOptions.NONE.withApproveEach(approveEach.each());
+        return RunOptions.of(new RunKind.UpgradeOptions(approveEach.each()));
     }
 }

@@ -10,7 +10,7 @@ final class ApprovalQuestion {
 
     /** What destroys a cluster asks for its name: a yes is typed too easily. */
     static boolean approved(Surroundings around, RunKind kind, String cluster) {
-        return kind == RunKind.RESET
+        return kind.confirmedByName()
                 ? Question.confirmed(around, "Type the cluster's name to let this plan destroy it: ", cluster)
                 : Question.confirmed(around, "Let this plan run on " + cluster + "? Only 'yes' is a yes: ", "yes");
     }

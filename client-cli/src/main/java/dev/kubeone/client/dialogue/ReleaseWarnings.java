@@ -11,9 +11,6 @@ public final class ReleaseWarnings {
     private ReleaseWarnings() {}
 
     public static List<String> of(RunKind kind, KubeOneCluster manifest, Clock clock) {
-        return switch (kind) {
-            case INSTALL, UPGRADE, APPLY -> ReleaseSupport.warnings(manifest, clock);
-            default -> List.of();
-        };
+        return kind.appliesManifest() ? ReleaseSupport.warnings(manifest, clock) : List.of();
     }
 }

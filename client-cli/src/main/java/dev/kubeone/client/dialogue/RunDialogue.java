@@ -42,14 +42,6 @@ public final class RunDialogue {
         this.detach = detach;
     }
 
-    private String look() {
-        return switch (kind) {
-            case INSTALL, APPLY -> "plan";
-            case RECONCILE -> "drift";
-            default -> "plan --" + kind.verb();
-        };
-    }
-
     /** Returns the exit code. */
     public int run(ManifestFile file, Server server) {
         return approved || screen.around().inputIsTerminal() ? carriedOut(file, server) : unasked(file, server);
@@ -90,7 +82,8 @@ public final class RunDialogue {
                 "ask for approval",
                 "",
                 "standard input is no terminal, so nobody can be asked, and nothing was changed",
-                "add -y to let the plan run without asking, or look first: kubeone-client " + look());
+                "add -y to let the plan run without asking, or look first: kubeone-client "
+                        + kind.names().planCommand());
     }
 
     private RunRequest request(ManifestFile file, boolean planOnly) {
@@ -109,7 +102,7 @@ public final class RunDialogue {
             return runs.start(kind, request);
         } catch (ClusterHeldException held) {
             var takeover = new Takeover(screen, server, runs, approved);
-            if (kind != RunKind.RESET
+            if (!kind.removesCluster()
                     || !takeover.take(held.holder(), request.manifest().name())) {
                 throw held;
             }

@@ -9,7 +9,6 @@ import dev.kubeone.client.text.Moments;
 import dev.kubeone.client.text.Table;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunRequest;
-import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.OutdatedSchedule;
 import java.util.ArrayList;
@@ -58,7 +57,7 @@ public final class ScheduleDialogue {
 
     private void afterRun(ScheduleView view, RunStatus run) {
         var manifest = view.manifest();
-        if (!manifest.outdated().isEmpty() && run.kind() == RunKind.RESET) {
+        if (!manifest.outdated().isEmpty() && run.kind().removesCluster()) {
             screen.say("The schedule of " + view.cluster() + " changes nothing until the next install. To remove it: "
                     + "kubeone-client schedule delete " + view.cluster());
         } else if (!manifest.outdated().isEmpty()) {

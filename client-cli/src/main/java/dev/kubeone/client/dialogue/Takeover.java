@@ -5,7 +5,6 @@ import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.messages.DecisionRequest;
-import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 
@@ -57,7 +56,7 @@ final class Takeover {
     }
 
     private static boolean resetThatGetsOn(RunStatus status) {
-        return status.kind() == RunKind.RESET && !status.state().waitsForPerson();
+        return status.kind().removesCluster() && !status.state().waitsForPerson();
     }
 
     private static String question() {

@@ -7,6 +7,8 @@ import dev.kubeone.model.manifest.writing.ManifestWriter;
 import dev.kubeone.model.messages.RunRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -49,7 +51,12 @@ public record UnsignedRequest(
         var fix = options.fix().stream().map(Enum::name).collect(Collectors.joining(","));
         return (fix.isEmpty() ? "" : ", --fix " + fix)
                 + (options.removeHosts() ? ", --remove-hosts" : "")
-                + (options.removeBinaries() ? ", --remove-binaries" : "");
+                + options.own().entrySet().stream().map(UnsignedRequest::flag).collect(Collectors.joining());
+    }
+
+    private static String flag(Map.Entry<String, Object> option) {
+        return ", --" + option.getKey().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT)
+                + (option.getValue() instanceof Boolean ? "" : " " + option.getValue());
     }
 
     private static String host(HostConfig host) {

@@ -2,7 +2,6 @@ package dev.kubeone.client.text;
 
 import dev.kubeone.client.console.Ink;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
@@ -57,7 +56,7 @@ public final class EndText {
         var usable = status.state() == RunState.DONE
                 || status.state() == RunState.NOTHING_TO_DO
                 || status.state() == RunState.DONE_IN_PART;
-        return usable && status.kind() != RunKind.RESET
+        return usable && !status.kind().removesCluster()
                 ? List.of("next:  kubeone-client kubeconfig " + status.cluster() + " -o kubeconfig && "
                         + "kubectl --kubeconfig kubeconfig get nodes")
                 : List.of();

@@ -108,7 +108,7 @@ public final class PlanText {
     }
 
     private List<String> host(String host, List<PlannedStep> steps) {
-        if (steps.isEmpty() && plan.kind() == RunKind.RECONCILE) {
+        if (steps.isEmpty() && plan.kind().repairsDrift()) {
             return List.of(); // of a host that was reconciled only what is not right is of interest
         }
         var lines = new ArrayList<String>();
@@ -186,7 +186,7 @@ public final class PlanText {
     }
 
     private boolean resets() {
-        return plan.kind() == RunKind.RESET;
+        return plan.kind().removesCluster();
     }
 
     private String summary() {

@@ -11,7 +11,7 @@ import dev.kubeone.helm.HelmTemplates;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.addons.objects.Components;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

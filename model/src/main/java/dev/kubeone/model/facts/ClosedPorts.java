@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 /**
  * What came of trying the connections between hosts that a cluster needs.
  *
- * @param byHost by the display name of the host that is not reached: things of the kind {@link Foreign.Kind#CLOSED}
+ * @param byHost by the display name of the host that is not reached: facts of the firewall check
  */
-public record ClosedPorts(Map<String, List<Foreign>> byHost) {
+public record ClosedPorts(Map<String, List<CheckFact>> byHost) {
     public static final ClosedPorts NONE = new ClosedPorts(Map.of());
 
     public ClosedPorts {
@@ -22,8 +22,8 @@ public record ClosedPorts(Map<String, List<Foreign>> byHost) {
         return hosts.stream()
                 .map(host -> byHost.containsKey(host.host())
                         ? host.toBuilder()
-                                .foreign(Stream.concat(
-                                                host.foreign().stream(),
+                                .checks(Stream.concat(
+                                                host.checks().stream(),
                                                 byHost.getOrDefault(host.host(), List.of()).stream())
                                         .toList())
                                 .build()

@@ -1,5 +1,6 @@
 package dev.kubeone.model.facts;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import dev.kubeone.model.failure.Failure;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param unreachableSources base URLs that the host needs and cannot reach
  * @param components what runs as static pods, and until when its certificates hold
  * @param record how files of Kubernetes compare with what is on record
- * @param foreign what is on the host already, is not ours and matters to a node
+ * @param checks what the collectors of host checks reported
  */
 @RecordBuilder
 public record HostFacts(
@@ -36,14 +37,14 @@ public record HostFacts(
         List<String> unreachableSources,
         ComponentFacts components,
         RecordFacts record,
-        List<Foreign> foreign) {
+        @JsonAlias("foreign") List<CheckFact> checks) {
     public HostFacts {
         files = Collections.unmodifiableMap(new TreeMap<>(files));
         unreachableSources = List.copyOf(unreachableSources);
         // Facts of older histories have none.
         components = components == null ? ComponentFacts.NONE : components;
         record = record == null ? RecordFacts.NONE : record;
-        foreign = foreign == null ? List.of() : List.copyOf(foreign);
+        checks = checks == null ? List.of() : List.copyOf(checks);
     }
 
     public static HostFacts unreachable(String host, Failure why) {
@@ -73,11 +74,6 @@ public record HostFacts(
     /** Why nothing could be seen of a host that is not {@link #reachable}. */
     public Failure silence() {
         return Objects.requireNonNull(unreachable, () -> host + " was seen");
-    }
-
-    /** What of a kind is on the host and not ours. */
-    public List<Foreign> foreign(Foreign.Kind kind) {
-        return foreign.stream().filter(found -> found.kind() == kind).toList();
     }
 
     /**

@@ -1,72 +1,75 @@
 package dev.kubeone.model.messages;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.model.plan.ApproveEach;
 import dev.kubeone.model.plan.DriftKind;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What an operator may ask of a run besides its manifest. Each kind of run knows its own options and leaves the others
- * alone; one that a history does not know yet stands at what a run without it does.
+ * The options of a request, as one flat JSON object. Each operation has its own record of them in {@code RunKind}. Those
+ * that code shared by several operations reads are components here. A missing option is off.
  *
- * @param removeBinaries of a reset: whether packages, programs and repositories go too
- * @param fix of a reconcile: the kinds of drift that it brings back; it only reports the others
- * @param approveEach before what the run waits for a person once its plan is approved
- * @param removeHosts of an apply: whether nodes that belong to no host of the manifest leave the cluster, and their
- *     hosts are reset
- * @param reportUntilMs of a schedule that fires outside the maintenance windows: when the next one opens, in epoch
- *     milliseconds; nothing is brought back before. Else 0
- * @param allDifferences of a plan: whether it tells every field of objects that differs, and not only the first ones
- * @param keepMachines of a reset: whether machines of MachineDeployments stay at their provider
+ * @param fix the kinds of drift to repair; the others are only reported
+ * @param approveEach where the run waits for another approval
+ * @param removeHosts whether nodes that are not in the manifest are removed and their hosts reset
+ * @param reportUntilMs for a schedule that fires outside its maintenance windows, when the next one opens; otherwise 0
+ * @param allDifferences whether a plan lists every field that differs, not only the first ones
+ * @param own all other options, which only their operation reads
  */
 @RecordBuilder
 public record RunOptions(
-        boolean removeBinaries,
         Set<DriftKind> fix,
         List<ApproveEach> approveEach,
         boolean removeHosts,
         long reportUntilMs,
         boolean allDifferences,
-        boolean keepMachines) {
-    public static final RunOptions NONE = new RunOptions(false, new TreeSet<>(), List.of(), false, 0, false, false);
+        @JsonAnyGetter @JsonAnySetter Map<String, Object> own) {
+    public static final RunOptions NONE = new RunOptions(Set.of(), List.of(), false, 0, false, Map.of());
+
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
 
     public RunOptions {
         approveEach = approveEach == null ? List.of() : List.copyOf(approveEach);
         fix = Collections.unmodifiableSet(fix == null ? new TreeSet<>() : new TreeSet<>(fix));
+        var set = new TreeMap<String, Object>(own == null ? Map.of() : own);
+        set.values().removeIf(Boolean.FALSE::equals);
+        own = Collections.unmodifiableMap(set);
     }
 
-    public RunOptions withRemoveBinaries(boolean asked) {
-        return with().removeBinaries(asked).build();
+    /** From the options record of an operation. */
+    public static RunOptions of(Record options) {
+        return JSON.convertValue(options, RunOptions.class);
+    }
+
+    /** As the options record of an operation. */
+    public <T extends Record> T as(Class<T> type) {
+        return JSON.convertValue(this, type);
     }
 
     public RunOptions withFix(Set<DriftKind> kinds) {
-        return with().fix(kinds).build();
+        return RunOptionsBuilder.builder(this).fix(kinds).build();
     }
 
-    public RunOptions withApproveEach(List<ApproveEach> before) {
-        return with().approveEach(before).build();
+    public RunOptions withAllDifferences(boolean all) {
+        return RunOptionsBuilder.builder(this).allDifferences(all).build();
     }
 
-    public RunOptions withRemoveHosts(boolean asked) {
-        return with().removeHosts(asked).build();
-    }
-
-    public RunOptions withAllDifferences(boolean asked) {
-        return with().allDifferences(asked).build();
-    }
-
-    public RunOptions withKeepMachines(boolean asked) {
-        return with().keepMachines(asked).build();
-    }
-
-    /** Brings nothing back before a maintenance window opens. */
+    /** Repairs nothing until a maintenance window opens. */
     public RunOptions reportingUntil(long opensAtMs) {
-        return with().fix(new TreeSet<>()).reportUntilMs(opensAtMs).build();
-    }
-
-    private RunOptionsBuilder with() {
-        return RunOptionsBuilder.builder(this);
+        return RunOptionsBuilder.builder(this)
+                .fix(Set.of())
+                .reportUntilMs(opensAtMs)
+                .build();
     }
 }

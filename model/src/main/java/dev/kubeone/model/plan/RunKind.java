@@ -1,22 +1,182 @@
 package dev.kubeone.model.plan;
 
-/** What a run is for; picks the sequence that the plan is made from. */
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * The kinds of run, with everything that the client and the workflows need to know about them. No property has a default,
+ * and code asks for a property instead of comparing with a constant. Guards, sequence and completion rule are in the
+ * operation's package in the module {@code steps}.
+ */
 public enum RunKind {
-    INSTALL("install"),
-    UPGRADE("upgrade"),
-    RECONCILE("reconcile"),
-    RESET("reset"),
-    /** Whatever of install, upgrade and reconcile is needed; its plan is of one of these. */
-    APPLY("apply");
+    INSTALL(
+            new Names("install", "Install %s %s", "Plan %s %s", "plan"),
+            Effect.APPLIES_MANIFEST,
+            Role.OPERATOR,
+            Confirmation.YES,
+            Unreachable.AWAITED,
+            Facts.OBJECTS,
+            Facts.CONNECTIONS),
+    UPGRADE(
+            new Names("upgrade", "Upgrade %s to %s", "Plan to upgrade %s to %s", "plan --upgrade"),
+            Effect.APPLIES_MANIFEST,
+            Role.OPERATOR,
+            Confirmation.YES,
+            Unreachable.AWAITED,
+            Facts.OBJECTS,
+            Facts.PROBE_PODS,
+            Facts.SAFETY),
+    RECONCILE(
+            new Names("reconcile", "Reconcile %s %s", "Look for drift of %s %s", "drift"),
+            Effect.REPAIRS_DRIFT,
+            Role.OPERATOR,
+            Confirmation.YES,
+            Unreachable.AWAITED,
+            Facts.OBJECTS,
+            Facts.PROBE_PODS),
+    RESET(
+            new Names("reset", "Reset %s %s", "Plan to reset %s %s", "plan --reset"),
+            Effect.REMOVES_CLUSTER,
+            Role.ADMIN,
+            Confirmation.CLUSTER_NAME,
+            Unreachable.TOLERATED),
+    /** Whatever of install, upgrade and reconcile is needed; its plan has one of these kinds. */
+    APPLY(
+            new Names("apply", "Apply the manifest of %s %s", "Plan what is needed of %s %s", "plan"),
+            Effect.APPLIES_MANIFEST,
+            Role.OPERATOR,
+            Confirmation.YES,
+            Unreachable.AWAITED,
+            Facts.OBJECTS,
+            Facts.PROBE_PODS,
+            Facts.SAFETY,
+            Facts.CONNECTIONS,
+            Facts.LEAVING_HOSTS);
 
-    private final String verb;
+    /** The components of an options record are JSON fields of the request; see {@code RunOptions}. */
+    public record UpgradeOptions(List<ApproveEach> approveEach) {}
 
-    RunKind(String verb) {
-        this.verb = verb;
+    public record ReconcileOptions(Set<DriftKind> fix) {}
+
+    /**
+     * @param removeBinaries whether packages, binaries and repositories are removed too
+     * @param keepMachines whether the machines of MachineDeployments stay at their provider
+     */
+    public record ResetOptions(boolean removeBinaries, boolean keepMachines) {}
+
+    public record ApplyOptions(Set<DriftKind> fix, boolean removeHosts) {}
+
+    /**
+     * @param verb one lowercase word; also determines the workflow type and the operation's package
+     * @param title of a run in the Web UI, a format for the cluster's name and version
+     * @param planTitle the same for a run that only plans
+     * @param planCommand the CLI arguments that show the plan
+     */
+    public record Names(String verb, String title, String planTitle, String planCommand) {}
+
+    /** What a successful run has done to the cluster. */
+    public enum Effect {
+        /** The cluster matches the manifest, which also replaces that of the cluster's schedule. */
+        APPLIES_MANIFEST,
+        /** Selected drift is repaired, and the rest is reported and recorded. */
+        REPAIRS_DRIFT,
+        /** The cluster no longer exists. Such a run may cancel another run to get the lock. */
+        REMOVES_CLUSTER,
+        /** An action that does not depend on differences from the manifest, such as a restore. */
+        ONE_OFF
     }
 
-    /** The word an operator reads. */
+    /** Who may start the run, if the worker requires signed requests. */
+    public enum Role {
+        OPERATOR,
+        ADMIN
+    }
+
+    /** What the user types to approve the plan. */
+    public enum Confirmation {
+        YES,
+        CLUSTER_NAME
+    }
+
+    /** What the final observation does about a host that the run changed and that no longer responds. */
+    public enum Unreachable {
+        AWAITED,
+        TOLERATED
+    }
+
+    /** What is observed in addition to the hosts and the nodes. */
+    public enum Facts {
+        /** Differences of components, addons and MachineDeployments from the manifest. */
+        OBJECTS,
+        /** With {@link #OBJECTS}: whether a new pod works on each node. */
+        PROBE_PODS,
+        /** The state of etcd, read over SSH even if the API is down; disruption budgets, webhooks and deprecated APIs. */
+        SAFETY,
+        /** Whether hosts that are not nodes yet can connect to the others. */
+        CONNECTIONS,
+        /** Hosts of nodes that are not in the manifest, if the request removes them. */
+        LEAVING_HOSTS
+    }
+
+    @SuppressWarnings("ImmutableEnumChecker") // a record of strings
+    private final Names names;
+
+    private final Effect effect;
+    private final Role role;
+    private final Confirmation confirmation;
+    private final Unreachable unreachable;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
+    private final Set<Facts> facts;
+
+    RunKind(Names names, Effect effect, Role role, Confirmation confirmation, Unreachable unreachable, Facts... facts) {
+        this.names = names;
+        this.effect = effect;
+        this.role = role;
+        this.confirmation = confirmation;
+        this.unreachable = unreachable;
+        this.facts = Set.of(facts);
+    }
+
+    public Names names() {
+        return names;
+    }
+
     public String verb() {
-        return verb;
+        return names.verb();
+    }
+
+    /** The first part of the names of its workflow type and its operation class: "Install". */
+    public String typePrefix() {
+        return verb().substring(0, 1).toUpperCase(Locale.ROOT) + verb().substring(1);
+    }
+
+    public boolean appliesManifest() {
+        return effect == Effect.APPLIES_MANIFEST;
+    }
+
+    public boolean repairsDrift() {
+        return effect == Effect.REPAIRS_DRIFT;
+    }
+
+    public boolean removesCluster() {
+        return effect == Effect.REMOVES_CLUSTER;
+    }
+
+    public boolean needsAdmin() {
+        return role == Role.ADMIN;
+    }
+
+    public boolean confirmedByName() {
+        return confirmation == Confirmation.CLUSTER_NAME;
+    }
+
+    public boolean toleratesUnreachableHosts() {
+        return unreachable == Unreachable.TOLERATED;
+    }
+
+    public boolean needs(Facts wanted) {
+        return facts.contains(wanted);
     }
 }

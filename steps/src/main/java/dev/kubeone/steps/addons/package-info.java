@@ -1,4 +1,4 @@
-/** The addons of a cluster: what comes with the product, and what the operator keeps in a folder. */
+/** Steps and guards for components and addons. */
 @NullMarked
 package dev.kubeone.steps.addons;
 

@@ -1,7 +1,7 @@
 package dev.kubeone.steps.drain;
 
-import dev.kubeone.steps.kubernetes.Budget;
-import dev.kubeone.steps.kubernetes.NodePod;
+import dev.kubeone.steps.kubernetes.pods.Budget;
+import dev.kubeone.steps.kubernetes.pods.NodePod;
 import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.kubeone.steps.drain;
 
 import dev.kubeone.model.manifest.DrainPolicy;
 import dev.kubeone.model.manifest.DrainPolicy.Pods;
-import dev.kubeone.steps.kubernetes.NodePod;
-import dev.kubeone.steps.kubernetes.Probes;
+import dev.kubeone.steps.kubernetes.pods.NodePod;
+import dev.kubeone.steps.kubernetes.pods.Probes;
 import java.util.ArrayList;
 import java.util.List;
 

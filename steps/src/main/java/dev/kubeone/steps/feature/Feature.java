@@ -3,8 +3,6 @@ package dev.kubeone.steps.feature;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
-import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.guards.Guard;
 import dev.kubeone.steps.step.ClusterStep;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,43 +13,56 @@ import java.util.stream.Stream;
  *
  * <p>Obligations: every file that a step of it compares stands in {@link #files}, else the step never becomes right.
  */
-public interface Feature {
-    /** The field's word for it: "containerd", "api-server". */
-    String name();
+public abstract class Feature {
+    private final String name;
+    private final DriftKind drift;
+    private final String gives;
 
-    /** What it gives the cluster, in one sentence. */
-    String gives();
+    /**
+     * @param name "containerd", "api-server"
+     * @param drift the kind of drift that a running cluster has if one of the feature's steps is needed
+     * @param gives what it gives the cluster, in one sentence
+     */
+    protected Feature(String name, DriftKind drift, String gives) {
+        this.name = name;
+        this.drift = drift;
+        this.gives = gives;
+    }
 
-    /** In which respect a cluster has drifted where one of its steps is needed. */
-    DriftKind drift();
+    public String name() {
+        return name;
+    }
+
+    public DriftKind drift() {
+        return drift;
+    }
+
+    public String gives() {
+        return gives;
+    }
 
     /** Its steps on hosts, in the order in which they have their turn within a phase. */
-    default List<OnHost> onHosts() {
+    public List<OnHost> onHosts() {
         return List.of();
     }
 
     /** Its steps on the cluster as a whole. */
-    default List<ClusterStep<?>> onCluster() {
+    public List<ClusterStep<?>> onCluster() {
         return List.of();
     }
 
     /** Its steps on machines that the cluster makes itself, one of each for a MachineDeployment. */
-    default List<ClusterStep<?>> onMachines() {
+    public List<ClusterStep<?>> onMachines() {
         return List.of();
     }
 
     /** Paths of all files on hosts that its steps compare or take away, whatever the host's family. */
-    default Stream<String> files(KubeOneCluster manifest, OsCatalog catalog) {
+    public Stream<String> files(KubeOneCluster manifest, OsCatalog catalog) {
         return Stream.of();
     }
 
     /** URLs that hosts must reach for it, one for each place that software comes from. */
-    default Stream<String> sources(KubeOneCluster manifest) {
+    public Stream<String> sources(KubeOneCluster manifest) {
         return Stream.of();
-    }
-
-    /** What must hold before a run of this kind may touch it. */
-    default List<Guard> guards(RunKind kind) {
-        return List.of();
     }
 }

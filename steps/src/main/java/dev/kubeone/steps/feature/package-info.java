@@ -1,7 +1,4 @@
-/**
- * Features: what a cluster has because its manifest says so. Each is the one place that knows its steps, files, sources,
- * guards and kind of drift; sequences, observers and lists are read from them.
- */
+/** The contract of features: what a cluster has because of its manifest. */
 @NullMarked
 package dev.kubeone.steps.feature;
 

@@ -1,6 +1,11 @@
 package dev.kubeone.steps.kubernetes;
 
 import dev.kubeone.model.facts.ApiFacts;
+import dev.kubeone.steps.kubernetes.machines.Machines;
+import dev.kubeone.steps.kubernetes.pods.Drains;
+import dev.kubeone.steps.kubernetes.pods.GateJobs;
+import dev.kubeone.steps.kubernetes.pods.Probes;
+import dev.kubeone.steps.kubernetes.pods.Workloads;
 
 /**
  * A cluster's API as far as the product needs it, by what is asked. Every method of its parts throws {@code

@@ -1,10 +1,10 @@
 package dev.kubeone.steps.machines;
 
-import dev.kubeone.steps.kubernetes.Budget;
 import dev.kubeone.steps.kubernetes.ClusterApi;
-import dev.kubeone.steps.kubernetes.Machine;
-import dev.kubeone.steps.kubernetes.MachineDeployment;
-import dev.kubeone.steps.kubernetes.NodePod;
+import dev.kubeone.steps.kubernetes.machines.Machine;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
+import dev.kubeone.steps.kubernetes.pods.Budget;
+import dev.kubeone.steps.kubernetes.pods.NodePod;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -5,9 +5,9 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.MachinesAnswer;
 import dev.kubeone.model.messages.MachinesAnswer.Deployment;
 import dev.kubeone.model.messages.MachinesRequest;
-import dev.kubeone.steps.kubernetes.Machine;
-import dev.kubeone.steps.kubernetes.MachineDeployment;
-import dev.kubeone.steps.kubernetes.Machines;
+import dev.kubeone.steps.kubernetes.machines.Machine;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
+import dev.kubeone.steps.kubernetes.machines.Machines;
 
 /** What people ask of machines beside the manifest. */
 public final class MachineCommands {

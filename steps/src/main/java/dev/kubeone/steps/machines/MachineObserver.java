@@ -7,7 +7,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.kubernetes.ClusterApi;
-import dev.kubeone.steps.kubernetes.MachineDeployment;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import dev.kubeone.steps.secrets.Secrets;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.kubeone.steps.machines;
 
-import dev.kubeone.steps.kubernetes.Machine;
-import dev.kubeone.steps.kubernetes.MachineDeployment;
+import dev.kubeone.steps.kubernetes.machines.Machine;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import java.util.List;
 import java.util.Optional;
 

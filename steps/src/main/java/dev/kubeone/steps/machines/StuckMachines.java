@@ -1,8 +1,8 @@
 package dev.kubeone.steps.machines;
 
-import dev.kubeone.steps.kubernetes.Machine;
-import dev.kubeone.steps.kubernetes.Machine.MachineNode;
-import dev.kubeone.steps.kubernetes.MachineDeployment;
+import dev.kubeone.steps.kubernetes.machines.Machine;
+import dev.kubeone.steps.kubernetes.machines.Machine.MachineNode;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;

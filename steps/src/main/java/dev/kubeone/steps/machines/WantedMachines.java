@@ -11,7 +11,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.machines.MachineDeployments;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.secret.SecretRef;
-import dev.kubeone.steps.kubernetes.MachineDeployment;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.secrets.SecretsInValues;
 import java.util.ArrayList;

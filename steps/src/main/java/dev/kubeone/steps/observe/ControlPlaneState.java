@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.model.facts.SafetyFacts.ApiUse;
 import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
 import dev.kubeone.model.facts.SafetyFacts.Probe;
-import dev.kubeone.steps.kubernetes.EtcdAnswers;
+import dev.kubeone.steps.etcd.EtcdAnswers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;

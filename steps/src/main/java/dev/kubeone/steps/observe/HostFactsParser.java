@@ -1,7 +1,7 @@
 package dev.kubeone.steps.observe;
 
+import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ComponentFacts;
-import dev.kubeone.model.facts.Foreign;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.facts.HostFacts.Machine;
@@ -9,6 +9,7 @@ import dev.kubeone.model.facts.HostFacts.Os;
 import dev.kubeone.model.facts.HostFacts.Software;
 import dev.kubeone.model.facts.RecordFacts;
 import dev.kubeone.model.facts.RecordFacts.FileDrift;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the {@code key=value} lines of the observing script; a key may come more than once. */
-final class HostFactsParser {
+public final class HostFactsParser {
+    private static final String CHECK = "check.";
+
     private final Map<String, List<String>> values;
 
     private HostFactsParser(String output) {
@@ -28,7 +31,7 @@ final class HostFactsParser {
     }
 
     /** @param askedMs, answeredMs this machine's clock before and after; the host's is compared with the middle */
-    static HostFacts parse(String host, String output, long askedMs, long answeredMs) {
+    public static HostFacts parse(String host, String output, long askedMs, long answeredMs) {
         var parser = new HostFactsParser(output);
         return new HostFacts(
                 host,
@@ -41,7 +44,7 @@ final class HostFactsParser {
                 parser.all("unreachable"),
                 parser.components(),
                 parser.record(),
-                parser.foreign());
+                parser.checks());
     }
 
     private Os os() {
@@ -134,12 +137,19 @@ final class HostFactsParser {
                 all("record.drift").stream().map(HostFactsParser::drift).toList());
     }
 
-    private List<Foreign> foreign() {
-        return all("foreign").stream()
-                .map(line -> line.split("\\|", 3))
-                .map(parts -> new Foreign(Foreign.Kind.valueOf(parts[0]), parts[1], parts[2]))
-                .distinct()
-                .toList();
+    /** Sorted by check: collectors finish in any order, and a plan's digest must not depend on that. */
+    private List<CheckFact> checks() {
+        var facts = new ArrayList<CheckFact>();
+        values.forEach((key, lines) -> {
+            if (key.startsWith(CHECK)) {
+                lines.stream()
+                        .distinct()
+                        .map(line -> List.of(line.split("\t", -1)))
+                        .forEach(parts -> facts.add(new CheckFact(
+                                key.substring(CHECK.length()) + "." + parts.get(0), parts.subList(1, parts.size()))));
+            }
+        });
+        return facts;
     }
 
     private static FileDrift drift(String line) {

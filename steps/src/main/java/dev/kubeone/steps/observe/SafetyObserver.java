@@ -12,10 +12,10 @@ import dev.kubeone.model.manifest.DrainPolicy;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.steps.drain.Drain;
 import dev.kubeone.steps.hosts.HostAddresses;
-import dev.kubeone.steps.kubernetes.Budget;
+import dev.kubeone.steps.kubeadm.KubeadmSettings;
 import dev.kubeone.steps.kubernetes.ClusterApi;
-import dev.kubeone.steps.kubernetes.Workload;
-import dev.kubeone.steps.render.KubeadmSettings;
+import dev.kubeone.steps.kubernetes.pods.Budget;
+import dev.kubeone.steps.kubernetes.pods.Workload;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.ScriptReport;
 import dev.kubeone.steps.step.SideBySide;
@@ -65,6 +65,12 @@ public final class SafetyObserver {
                 forbidden(api, nodes, drain));
     }
 
+    /** Only the state of etcd, which needs nothing but SSH. */
+    public SafetyFacts withoutApi(List<HostConfig> controlPlanes) {
+        var etcd = states(controlPlanes).stream().map(ControlPlaneState::etcd).toList();
+        return new SafetyFacts(List.of(), List.of(), List.of(), etcd, List.of(), List.of(), List.of(), "", Map.of());
+    }
+
     private static Map<String, List<String>> forbidden(ClusterApi api, List<NodeFacts> nodes, DrainPolicy policy) {
         var found = new TreeMap<String, List<String>>();
         for (var node : nodes) {
@@ -91,8 +97,8 @@ public final class SafetyObserver {
     }
 
     private ControlPlaneState state(HostConfig host) {
-        var script = Script.file("kubernetes/control-plane-state.sh")
-                .with("kubernetes/etcd.sh", "kubernetes/etcd-store.sh")
+        var script = Script.file("observe/control-plane-state.sh")
+                .with("etcd/etcd.sh", "etcd/etcd-store.sh")
                 .text();
         try {
             var result = hosts.session(HostAddresses.of(host))

@@ -12,7 +12,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** The digest of a plan: equal for plans that do the same. */
-final class PlanDigest {
+public final class PlanDigest {
     private static final JsonMapper CANONICAL = JsonMapper.builder()
             .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
@@ -21,7 +21,7 @@ final class PlanDigest {
     private PlanDigest() {}
 
     /** Twelve hex digits: enough to tell plans apart, short enough to read aloud. */
-    static String of(Plan plan) {
+    public static String of(Plan plan) {
         try {
             ObjectNode content = CANONICAL.valueToTree(plan);
             content.remove("findings"); // what is left as it is changes nothing of what is done

@@ -1,4 +1,4 @@
-/** Makes the plan of a run from a cluster's view: what is needed, whether guards hold, and in which order. */
+/** What planning works with: views of the cluster, guards and problems. */
 @NullMarked
 package dev.kubeone.steps.plan;
 

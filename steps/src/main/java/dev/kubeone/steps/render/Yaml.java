@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads YAML, and writes maps as its documents, in the order they were filled; empty values are left out. */
-final class Yaml {
+public final class Yaml {
     private static final YAMLMapper MAPPER = YAMLMapper.builder()
             .disable(YAMLGenerator.Feature.SPLIT_LINES)
             .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
@@ -20,7 +20,7 @@ final class Yaml {
 
     private Yaml() {}
 
-    static String documents(List<Map<String, Object>> documents) {
+    public static String documents(List<Map<String, Object>> documents) {
         var text = new StringBuilder();
         for (var document : documents) {
             try {
@@ -33,7 +33,7 @@ final class Yaml {
     }
 
     /** @throws IllegalArgumentException if it is no YAML */
-    static JsonNode read(String text) {
+    public static JsonNode read(String text) {
         try {
             return MAPPER.readTree(text);
         } catch (JsonProcessingException e) {
@@ -41,12 +41,12 @@ final class Yaml {
         }
     }
 
-    static Fields fields() {
+    public static Fields fields() {
         return new Fields();
     }
 
     /** {@code name, value} pairs as kubeadm's v1beta4 wants arguments, in the order of their names. */
-    static List<Map<String, String>> arguments(Map<String, String> arguments) {
+    public static List<Map<String, String>> arguments(Map<String, String> arguments) {
         var list = new ArrayList<Map<String, String>>();
         for (var entry : new java.util.TreeMap<>(arguments).entrySet()) {
             var argument = new LinkedHashMap<String, String>();
@@ -58,11 +58,11 @@ final class Yaml {
     }
 
     /** A mapping under construction. */
-    static final class Fields {
+    public static final class Fields {
         private final Map<String, Object> map = new LinkedHashMap<>();
 
         /** Leaves out null, empty texts, empty lists and empty maps. */
-        Fields put(String key, @Nullable Object value) {
+        public Fields put(String key, @Nullable Object value) {
             var empty = value == null
                     || "".equals(value)
                     || (value instanceof List<?> list && list.isEmpty())
@@ -74,12 +74,12 @@ final class Yaml {
         }
 
         /** Keeps the value even if it is empty: an empty list of taints means "none", not "the default". */
-        Fields keep(String key, Object value) {
+        public Fields keep(String key, Object value) {
             map.put(key, value);
             return this;
         }
 
-        Map<String, Object> map() {
+        public Map<String, Object> map() {
             return map;
         }
     }

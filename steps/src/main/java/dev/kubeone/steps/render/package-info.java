@@ -1,4 +1,4 @@
-/** Files for hosts, rendered from the manifest: the same bytes for the same input. */
+/** Helpers for rendering YAML. */
 @NullMarked
 package dev.kubeone.steps.render;
 

@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 
 /**
  * What an OS family puts in front of the script for any host: its data as variables, its functions, and its own script
- * for a step. Each has a name like that of a file: {@code os/debian/InstallContainerd.sh}.
+ * for a step. Each has a name like that of a file: {@code family/debian/InstallContainerd.sh}.
  */
 final class FamilyScripts {
-    private static final String FAMILIES = "os/";
-    private static final String CHOSEN = "os/chosen-on-host/";
+    private static final String FAMILIES = "family/";
+    private static final String CHOSEN = "family/chosen-on-host/";
     private static final String DATA = "data";
     private static final String FUNCTIONS = "functions";
 
@@ -109,7 +109,7 @@ final class FamilyScripts {
                 + values.orElse(List.of()).stream().map(FamilyScripts::quoted).collect(Collectors.joining(" ")) + ")";
     }
 
-    private static String quoted(String value) {
+    static String quoted(String value) {
         return "'" + value.replace("'", "'\\''") + "'";
     }
 }

@@ -6,43 +6,47 @@ import java.util.stream.Stream;
 
 /**
  * The script of a job, put together from files of the product: the prelude, files of functions, then what is run, in this
- * order. {@code Script.of("KubeadmInit").with("kubernetes/encryption.sh")}.
+ * order. {@code Script.of(KubeadmInit.class).with("encryption/encryption.sh")}.
  *
  * @param functions files whose functions the others use
  * @param files what is run
  */
 public record Script(List<String> functions, List<String> files) {
-    private static final String PRELUDE = "prelude.sh";
-    private static final String ANY = "any";
+    private static final String PRELUDE = "scripts/prelude.sh";
 
     public Script {
         functions = List.copyOf(functions);
         files = List.copyOf(files);
     }
 
-    /** What a step does on any host. */
-    public static Script of(String step) {
-        return file(step + "/" + ANY + ".sh");
+    /** The step's script for any host: {@code <Step>.sh} in the directory of its class. */
+    public static Script of(Class<?> step) {
+        return file(directory(step) + step.getSimpleName() + ".sh");
     }
 
-    /** What a step does on any host, with what its family says of it: the host itself finds out which that is. */
-    public static Script onAnyFamily(String step) {
-        return of(step).knowing(step);
+    /** The same, preceded by the script of whichever OS family the host detects. */
+    public static Script onAnyFamily(Class<?> step) {
+        return of(step).knowing(step.getSimpleName());
     }
 
     /**
-     * What a step does on hosts of a variant: the variant's file, then the one for any host. That of a family lies in the
-     * family's folder of the catalog; the family's data and functions come before it.
+     * The variant's script followed by the one for any host; one of them may be missing. An OS family's script is in the
+     * catalog and is preceded by the family's data and functions. Other variants are named {@code <Step>.<variant>.sh}.
      *
-     * @param variant an OS family or a way to install; one of the two files may be missing, not both
+     * @param variant an OS family or an installation method
      */
-    public static Script of(String step, String variant) {
-        var own = step + "/" + variant + ".sh";
-        var files = Stream.of(FamilyScripts.own(variant, step), own, step + "/" + ANY + ".sh")
-                .distinct()
+    public static Script of(Class<?> step, String variant) {
+        var name = directory(step) + step.getSimpleName();
+        var own = name + "." + variant + ".sh";
+        var files = Stream.of(FamilyScripts.own(variant, step.getSimpleName()), own, name + ".sh")
                 .filter(ScriptFiles::exists)
                 .toList();
         return new Script(FamilyScripts.before(variant), files.isEmpty() ? List.of(own) : files);
+    }
+
+    /** The directory of a class, as a prefix for the paths that this class accepts: {@code etcd/}. */
+    public static String directory(Class<?> type) {
+        return (type.getPackageName().replace('.', '/') + "/").substring(ScriptFiles.ROOT.length());
     }
 
     /** One file. */
@@ -80,6 +84,11 @@ public record Script(List<String> functions, List<String> files) {
         return Stream.concat(functions.stream(), files.stream())
                 .map(ScriptFiles::text)
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** {@link #withoutPrelude} as one shell word. */
+    public String quoted() {
+        return FamilyScripts.quoted(withoutPrelude());
     }
 
     private static List<String> joined(List<String> some, List<String> others) {

@@ -9,15 +9,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Collectors;
 
-/** Files under scripts/, and of families: parts of scripts, and texts that scripts write. */
+/** Reads scripts and templates from the packages of this module and from the OS families of the catalog. */
 public final class ScriptFiles {
+    static final String ROOT = "dev/kubeone/steps/";
+
     private static final ConcurrentMap<String, Optional<String>> CACHE = new ConcurrentHashMap<>();
 
     private ScriptFiles() {}
 
     /** One file without its header. */
     public static String text(String path) {
-        return read(path).orElseThrow(() -> new IllegalStateException("no resource scripts/" + path));
+        return read(path).orElseThrow(() -> new IllegalStateException("no resource " + ROOT + path));
     }
 
     static boolean exists(String path) {
@@ -26,7 +28,7 @@ public final class ScriptFiles {
 
     private static Optional<String> read(String path) {
         return CACHE.computeIfAbsent(
-                path, name -> FamilyScripts.has(name) ? FamilyScripts.text(name) : load("/scripts/" + name));
+                path, name -> FamilyScripts.has(name) ? FamilyScripts.text(name) : load("/" + ROOT + name));
     }
 
     private static Optional<String> load(String path) {

@@ -1,21 +1,27 @@
 package dev.kubeone.steps.sequence;
 
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.guards.EtcdHealthy;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.planning.HostView;
+import dev.kubeone.steps.etcd.EtcdHealthy;
+import dev.kubeone.steps.index.HostChecks;
+import dev.kubeone.steps.nodes.MovedNodes;
+import dev.kubeone.steps.nodes.NodesReady;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.services.ServicesCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What is not right and is for a person to decide, with what would be safe. */
-final class ClusterFindings {
+public final class ClusterFindings {
     /** Taints that the node controller sets by what a kubelet says of its host. */
     private static final Pattern PRESSURE = Pattern.compile("node\\.kubernetes\\.io/(disk|memory|pid)-pressure");
 
@@ -28,7 +34,7 @@ final class ClusterFindings {
         this.leaving = new LeavingHosts(view);
     }
 
-    static List<Finding> of(ClusterView view) {
+    public static List<Finding> of(ClusterView view) {
         var cluster = new ClusterFindings(view);
         view.hosts().forEach(cluster::host);
         if (view.facts().api().reachable()) {
@@ -68,9 +74,25 @@ final class ClusterFindings {
                             .orElse("the host is in the manifest and no node of the cluster"),
                     "kubeone-client apply lets it join");
         }
-        new HostFindings(view, host)
-                .all()
-                .forEach(told -> found(told.id(), told.kind(), host.name(), told.sentence(), told.next()));
+        HostChecks.ALL.forEach(
+                check -> check.findings(view, host, (id, problem) -> found(id, check.drift(), host, problem)));
+        facts.checks().stream()
+                .filter(fact -> fact.is(CheckFact.UNKNOWN) || fact.is(CheckFact.INCOMPLETE))
+                .forEach(fact -> found(
+                        "unchecked/" + fact.value(0).replaceAll("\\W+", "-"),
+                        DriftKind.system,
+                        host,
+                        Problem.unknown(fact.value(0), fact.value(1))));
+        if (host.ready() && ServicesCheck.SERVICES.of(host).dnsPacketsLost().isPresent()) {
+            host.previousAddresses()
+                    .ifPresent(known -> found(
+                            "address",
+                            DriftKind.nodes,
+                            host.name(),
+                            "its pods are not reached: its node has the address " + known + ", and the host has "
+                                    + host.config().privateAddress(),
+                            MovedNodes.CURE));
+        }
     }
 
     private void node(HostView host) {
@@ -86,7 +108,7 @@ final class ClusterFindings {
                         "give the host back its name, then kubeone-client apply registers the node again");
             }
         } else if (!host.node().ready()) {
-            found(Finding.NOT_READY, DriftKind.nodes, host.name(), host.notReady(), host.whereToSee());
+            found(Finding.NOT_READY, DriftKind.nodes, host, NodesReady.why(host));
         } else {
             host.node().taints().stream()
                     .map(taint -> PRESSURE.matcher(taint.key()))
@@ -123,13 +145,17 @@ final class ClusterFindings {
                     DriftKind.nodes,
                     PlannedStep.CLUSTER,
                     "node " + node.name() + " is of no host in the manifest"
-                            + why.get().sentence(),
+                            + why.get().why(),
                     why.get().next());
         }
     }
 
     private void symptom(Symptom symptom) {
         found(symptom.id(), DriftKind.system, PlannedStep.CLUSTER, symptom.what(), symptom.next());
+    }
+
+    private void found(String what, DriftKind kind, HostView host, Problem problem) {
+        found(what, kind, host.name(), problem.why(), problem.next());
     }
 
     private void found(String what, DriftKind kind, String host, String sentence, String next) {

@@ -2,29 +2,31 @@ package dev.kubeone.steps.sequence;
 
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
-import dev.kubeone.steps.addons.ObjectSet;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.planning.HostView;
-import dev.kubeone.steps.work.ApplyAddons;
-import dev.kubeone.steps.work.CheckNetworkPolicy;
-import dev.kubeone.steps.work.CheckReadiness;
+import dev.kubeone.steps.addons.ApplyAddons;
+import dev.kubeone.steps.addons.CheckReadiness;
+import dev.kubeone.steps.addons.objects.ObjectSet;
+import dev.kubeone.steps.network.CheckNetworkPolicy;
+import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.OwnSteps;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 import java.util.Optional;
 
 /** The gates that follow deployed components. They come last, because pods may need the nodes that a run adds. */
-final class ComponentChecks {
+public final class ComponentChecks {
     private static final String ADDONS = ApplyAddons.beforeReleases().name();
 
     private final CheckReadiness readiness;
     private final CheckNetworkPolicy policy;
 
-    ComponentChecks(OwnSteps own) {
+    public ComponentChecks(OwnSteps own) {
         readiness = own.add(new CheckReadiness());
         policy = own.add(new CheckNetworkPolicy());
     }
 
     /** For an install, which may finish what an earlier one deployed. */
-    Optional<PlannedStep> all(ClusterView view) {
+    public Optional<PlannedStep> all(ClusterView view) {
         return readiness.needed(view);
     }
 
@@ -33,7 +35,7 @@ final class ComponentChecks {
      *
      * @param joined hosts that the outline adds to the cluster
      */
-    void deployed(ClusterView view, OutlineBuilder outline, List<HostView> joined) {
+    public void deployed(ClusterView view, OutlineBuilder outline, List<HostView> joined) {
         var network = CheckNetworkPolicy.enforcer(view);
         var everywhere = network.filter(set -> deploys(outline, set)).isPresent();
         outline.stage("Check the deployed components")
@@ -51,7 +53,7 @@ final class ComponentChecks {
                         .toList());
     }
 
-    void policies(OutlineBuilder outline, List<HostView> hosts) {
+    public void policies(OutlineBuilder outline, List<HostView> hosts) {
         outline.stage("Check network policies").eachHost(hosts, List.of(policy)).end();
     }
 

@@ -3,14 +3,15 @@ package dev.kubeone.steps.sequence;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.feature.Feature;
-import dev.kubeone.steps.feature.Features;
 import dev.kubeone.steps.feature.Phase;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.planning.HostView;
+import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.HostStep;
-import dev.kubeone.steps.work.CheckControlPlane;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ import java.util.Optional;
  * What nodes and the cluster lack of what the manifest wants: brought back where that is asked for, a finding otherwise.
  * One host after the other, control planes first, so that nothing is ever down twice.
  */
-final class Drift {
+public final class Drift {
     /** In the order in which they are carried out on a host. */
     private static final List<Phase> ON_HOSTS =
             List.of(Phase.PREPARE, Phase.RESTORE, Phase.CONTROL_PLANE, Phase.MEMBER);
@@ -32,14 +33,14 @@ final class Drift {
      * @param view the picture before this part of the plan
      * @param moved whether an earlier part has moved control planes, and planned gates behind each
      */
-    Drift(CheckControlPlane gate, ClusterView view, OutlineBuilder outline, boolean moved) {
+    public Drift(CheckControlPlane gate, ClusterView view, OutlineBuilder outline, boolean moved) {
         this.gate = gate;
         this.view = view;
         this.outline = outline;
         this.moved = moved;
     }
 
-    void outline() {
+    public void outline() {
         hosts();
         cluster();
         if (view.facts().api().reachable()) {
@@ -48,7 +49,7 @@ final class Drift {
     }
 
     /** What is brought back on hosts. */
-    void hosts() {
+    public void hosts() {
         allControlPlanes(Phase.TRUST, "Renew certificates that nobody trusts");
         allControlPlanes(Phase.BEFORE_CONTROL_PLANES, "Write secrets plain in etcd");
         hosts("control planes", view.controlPlanesLeaderFirst());
@@ -99,7 +100,7 @@ final class Drift {
             for (var placed : placed(phase)) {
                 var step = placed.step();
                 var needed = step.needed(view, host);
-                if (needed.isPresent()) {
+                if (needed.isPresent() && host.observed()) {
                     var fix = fix(placed.feature().drift(), needed, host.name(), step.title());
                     var check = fix.flatMap(planned -> gate.planned(view, host, members(), step.name()));
                     oneByOne.planned(fix);
@@ -115,7 +116,7 @@ final class Drift {
     }
 
     /** What is brought back in the cluster. */
-    void cluster() {
+    public void cluster() {
         if (!view.facts().api().reachable()) {
             return;
         }
@@ -158,7 +159,7 @@ final class Drift {
     }
 
     private static boolean isNode(HostView host) {
-        return host.facts().reachable() && host.member();
+        return host.observed() && host.member();
     }
 
     private static List<Placed> placed(Phase phase) {

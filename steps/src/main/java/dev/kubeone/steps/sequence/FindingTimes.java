@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.kubeone.steps.planning.ClusterView;
+import dev.kubeone.steps.plan.ClusterView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

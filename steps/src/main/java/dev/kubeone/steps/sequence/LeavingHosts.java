@@ -1,13 +1,15 @@
 package dev.kubeone.steps.sequence;
 
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.planning.HostView;
+import dev.kubeone.steps.controlplane.CheckControlPlane;
+import dev.kubeone.steps.drain.DrainNode;
+import dev.kubeone.steps.nodes.RemoveNode;
+import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.reset.ResetHost;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.step.Step;
-import dev.kubeone.steps.work.CheckControlPlane;
-import dev.kubeone.steps.work.DrainNode;
-import dev.kubeone.steps.work.RemoveNode;
-import dev.kubeone.steps.work.ResetHost;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
  * the Node object last so that a run that was broken off finds them again. Control planes go one at a time, and only
  * while every etcd member runs, so that those that stay are always a majority.
  */
-final class LeavingHosts {
+public final class LeavingHosts {
     private static final DrainNode DRAIN = new DrainNode();
     private static final ResetHost RESET = new ResetHost();
     private static final RemoveNode REMOVE_NODE = new RemoveNode();
@@ -24,14 +26,11 @@ final class LeavingHosts {
 
     private final ClusterView view;
 
-    LeavingHosts(ClusterView view) {
+    public LeavingHosts(ClusterView view) {
         this.view = view;
     }
 
-    /** Why a node stays although its host is not in the manifest. */
-    record Stays(String sentence, String next) {}
-
-    static Stream<Step<?>> steps() {
+    public static Stream<Step<?>> steps() {
         return Stream.of(DRAIN, RESET, REMOVE_NODE);
     }
 
@@ -50,7 +49,7 @@ final class LeavingHosts {
                 && !host.facts().cluster().etcdData();
     }
 
-    void outline(OutlineBuilder outline) {
+    public void outline(OutlineBuilder outline) {
         var leaving = view.leaving().stream()
                 .filter(host -> host.node() != null && whyStays(host.node()).isEmpty())
                 .toList();
@@ -77,15 +76,15 @@ final class LeavingHosts {
                 .planned(REMOVE_NODE.needed(view, host));
     }
 
-    /** Empty for a node that leaves. */
-    Optional<Stays> whyStays(NodeFacts node) {
+    /** Why a node that is not in the manifest stays, as the end of a sentence; empty if it leaves. */
+    Optional<Problem> whyStays(NodeFacts node) {
         if (!view.removesHosts()) {
-            return stays(
+            return Problem.of(
                     "", "put its host into the manifest, or take it away with kubeone-client apply --remove-hosts");
         }
         var unknown = view.unlisted().unknownHost();
         if (unknown.isPresent()) {
-            return stays(
+            return Problem.of(
                     " and stays: " + unknown.get() + " does not answer, and the node may be its own",
                     "bring " + unknown.get() + " back, or give it a hostname in the manifest");
         }
@@ -93,13 +92,13 @@ final class LeavingHosts {
                 .filter(host -> node.equals(host.node()))
                 .findFirst()
                 .map(host -> whyStays(host, node))
-                .orElseGet(() -> stays(" and has no address", "drain and delete the node by hand"));
+                .orElseGet(() -> Problem.of(" and has no address", "drain and delete the node by hand"));
     }
 
-    private Optional<Stays> whyStays(HostView host, NodeFacts node) {
+    private Optional<Problem> whyStays(HostView host, NodeFacts node) {
         var facts = host.facts();
         if (!facts.reachable()) {
-            return stays(
+            return Problem.of(
                     " and stays: " + host.config().publicAddress() + " does not answer: "
                             + facts.silence().why(),
                     facts.silence().next().replaceFirst("[.]$", "") + "; if it is gone for good: "
@@ -108,17 +107,17 @@ final class LeavingHosts {
         }
         if (facts.cluster().any()
                 && !facts.cluster().owner().equals(view.manifest().name())) {
-            return stays(
+            return Problem.of(
                     " and stays: the host at " + host.config().publicAddress() + " does not carry this cluster's mark",
                     "drain and delete the node, and run kubeadm reset on its host");
         }
         return host.controlPlane() ? whyControlPlaneStays(node) : Optional.empty();
     }
 
-    private Optional<Stays> whyControlPlaneStays(NodeFacts node) {
+    private Optional<Problem> whyControlPlaneStays(NodeFacts node) {
         var address = view.manifest().apiEndpoint().host();
         if (node.addresses().contains(address)) {
-            return stays(
+            return Problem.of(
                     " and stays: the cluster's API is reached through its address " + address,
                     "give apiEndpoint.host an address that stays, such as a load balancer's");
         }
@@ -126,12 +125,8 @@ final class LeavingHosts {
         var ill = Stream.concat(view.controlPlanes().stream(), leaving)
                 .filter(other -> !view.facts().api().etcdMembers().contains(other.nodeName()))
                 .findFirst();
-        return ill.flatMap(other -> stays(
+        return ill.flatMap(other -> Problem.of(
                 " and stays: the etcd member of " + other.name() + " does not run, and no other may leave meanwhile",
                 "repair " + other.name() + " first"));
-    }
-
-    private static Optional<Stays> stays(String sentence, String next) {
-        return Optional.of(new Stays(sentence, next));
     }
 }

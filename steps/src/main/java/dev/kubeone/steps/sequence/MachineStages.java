@@ -5,10 +5,11 @@ import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
-import dev.kubeone.steps.feature.Features;
+import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.machines.RemoveMachines;
 import dev.kubeone.steps.machines.WantedMachines;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.work.RemoveMachines;
+import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.plan.ClusterView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,16 +19,16 @@ import java.util.stream.Collectors;
  * Machines that the cluster makes itself. Of those that are there one MachineDeployment rolls after the other; those that
  * are new disturb nobody and are made beside them.
  */
-final class MachineStages {
+public final class MachineStages {
     private final ClusterView view;
     private final OutlineBuilder outline;
 
-    MachineStages(ClusterView view, OutlineBuilder outline) {
+    public MachineStages(ClusterView view, OutlineBuilder outline) {
         this.view = view;
         this.outline = outline;
     }
 
-    void outline() {
+    public void outline() {
         var steps = steps();
         if (!view.fixes(DriftKind.machines)) {
             steps.values().forEach(pool -> found(pool.get(0)));

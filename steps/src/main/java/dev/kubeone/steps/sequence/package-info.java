@@ -1,4 +1,4 @@
-/** Sequences: the readable lists of steps that plans are made from. */
+/** Parts of plans that several operations share. */
 @NullMarked
 package dev.kubeone.steps.sequence;
 

@@ -1,7 +1,7 @@
 package dev.kubeone.steps.step;
 
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.planning.ClusterView;
+import dev.kubeone.steps.plan.ClusterView;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.kubeone.steps.step;
 
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.planning.HostView;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
 import java.util.Optional;
 
 /**

@@ -5,7 +5,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.model.plan.Subject;
-import dev.kubeone.steps.planning.HostView;
+import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -10,10 +10,14 @@ import java.util.Set;
 public interface ScriptStep {
 
     /** @param variant an OS family or a way to install; steps with one script for all ignore it */
-    Script script(String variant);
+    default Script script(String variant) {
+        return Script.of(getClass());
+    }
 
     /** The record that the script gets as its environment: the step's inputs, unless some of it is known at run time only. */
-    Class<? extends Record> environment();
+    default Class<? extends Record> environment() {
+        return ((Step<?>) this).inputType();
+    }
 
     /** The names of the secrets that the script gets besides, some of them perhaps only. */
     default Set<String> secrets() {

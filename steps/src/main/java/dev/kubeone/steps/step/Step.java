@@ -2,6 +2,7 @@ package dev.kubeone.steps.step;
 
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.StepKind;
+import java.lang.reflect.ParameterizedType;
 
 /**
  * One retryable unit of work.
@@ -15,12 +16,18 @@ import dev.kubeone.model.plan.StepKind;
 public interface Step<I extends Record> {
 
     /**
-     * The step's name, written out: its activity type, the folder of its scripts, a part of job ids and of plans that are
-     * stored. It never changes, whatever becomes of the class.
+     * Its activity type, and a part of job IDs and stored plans. A step's class can therefore not be renamed;
+     * {@code StepContractTest} lists the names.
      */
-    String name();
+    default String name() {
+        return getClass().getSimpleName();
+    }
 
-    Class<I> inputType();
+    /** The type argument with which the class implements {@link HostStep} or {@link ClusterStep}, its first interface. */
+    @SuppressWarnings("unchecked") // that argument is I
+    default Class<I> inputType() {
+        return (Class<I>) ((ParameterizedType) getClass().getGenericInterfaces()[0]).getActualTypeArguments()[0];
+    }
 
     /** Whether it makes something, or changes nothing and holds what comes after it. */
     default StepKind kind() {

@@ -7,7 +7,7 @@ import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.StepInput;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.scripts.Script;

@@ -1,7 +1,7 @@
 package dev.kubeone.steps.step;
 
 import dev.kubeone.hosts.Hosts;
-import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.snapshots.SnapshotStore;

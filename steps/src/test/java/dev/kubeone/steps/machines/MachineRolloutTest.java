@@ -2,12 +2,12 @@ package dev.kubeone.steps.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.steps.kubernetes.Machine;
-import dev.kubeone.steps.kubernetes.Machine.MachineNode;
-import dev.kubeone.steps.kubernetes.MachineDeployment;
-import dev.kubeone.steps.kubernetes.MachineDeployment.Status;
-import dev.kubeone.steps.kubernetes.MachineDeployment.Wanted;
-import dev.kubeone.steps.kubernetes.MachineMaker;
+import dev.kubeone.steps.kubernetes.machines.Machine;
+import dev.kubeone.steps.kubernetes.machines.Machine.MachineNode;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment.Status;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment.Wanted;
+import dev.kubeone.steps.kubernetes.machines.MachineMaker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

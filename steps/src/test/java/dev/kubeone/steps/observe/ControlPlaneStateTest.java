@@ -106,8 +106,7 @@ class ControlPlaneStateTest {
     }
 
     private static String storedMembers(Path database, int seconds) throws IOException {
-        var script =
-                Script.file("kubernetes/etcd-store.sh").text() + "\nstored_members " + seconds + " || echo no result";
+        var script = Script.file("etcd/etcd-store.sh").text() + "\nstored_members " + seconds + " || echo no result";
         var process = new ProcessBuilder("timeout", "50", "bash", "-c", script);
         process.environment().put("ETCD_DATABASE", database.toString());
         return new String(process.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);

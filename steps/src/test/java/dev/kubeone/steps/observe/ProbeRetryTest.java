@@ -13,7 +13,6 @@ import dev.kubeone.hosts.Job;
 import dev.kubeone.hosts.JobResult;
 import dev.kubeone.hosts.OutputListener;
 import dev.kubeone.hosts.Tunnel;
-import dev.kubeone.model.facts.Foreign;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
 import dev.kubeone.model.facts.SafetyFacts.Probe;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 /** A probe that fails or times out is retried once, and is unknown if it fails again. */
 class ProbeRetryTest {
     private static final String TIMEOUT = "timeout";
-    private static final String UNKNOWN = "foreign=UNKNOWN|Services|Connection timed out\n";
     private static final String HEALTHY = """
             health={"health":"true"}
             members={"members":[{"ID":"1","name":"cp-1"}]}
@@ -35,11 +33,15 @@ class ProbeRetryTest {
             """;
 
     @Test
-    void aHostIsObservedAgain() {
-        assertThat(host(UNKNOWN, "os.id=debian").foreign()).isEmpty();
-        assertThat(host(TIMEOUT, "os.id=debian").reachable()).isTrue();
-        assertThat(host(UNKNOWN, UNKNOWN).foreign())
-                .containsExactly(new Foreign(Foreign.Kind.UNKNOWN, "Services", "Connection timed out"));
+    void aHostIsLostOnlyIfItsBaseFactsAreMissing() {
+        assertThat(host("check.disk=incomplete\tthe filesystems\ttimed out after 30 s")
+                        .reachable())
+                .isTrue();
+        assertThat(host("check.host=incomplete\tthe host\ttimed out after 60 s")
+                        .silence()
+                        .why())
+                .isEqualTo("timed out after 60 s");
+        assertThat(host(TIMEOUT).reachable()).isFalse();
     }
 
     @Test

@@ -4,9 +4,9 @@ import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.UpgradeExample;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.render.ControlPlaneFiles;
-import dev.kubeone.steps.sequence.ReconcileSequence;
+import dev.kubeone.steps.apiserver.ControlPlaneFiles;
+import dev.kubeone.steps.operation.reconcile.ReconcileOperation;
+import dev.kubeone.steps.plan.ClusterView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,8 +50,8 @@ public final class AddedApiServerFeature implements Function<Path, Map<String, S
     }
 
     private static PlannedStep plan(ClusterView view) {
-        return new ReconcileSequence()
-                .outline(view).stages().stream()
+        return new ReconcileOperation()
+                .sequence().outline(view).stages().stream()
                         .flatMap(stage -> stage.lanes().stream())
                         .flatMap(lane -> lane.steps().stream())
                         .filter(step -> step.id().equals("cp-1/ConfigureApiServer"))

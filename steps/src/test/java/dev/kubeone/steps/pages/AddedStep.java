@@ -2,9 +2,9 @@ package dev.kubeone.steps.pages;
 
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.steps.Example;
-import dev.kubeone.steps.feature.Features;
-import dev.kubeone.steps.sequence.InstallSequence;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.operation.install.InstallSequence;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContract;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ public final class AddedStep implements Function<Path, Map<String, String>> {
 
     @Override
     public Map<String, String> apply(Path sources) {
-        var step = Sequences.step(NAME);
+        var step = Operations.step(NAME);
         var contract = new StepContract(sources);
         var manifest = Example.manifest();
         var view = Example.wanted(manifest, Example.facts(manifest, AddedStep::late));

@@ -34,12 +34,12 @@ class AddingAnApiServerFeatureTest {
 
     @Test
     void itIsOneClassWithItsLineAndItsFields() throws Exception {
-        assertThat(page().added()).containsOnlyKeys("steps/src/main/java/dev/kubeone/steps/render/Tracing.java");
+        assertThat(page().added()).containsOnlyKeys("steps/src/main/java/dev/kubeone/steps/apiserver/Tracing.java");
         assertThat(page().changed())
                 .containsOnlyKeys(
                         "model/src/main/java/dev/kubeone/model/manifest/Features.java",
                         "model/src/main/java/dev/kubeone/model/manifest/fields/FeatureFields.java",
-                        "steps/src/main/java/dev/kubeone/steps/render/ApiServerFeatures.java");
+                        "steps/src/main/java/dev/kubeone/steps/apiserver/ApiServerFeatures.java");
     }
 
     private static Page page() throws Exception {

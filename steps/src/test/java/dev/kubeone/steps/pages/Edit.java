@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Lines of a file that become others; how far they are indented does not matter. */
-record Edit(List<String> before, List<String> after) {
+public record Edit(List<String> before, List<String> after) {
 
     /** Of a diff whose parts are separated by {@code @@}. */
     static List<Edit> all(String diff) {

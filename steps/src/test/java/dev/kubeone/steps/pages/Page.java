@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
  * @param added the texts of new files, by their paths in the checkout
  * @param changed what becomes of files that are there
  */
-record Page(Map<String, String> added, Map<String, List<Edit>> changed) {
+public record Page(Map<String, String> added, Map<String, List<Edit>> changed) {
     private static final Path DOCS = Path.of("../docs");
     private static final Pattern FILE_OR_BLOCK = Pattern.compile(
-            "`((?:model|catalog|steps)/[^`\\s]+[.][a-z]+)`|^```(bash|java|diff)\n(.*?)^```$",
+            "`((?:model|catalog|steps|workflows|client-cli)/[^`\\s]+[.][a-z]+)`|^```(bash|java|diff)\n(.*?)^```$",
             Pattern.MULTILINE | Pattern.DOTALL);
 
-    static Page whole(String name) throws IOException {
+    public static Page whole(String name) throws IOException {
         return of(Files.readString(DOCS.resolve(name)));
     }
 

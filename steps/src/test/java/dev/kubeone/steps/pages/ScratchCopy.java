@@ -17,18 +17,17 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** The product with what a page tells to write: only the files of the page are here, all else comes from the class path. */
-final class ScratchCopy {
+public final class ScratchCopy {
     private static final Path CHECKOUT = Path.of("..");
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final String BUILDERS = "io.soabase.recordbuilder.processor.RecordBuilderProcessor";
     private static final String SOURCES = "/src/main/java/";
-    private static final String RESOURCES = "/src/main/resources/";
 
     private final Path folder;
     private final List<Path> written = new ArrayList<>();
 
     /** @throws IllegalStateException if a file that the page adds is there, or one that it changes is other than it says */
-    ScratchCopy(Path folder, Page page) throws IOException {
+    public ScratchCopy(Path folder, Page page) throws IOException {
         this.folder = folder;
         for (var added : page.added().entrySet()) {
             if (Files.exists(CHECKOUT.resolve(added.getKey()))) {
@@ -52,12 +51,19 @@ final class ScratchCopy {
     }
 
     /** @throws IllegalStateException with what the compiler says */
-    void compile() throws IOException {
+    public void compile() throws IOException {
         var compiler = ToolProvider.getSystemJavaCompiler();
         var said = new StringWriter();
         try (var files = compiler.getStandardFileManager(null, null, null)) {
             var options = List.of(
-                    "-processor", BUILDERS, "-parameters", "-d", classes().toString(), "-cp", CLASS_PATH);
+                    "-processor",
+                    BUILDERS,
+                    "-parameters",
+                    "-Xdiags:verbose",
+                    "-d",
+                    classes().toString(),
+                    "-cp",
+                    CLASS_PATH);
             var sources = files.getJavaFileObjectsFromPaths(written.stream()
                     .filter(path -> path.toString().endsWith(".java"))
                     .toList());
@@ -76,7 +82,7 @@ final class ScratchCopy {
      *
      * @param look gets the folder with the copy's Java code of steps
      */
-    Map<String, String> seen(Class<? extends Function<Path, Map<String, String>>> look) throws Exception {
+    public Map<String, String> seen(Class<? extends Function<Path, Map<String, String>>> look) throws Exception {
         var outside = Thread.currentThread().getContextClassLoader();
         try (var loader = new URLClassLoader(urls(), ClassLoader.getPlatformClassLoader())) {
             // Libraries look for their parts through it.
@@ -94,8 +100,7 @@ final class ScratchCopy {
     private URL[] urls() throws IOException {
         var resources = written.stream()
                 .map(path -> folder.relativize(path).toString())
-                .filter(path -> path.contains(RESOURCES))
-                .map(path -> folder.resolve(path.substring(0, path.indexOf(RESOURCES) + RESOURCES.length())));
+                .map(path -> folder.resolve(path.replaceFirst("(/src/main/[a-z]+/).*", "$1")));
         var product = Arrays.stream(CLASS_PATH.split(File.pathSeparator)).map(Path::of);
         return Stream.of(Stream.of(classes()), resources, product)
                 .flatMap(paths -> paths)

@@ -33,9 +33,8 @@ class WritingAStepTest {
 
     @Test
     void itIsTwoFilesAndALineOfAFeature() throws Exception {
-        assertThat(page().added()).containsOnlyKeys(SCRIPT, "steps/src/main/java/dev/kubeone/steps/work/KeepTime.java");
-        assertThat(page().changed())
-                .containsOnlyKeys("steps/src/main/java/dev/kubeone/steps/feature/OperatingSystem.java");
+        assertThat(page().added()).containsOnlyKeys(SCRIPT, "steps/src/main/java/dev/kubeone/steps/os/KeepTime.java");
+        assertThat(page().changed()).containsOnlyKeys("steps/src/main/java/dev/kubeone/steps/os/OperatingSystem.java");
     }
 
     @Test

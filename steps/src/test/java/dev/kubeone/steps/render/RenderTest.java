@@ -3,7 +3,7 @@ package dev.kubeone.steps.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.os.OsCatalog;
-import dev.kubeone.model.facts.Foreign;
+import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.manifest.Features.AdmissionFile;
 import dev.kubeone.model.manifest.Features.EventRateLimit;
 import dev.kubeone.model.manifest.Features.PodNodeSelector;
@@ -14,6 +14,14 @@ import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.Golden;
+import dev.kubeone.steps.apiserver.AdmissionConfiguration;
+import dev.kubeone.steps.apiserver.AuditPolicy;
+import dev.kubeone.steps.apiserver.ControlPlaneFiles;
+import dev.kubeone.steps.apiserver.Featured;
+import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.os.HostFiles;
+import dev.kubeone.steps.packages.Repositories;
+import dev.kubeone.steps.runtime.ContainerdConfig;
 import dev.kubeone.steps.step.InputCodec;
 import java.util.List;
 import java.util.Map;
@@ -138,7 +146,7 @@ class RenderTest {
 
     @Test
     void aProxyOfTheHostsOwnIsNoWayIntoTheCluster() {
-        var own = new Foreign(Foreign.Kind.PROXY, "http://192.0.2.1:3128", "intranet.example.com");
+        var own = CheckFact.of("os.proxy", "http://192.0.2.1:3128", "intranet.example.com");
 
         var manifest = Example.manifest().toBuilder()
                 .proxy(new Proxy("", "", "registry.example.com"))
@@ -149,9 +157,9 @@ class RenderTest {
                 .doesNotContain("HTTP");
     }
 
-    private static String proxyEnv(KubeOneCluster manifest, Foreign... found) {
+    private static String proxyEnv(KubeOneCluster manifest, CheckFact... found) {
         var facts = Example.facts(
-                manifest, host -> host.toBuilder().foreign(List.of(found)).build());
+                manifest, host -> host.toBuilder().checks(List.of(found)).build());
         return HostFiles.proxyEnv(
                 manifest, Example.wanted(manifest, facts).hosts().get(0));
     }

@@ -11,20 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A command that fails inside a host script is neither a success nor a diagnosis. */
 class FailingCommandsTest {
-    private static final String OBSERVE = Script.file("observe/foreign.sh")
-            .with("kubernetes/pod-range.sh", "kubernetes/service-probe.sh")
-            .text();
+    private static final String OBSERVE =
+            Script.file("services/service-probe.sh").with("check/curl.sh").text();
 
     @Test
     void aFileThatCannotBeRemovedEndsTheScript(@TempDir Path folder) throws Exception {
         var directory = Files.createDirectory(folder.resolve("not-a-file"));
 
-        assertThat(bash(ScriptFiles.text("prelude.sh") + "\nremove_file " + directory + " || true\necho continued"))
+        assertThat(bash(ScriptFiles.text("scripts/prelude.sh") + "\nremove_file " + directory
+                        + " || true\necho continued"))
                 .contains("cannot remove")
                 .doesNotContain("changed", "continued");
     }
@@ -47,31 +45,6 @@ class FailingCommandsTest {
         } finally {
             server.stop(0);
         }
-    }
-
-    /** The functions stand in for a node: curl's exit code, and what kube-proxy's iptables-save does. */
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "23 | true                                                                        | UNKNOWN",
-                "28 | return 1                                                                    | UNKNOWN",
-                "28 | echo -A OUTPUT -j KUBE-SERVICES; echo -A KUBE-SERVICES -d 10.96.0.1/32 -j X  | UNKNOWN",
-                "28 | echo -A OUTPUT -j KUBE-SERVICES; echo -A KUBE-SERVICES -d 10.96.0.10/32 -j X | NO_RULES",
-                "7  | echo -A KUBE-SERVICES -d 10.96.0.1/32 -j X                                   | NO_RULES"
-            })
-    void rulesAreMissingOnlyIfTheyWereRead(int curl, String save, String kind, @TempDir Path folder) throws Exception {
-        var script = OBSERVE.replace("/etc/kubernetes/kubelet.conf", folder.toString()) + """
-
-                say() { echo "$2"; }
-                bridge() { true; }
-                pgrep() { echo 1; }
-                timeout() { %s; }
-                curl() { if [[ $* == *proxyMode ]]; then echo iptables; else return %d; fi; }
-                SERVICES=10.96.0.0/12 services
-                """.formatted(save, curl);
-
-        assertThat(bash(script)).startsWith(kind + "|").hasLineCount(1);
     }
 
     private static String bash(String script) throws IOException {

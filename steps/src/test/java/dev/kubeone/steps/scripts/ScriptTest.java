@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.catalog.os.OsFamily;
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.index.HostChecks;
+import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.operation.reset.ResetHost;
+import dev.kubeone.steps.runtime.InstallContainerd;
 import dev.kubeone.steps.step.Step;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +38,8 @@ class ScriptTest {
     @ParameterizedTest
     @MethodSource("families")
     void familyHasAScriptForEachStepThatWorksWithPackages(OsFamily family) {
-        var steps = names().filter(step -> ScriptFiles.exists(step + "/binaries.sh"))
+        var steps = names().filter(step -> ScriptFiles.exists(
+                        Script.directory(Operations.step(step).getClass()) + step + ".binaries.sh"))
                 .toList();
         assertThat(steps).contains("InstallKubernetes", "FindVersion", "PrefetchUpgrade");
         assertThat(steps)
@@ -59,7 +63,7 @@ class ScriptTest {
     /** It ends at the first match, what writes to it gets SIGPIPE, and with pipefail the answer is no. */
     @Test
     void noPipeEndsInAGrepThatReadsOnlyPartOfIt() throws IOException {
-        for (var folder : List.of(Path.of("src/main/resources/scripts"), FOLDERS)) {
+        for (var folder : List.of(Path.of("src/main/java"), FOLDERS)) {
             try (var files = Files.walk(folder)) {
                 assertThat(files.filter(file -> file.toString().endsWith(".sh"))
                                 .filter(file -> QUIET_PIPE.matcher(read(file)).find()))
@@ -78,7 +82,7 @@ class ScriptTest {
 
     @Test
     void familyScriptComesBeforeTheOneForAny() {
-        var script = Script.of("InstallContainerd", "debian").text();
+        var script = Script.of(InstallContainerd.class, "debian").text();
         assertThat(script.indexOf("apt-mark")).isPositive().isLessThan(script.indexOf("certs.d"));
         assertThat(script).startsWith("set -euo pipefail");
     }
@@ -124,7 +128,7 @@ class ScriptTest {
                 "API_SERVER_FILE_1__PATH=" + folder.resolve("b/1.yaml"),
                 "bash",
                 "-c",
-                ScriptFiles.text("prelude.sh") + "\nwrite_api_server_files\n");
+                ScriptFiles.text("scripts/prelude.sh") + "\nwrite_api_server_files\n");
 
         assertThat(written.code()).as(written.text()).isZero();
         assertThat(folder.resolve("a/0.yaml")).hasContent("one");
@@ -147,20 +151,25 @@ class ScriptTest {
         var scripts = new ArrayList<Path>();
         for (var step : names().distinct().toList()) {
             for (var family : families()) {
-                var script = Script.of(step, family.name());
-                if (script.exists()) {
+                var script = Script.of(Operations.step(step).getClass(), family.name());
+                // The parts of ResetHost share variables, so it is checked as a whole below.
+                if (script.exists() && !step.equals("ResetHost")) {
                     var file = folder.resolve(step + "-" + family.name() + ".sh");
                     scripts.add(Files.writeString(file, script.text()));
                 }
             }
         }
         scripts.add(Files.writeString(
-                folder.resolve("reset.sh"), Script.onAnyFamily("ResetHost").text()));
+                folder.resolve("reset.sh"), new ResetHost().script("").text()));
+        for (var check : HostChecks.ALL) {
+            scripts.add(Files.writeString(
+                    folder.resolve(check.name() + ".sh"), check.collector().withoutPrelude()));
+        }
         return scripts;
     }
 
     private static Stream<String> names() {
-        return Sequences.all().map(Step::name).distinct();
+        return Operations.steps().map(Step::name).distinct();
     }
 
     private static Ended run(String... command) throws Exception {

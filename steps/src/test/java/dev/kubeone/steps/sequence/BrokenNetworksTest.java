@@ -2,18 +2,16 @@ package dev.kubeone.steps.sequence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
-import dev.kubeone.model.facts.Foreign;
-import dev.kubeone.model.facts.Foreign.Kind;
 import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.UpgradeExample;
-import dev.kubeone.steps.plan.Planner;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.work.RenewPodRange;
+import dev.kubeone.steps.network.RenewPodRange;
+import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.plan.ClusterView;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -21,13 +19,13 @@ import org.junit.jupiter.api.Test;
 
 /** What no status of a node or a pod shows, as a look at the host and at the API tells it. */
 class BrokenNetworksTest {
-    private static final Foreign LOST = new Foreign(Kind.PACKETS_LOST, "10.96.0.10:9153", "");
+    private static final CheckFact LOST = CheckFact.of("services.dnsPacketsLost", "10.96.0.10:9153");
 
-    private static ClusterView cluster(Foreign seen, List<Symptom> symptoms, UnaryOperator<NodeFacts> node) {
+    private static ClusterView cluster(CheckFact seen, List<Symptom> symptoms, UnaryOperator<NodeFacts> node) {
         var view = UpgradeExample.at("1.34.4").to("1.34.4").wanted();
         var hosts = view.facts().hosts().stream()
                 .map(facts -> facts.host().equals("w-1")
-                        ? facts.toBuilder().foreign(List.of(seen)).build()
+                        ? facts.toBuilder().checks(List.of(seen)).build()
                         : facts)
                 .toList();
         var nodes = view.facts().api().nodes().stream()
@@ -38,7 +36,7 @@ class BrokenNetworksTest {
                 view.facts().api().toBuilder().nodes(nodes).symptoms(symptoms).build()));
     }
 
-    private static List<String> found(Foreign seen, Symptom... symptoms) {
+    private static List<String> found(CheckFact seen, Symptom... symptoms) {
         return found(cluster(seen, List.of(symptoms), node -> node));
     }
 
@@ -51,32 +49,32 @@ class BrokenNetworksTest {
     @Test
     void eachHasItsCure() {
         assertThat(found(LOST)).singleElement().asString().contains("answers of CoreDNS", "UDP 8472");
-        assertThat(found(new Foreign(Kind.NO_SERVICES, "https://10.96.0.1", "Connection refused")))
+        assertThat(found(CheckFact.of("services.noProxy", "https://10.96.0.1", "Connection refused")))
                 .singleElement()
                 .asString()
                 .contains("Services are not reached: https://10.96.0.1: Connection refused", "kube-proxy");
-        assertThat(found(new Foreign(Kind.READ_ONLY, "/var/lib/containerd", "")))
+        assertThat(found(CheckFact.of("disk.readOnly", "/var/lib/containerd")))
                 .singleElement()
                 .asString()
                 .contains("/var/lib/containerd takes no writes", "dmesg");
-        assertThat(found(new Foreign(Kind.NO_PLUGIN, "/opt/cni/bin/portmap", "10-flannel.conflist")))
+        assertThat(found(CheckFact.of("network.missingPlugin", "/opt/cni/bin/portmap", "10-flannel.conflist")))
                 .singleElement()
                 .asString()
                 .contains("/opt/cni/bin/portmap is missing", "kubernetes-cni");
-        assertThat(found(new Foreign(Kind.PODS_REFUSED, "https://10.96.0.1", "No route to host")))
+        assertThat(found(CheckFact.of("services.refusedToPods", "https://10.96.0.1", "No route to host")))
                 .singleElement()
                 .asString()
                 .contains("its pods do not reach the API at https://10.96.0.1", "TCP 6443")
                 .doesNotContain("kube-proxy");
-        assertThat(found(new Foreign(Kind.NO_ROOM, "/run", "12 KB")))
+        assertThat(found(CheckFact.of("disk.full", "/run", "12 KB")))
                 .singleElement()
                 .asString()
                 .contains("/run is full (12 KB free)", "du -xh /run");
-        assertThat(found(new Foreign(Kind.TOKEN_KEY, "/etc/kubernetes/pki/sa.pub", "")))
+        assertThat(found(CheckFact.of("pki.replacedTokenKey", "/etc/kubernetes/pki/sa.pub")))
                 .singleElement()
                 .asString()
                 .contains("refuses the tokens of pods", "put the earlier sa.key and sa.pub back");
-        assertThat(found(new Foreign(Kind.POD_APART, "shop/web-1", "containerd-net")))
+        assertThat(found(CheckFact.of("network.isolatedPods", "shop/web-1", "containerd-net")))
                 .singleElement()
                 .asString()
                 .contains("pod shop/web-1 has the network containerd-net", "kubectl -n shop delete pod web-1");
@@ -84,17 +82,17 @@ class BrokenNetworksTest {
 
     @Test
     void whatANodesNetworkHasLostIsBroughtBack() {
-        assertThat(repaired(new Foreign(Kind.NO_POD_ROUTES, "flannel", "")))
+        assertThat(repaired(CheckFact.of("network.missingRoutes", "flannel")))
                 .isEqualTo("flannel has lost the routes between its pods and those of other nodes");
-        assertThat(repaired(new Foreign(Kind.NO_PLUGIN, "/opt/cni/bin/flannel", "10-flannel.conflist")))
+        assertThat(repaired(CheckFact.of("network.missingPlugin", "/opt/cni/bin/flannel", "10-flannel.conflist")))
                 .isEqualTo("/opt/cni/bin/flannel is missing, and no pod gets a network");
-        assertThat(repaired(new Foreign(Kind.NO_RULES, "https://10.96.0.1", "Connection refused")))
+        assertThat(repaired(CheckFact.of("services.rulesMissing", "https://10.96.0.1", "Connection refused")))
                 .isEqualTo("kube-proxy's rules are gone: https://10.96.0.1 is not reached: Connection refused");
     }
 
     @Test
     void aCheckWithoutAResultIsReportedAndRepairsNothing() {
-        var view = cluster(new Foreign(Kind.UNKNOWN, "Services", "Connection timed out"), List.of(), node -> node);
+        var view = cluster(CheckFact.of("host.unknown", "Services", "Connection timed out"), List.of(), node -> node);
 
         assertThat(found(view))
                 .singleElement()
@@ -104,7 +102,7 @@ class BrokenNetworksTest {
                 .allMatch(host -> new RenewPodRange().needed(view, host).isEmpty());
     }
 
-    private static String repaired(Foreign seen) {
+    private static String repaired(CheckFact seen) {
         var view = cluster(seen, List.of(), node -> node);
         var host = view.hosts().stream()
                 .filter(each -> each.name().equals("w-1"))
@@ -119,7 +117,7 @@ class BrokenNetworksTest {
         var view = cluster(LOST, List.of(), node -> node);
         var hosts = view.facts().hosts().stream()
                 .map(facts -> facts.toBuilder()
-                        .foreign(List.of())
+                        .checks(List.of())
                         .cluster(facts.cluster().toBuilder()
                                 .caHash(facts.host().equals("w-1") ? "theirs" : "ours")
                                 .build())
@@ -134,11 +132,11 @@ class BrokenNetworksTest {
 
     @Test
     void aMemberOfEtcdThatNeverStartedIsToldOnce() {
-        var ghost = new Foreign(Kind.ETCD_GHOST, "https://198.51.100.7:2380", "");
+        var ghost = CheckFact.of("etcd.unstartedMembers", "https://198.51.100.7:2380");
         var view = cluster(LOST, List.of(), node -> node);
         var hosts = view.facts().hosts().stream()
                 .map(facts -> facts.toBuilder()
-                        .foreign(facts.host().startsWith("cp") ? List.of(ghost) : List.of())
+                        .checks(facts.host().startsWith("cp") ? List.of(ghost) : List.of())
                         .cluster(facts.cluster().toBuilder().caHash("ours").build())
                         .build())
                 .toList();
@@ -153,7 +151,7 @@ class BrokenNetworksTest {
     void aNodeThatIsReadyAndTakesNoPodsIsFound() {
         var full = List.of(new Taint("node.kubernetes.io/disk-pressure", "", "NoSchedule"));
         var view = cluster(
-                new Foreign(Kind.ETCD_FILE, "", ""),
+                CheckFact.of("etcd.otherFiles", ""),
                 List.of(),
                 node -> node.toBuilder().taints(full).build());
 
@@ -179,7 +177,7 @@ class BrokenNetworksTest {
 
     @Test
     void aLocalNameServerIsToldWhereCoreDnsSuffersFromIt() {
-        var local = new Foreign(Kind.NAME_SERVER, "127.0.0.53", "/etc/resolv.conf");
+        var local = CheckFact.of("dns.unusableServers", "127.0.0.53", "/etc/resolv.conf");
 
         assertThat(found(local)).as("CoreDNS asks others").isEmpty();
         assertThat(found(local, new Symptom("workload/coredns", "it has ended 3 times", "see its log")))
@@ -197,7 +195,7 @@ class BrokenNetworksTest {
     void aPlanStaysApprovedWhileAPodGoesOnCrashing() {
         var plans = Stream.of("it has ended 3 times", "it has ended 4 times")
                 .map(what -> cluster(LOST, List.of(new Symptom("workload/coredns", what, "see its log")), node -> node))
-                .map(view -> new Planner(OsCatalog.shipped()).plan(RunKind.UPGRADE, view))
+                .map(view -> Planner.plan(RunKind.UPGRADE, view))
                 .toList();
 
         assertThat(plans.get(1).warnings()).contains("it has ended 4 times → see its log");

@@ -15,11 +15,15 @@ import dev.kubeone.model.manifest.StaticWorkers;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
-import dev.kubeone.steps.planning.ClusterView;
-import dev.kubeone.steps.planning.DesiredCluster;
+import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.reconcile.ReconcileOperation;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.DesiredCluster;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Which hosts leave a cluster of three control planes and a worker whose manifest has lost cp-3 and w-1. */
@@ -55,7 +59,7 @@ class LeavingHostsTest {
                 DesiredCluster.of(FEWER, Example.COMPONENTS),
                 facts(UpgradeExample.at("1.34.4"), ETCD),
                 OsCatalog.shipped());
-        var outline = new ReconcileSequence().outline(view);
+        var outline = new ReconcileOperation().sequence().outline(view);
 
         assertThat(leaving(outline)).isEmpty();
         assertThat(unknown(outline))
@@ -127,8 +131,9 @@ class LeavingHostsTest {
     }
 
     private static Sequence.Outline outline(KubeOneCluster manifest, ClusterFacts facts) {
-        var asked = DesiredCluster.of(manifest, Example.COMPONENTS).with(RunOptions.NONE.withRemoveHosts(true));
-        return new ReconcileSequence().outline(ClusterView.of(asked, facts, OsCatalog.shipped()));
+        var asked = DesiredCluster.of(manifest, Example.COMPONENTS)
+                .with(RunOptions.of(new RunKind.ApplyOptions(Set.of(), true)));
+        return new ReconcileOperation().sequence().outline(ClusterView.of(asked, facts, OsCatalog.shipped()));
     }
 
     /** The example's facts, with the addresses of its nodes. */

@@ -85,7 +85,7 @@ class ScriptReportTest {
 
     /** What a shell says of a line behind the prelude. */
     private static List<String> said(String line) throws IOException {
-        var script = Script.file("prelude.sh").withoutPrelude() + "\n" + line;
+        var script = Script.file("scripts/prelude.sh").withoutPrelude() + "\n" + line;
         var bash = new ProcessBuilder("bash", "-c", script)
                 .redirectErrorStream(true)
                 .start();

@@ -1,8 +1,8 @@
 package dev.kubeone.steps.step;
 
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.sequence.Sequences;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
@@ -30,8 +30,9 @@ public final class StepContract {
                 .map(folder -> folder.resolve(STEPS))
                 .toList();
         allSources = sources.stream().map(StepContract::allText).collect(Collectors.joining());
-        readByAnyScript =
-                Sequences.all().flatMap(step -> readByScripts(step).stream()).collect(Collectors.toUnmodifiableSet());
+        readByAnyScript = Operations.steps()
+                .flatMap(step -> readByScripts(step).stream())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** What the step's script reads and nobody gives, by the variant of the script. */
@@ -40,6 +41,11 @@ public final class StepContract {
                 .flatMap(variant -> missing(reads(step, variant), (ScriptStep) step).stream()
                         .map(name -> step.name() + " for " + variant + ": " + name))
                 .toList();
+    }
+
+    /** The variables that a collector reads without a default. */
+    public static Set<String> required(Script collector) {
+        return ScriptReads.of(collector.withoutPrelude()).required();
     }
 
     /** What the step is given and neither its script nor its code reads. */
@@ -116,15 +122,15 @@ public final class StepContract {
 
     /** What a step does on any host is done with a family's data. */
     private static boolean ofBinaries(Script script) {
-        return script.files().stream().anyMatch(file -> file.endsWith("/binaries.sh"));
+        return script.files().stream().anyMatch(file -> file.endsWith(".binaries.sh"));
     }
 
     private String source(Step<?> step) {
         // Steps that share their inputs share the class that reads them.
         return Stream.of(step.getClass(), step.inputType().getEnclosingClass())
                 .distinct()
-                .flatMap(type ->
-                        sources.stream().map(folder -> folder.resolve("work/" + type.getSimpleName() + ".java")))
+                .flatMap(type -> sources.stream()
+                        .map(folder -> folder.resolve(Script.directory(type) + type.getSimpleName() + ".java")))
                 .filter(Files::exists)
                 .map(StepContract::text)
                 .collect(Collectors.joining());

@@ -2,7 +2,7 @@ package dev.kubeone.steps.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.steps.sequence.Sequences;
+import dev.kubeone.steps.operation.Operations;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,7 +16,8 @@ class StepContractTest {
 
     static List<Step<?>> steps() {
         var byName = new TreeMap<String, Step<?>>();
-        Sequences.all().forEach(step -> byName.put(step.name(), step));
+        Operations.steps().forEach(step -> byName.put(step.name(), step));
+        byName.put("RecordCompletion", Operations.step("RecordCompletion"));
         return List.copyOf(byName.values());
     }
 
@@ -24,7 +25,7 @@ class StepContractTest {
         return steps().stream().filter(ScriptStep.class::isInstance).toList();
     }
 
-    /** Histories, ledgers and script folders have it: a class may be renamed, a step may not. */
+    /** Histories and ledgers store these names. */
     @Test
     void namesAreThoseThatAreStored() {
         assertThat(steps().stream().map(Step::name))
@@ -65,6 +66,7 @@ class StepContractTest {
                         "PublishCredentials",
                         "PublishMachineCredentials",
                         "PullImages",
+                        "RecordCompletion",
                         "RecordFiles",
                         "RegisterNode",
                         "RemoveComponents",
@@ -87,7 +89,7 @@ class StepContractTest {
                         "UpgradeKubeadm",
                         "UpgradeKubelet");
         // Planned no more; runs that wait with such a plan go on.
-        assertThat(Sequences.step("DeployMetricsServer").name()).isEqualTo("DeployMetricsServer");
+        assertThat(Operations.step("DeployMetricsServer").name()).isEqualTo("DeployMetricsServer");
     }
 
     @ParameterizedTest(name = "{0}")

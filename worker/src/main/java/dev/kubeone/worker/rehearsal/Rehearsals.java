@@ -4,7 +4,7 @@ import dev.kubeone.activities.run.Heartbeats;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RehearsalOrder;
 import dev.kubeone.model.rehearsal.Rehearsal;
-import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.workflows.contract.FailureCodec;
 import dev.kubeone.workflows.contract.RehearseActivities;

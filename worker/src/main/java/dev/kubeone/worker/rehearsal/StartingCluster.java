@@ -23,11 +23,11 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.simulation.JobTimes;
 import dev.kubeone.simulation.SimulatedWorld;
-import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.observe.HostObserver;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.secrets.Secrets;
-import dev.kubeone.steps.sequence.Sequences;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
@@ -117,7 +117,7 @@ final class StartingCluster {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(ObjectSource.of(step, manifest, files))
                 .build();
-        Sequences.step(step.name()).run(new StepContext(input, services(), new Silent(time)));
+        Operations.step(step.name()).run(new StepContext(input, services(), new Silent(time)));
     }
 
     /** What is built here asks no URL. */

@@ -19,7 +19,6 @@ import dev.kubeone.model.manifest.MaintenanceWindow;
 import dev.kubeone.model.manifest.UpgradeGates;
 import dev.kubeone.model.manifest.UpgradePolicy;
 import dev.kubeone.model.messages.ApiRequest;
-import dev.kubeone.model.messages.ApproveEach;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.HostRequest;
 import dev.kubeone.model.messages.RehearsalOrder;
@@ -27,6 +26,7 @@ import dev.kubeone.model.messages.RehearsalRequest;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.WorkerFacts;
+import dev.kubeone.model.plan.ApproveEach;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.rehearsal.Rehearsal;
 import dev.kubeone.model.rehearsal.Rehearsal.Question;
@@ -37,7 +37,7 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.simulation.SimulatedWorld;
-import dev.kubeone.steps.addons.Components;
+import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.StepServices;
@@ -149,7 +149,7 @@ class RehearsedRunIT {
                 "1.33.13",
                 List.of(),
                 Map.of(),
-                RunOptions.NONE.withApproveEach(List.of(ApproveEach.BATCH)));
+                RunOptions.of(new RunKind.UpgradeOptions(List.of(ApproveEach.BATCH))));
 
         assertThat(rehearsal.end()).as(String.valueOf(rehearsal.failure())).isEqualTo(RunState.DONE);
         var windows = rehearsal.waits().stream()

@@ -1,16 +1,12 @@
 package dev.kubeone.workflows.connection;
 
+import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
-import dev.kubeone.workflows.orchestration.ApplyWorkflowImpl;
-import dev.kubeone.workflows.orchestration.InstallWorkflowImpl;
 import dev.kubeone.workflows.orchestration.KubeconfigWorkflowImpl;
 import dev.kubeone.workflows.orchestration.MachinesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.NoticeWorkflowImpl;
-import dev.kubeone.workflows.orchestration.ReconcileWorkflowImpl;
 import dev.kubeone.workflows.orchestration.RehearseWorkflowImpl;
-import dev.kubeone.workflows.orchestration.ResetWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ScheduledReconcileWorkflowImpl;
-import dev.kubeone.workflows.orchestration.UpgradeWorkflowImpl;
 import dev.kubeone.workflows.orchestration.WorkerKeyWorkflowImpl;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.interceptors.WorkerInterceptor;
@@ -19,6 +15,7 @@ import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,12 +72,10 @@ public final class WorkerSetup {
                         .setMaxWorkflowThreadCount(WORKFLOW_THREADS)
                         .build());
         var worker = factory.newWorker(queue, options(deployment));
+        Arrays.stream(RunKind.values())
+                .map(WorkerSetup::workflowOf)
+                .forEach(worker::registerWorkflowImplementationTypes);
         worker.registerWorkflowImplementationTypes(
-                InstallWorkflowImpl.class,
-                UpgradeWorkflowImpl.class,
-                ResetWorkflowImpl.class,
-                ReconcileWorkflowImpl.class,
-                ApplyWorkflowImpl.class,
                 ScheduledReconcileWorkflowImpl.class,
                 NoticeWorkflowImpl.class,
                 KubeconfigWorkflowImpl.class,
@@ -89,6 +84,16 @@ public final class WorkerSetup {
                 WorkerKeyWorkflowImpl.class);
         worker.registerActivitiesImplementations(activities);
         return factory;
+    }
+
+    /** Found by name, so that a new kind of run needs no line here. */
+    public static Class<?> workflowOf(RunKind kind) {
+        var name = NoticeWorkflowImpl.class.getPackageName() + "." + Names.workflowType(kind) + "Impl";
+        try {
+            return Class.forName(name);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(kind + " needs the workflow class " + name, e);
+        }
     }
 
     private static WorkerOptions options(Optional<WorkerDeploymentOptions> deployment) {

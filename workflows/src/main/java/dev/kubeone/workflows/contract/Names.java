@@ -2,7 +2,8 @@ package dev.kubeone.workflows.contract;
 
 import dev.kubeone.model.plan.RunKind;
 import java.time.Duration;
-import java.util.Locale;
+import java.util.Arrays;
+import java.util.Optional;
 
 /** Names that client, worker and server share. */
 public final class Names {
@@ -29,8 +30,14 @@ public final class Names {
 
     /** Type of the workflow that carries out a kind of run: "InstallWorkflow". */
     public static String workflowType(RunKind kind) {
-        var verb = kind.verb();
-        return verb.substring(0, 1).toUpperCase(Locale.ROOT) + verb.substring(1) + "Workflow";
+        return kind.typePrefix() + "Workflow";
+    }
+
+    /** The kind of run that a workflow type executes, if any. */
+    public static Optional<RunKind> runKind(String workflowType) {
+        return Arrays.stream(RunKind.values())
+                .filter(kind -> workflowType(kind).equals(workflowType))
+                .findFirst();
     }
 
     /** Id of the workflow that holds a cluster; while it runs, no other run can start. */

@@ -18,29 +18,10 @@ public final class RunSummary {
         var manifest = request.manifest();
         var name = manifest.name();
         var shown = name.length() > LONGEST_NAME ? name.substring(0, LONGEST_NAME) : name;
-        return verb(kind, request) + shown + (kind == RunKind.UPGRADE ? " to " : " ")
-                + manifest.versions().kubernetes() + " on "
+        var title = request.planOnly() ? kind.names().planTitle() : kind.names().title();
+        return title.formatted(shown, manifest.versions().kubernetes()) + " on "
                 + count(manifest.controlPlane().hosts().size(), "control plane") + ", "
                 + count(manifest.staticWorkers().hosts().size(), "worker");
-    }
-
-    private static String verb(RunKind kind, RunRequest request) {
-        if (request.planOnly()) {
-            return switch (kind) {
-                case UPGRADE -> "Plan to upgrade ";
-                case RESET -> "Plan to reset ";
-                case RECONCILE -> "Look for drift of ";
-                case APPLY -> "Plan what is needed of ";
-                default -> "Plan ";
-            };
-        }
-        return switch (kind) {
-            case UPGRADE -> "Upgrade ";
-            case RESET -> "Reset ";
-            case RECONCILE -> "Reconcile ";
-            case APPLY -> "Apply the manifest of ";
-            default -> "Install ";
-        };
     }
 
     /** The details of a run, in Markdown. */

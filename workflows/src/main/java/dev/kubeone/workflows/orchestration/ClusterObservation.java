@@ -50,7 +50,7 @@ final class ClusterObservation {
                 run.request().manifest(),
                 facts,
                 run.kind(),
-                compared() ? run.request().files() : FileBundle.EMPTY,
+                run.kind().needs(RunKind.Facts.OBJECTS) ? run.request().files() : FileBundle.EMPTY,
                 run.request().options().allDifferences());
         var closed = closedPorts(facts);
         var api = HostObservations.begin("cluster: observe API", look -> Async.function(look::observeApi, request))
@@ -74,7 +74,7 @@ final class ClusterObservation {
                 named(manifest.hosts(), facts, host -> host.cluster().any()).stream()
                         .map(HostConfig::displayName)
                         .toList());
-        var asked = List.of(RunKind.INSTALL, RunKind.APPLY).contains(run.kind())
+        var asked = run.kind().needs(RunKind.Facts.CONNECTIONS)
                 && request.any()
                 // Runs of before did not ask.
                 && Workflow.getVersion("connections-are-tried", Workflow.DEFAULT_VERSION, 1) == 1;
@@ -96,20 +96,19 @@ final class ClusterObservation {
      * longer: its kubelet or the pod network may just have started.
      */
     Plan whatIsLeft() {
-        var kind = run.kind() == RunKind.APPLY ? RunKind.APPLY : run.plan().kind();
         var facts = cluster();
-        var left = plan(facts, kind);
+        var left = plan(facts);
         for (var more = 0; more < MORE_LOOKS && ((!left.nothingToDo() && silent(facts)) || notReady(left)); more++) {
             Workflow.sleep(BETWEEN_LOOKS);
             facts = cluster();
-            left = plan(facts, kind);
+            left = plan(facts);
         }
         return left;
     }
 
-    /** Whether a host does not answer that the run worked on. To a reset it is what it left behind. */
+    /** Whether a host does not answer that the run worked on. */
     private boolean silent(ClusterFacts facts) {
-        return run.kind() != RunKind.RESET
+        return !run.kind().toleratesUnreachableHosts()
                 && facts.hosts().stream()
                         .filter(host -> !host.reachable())
                         .map(HostFacts::host)
@@ -135,7 +134,8 @@ final class ClusterObservation {
 
     /** Hosts that are to leave are known only when the cluster has named its nodes. */
     private ClusterFacts withLeaving(ClusterFacts facts) {
-        if (run.kind() != RunKind.APPLY || !run.request().options().removeHosts()) {
+        if (!run.kind().needs(RunKind.Facts.LEAVING_HOSTS)
+                || !run.request().options().removeHosts()) {
             return facts;
         }
         var leaving = new UnlistedNodes(run.request().manifest(), facts).hosts();
@@ -147,13 +147,8 @@ final class ClusterObservation {
                 facts.api());
     }
 
-    /** Whether the cluster's objects are compared with the addons. */
-    private boolean compared() {
-        return run.kind() != RunKind.RESET;
-    }
-
-    /** @param kind the run's, or what its plan turned out to be */
-    Plan plan(ClusterFacts facts, RunKind kind) {
+    Plan plan(ClusterFacts facts) {
+        var kind = run.kind();
         var request = new PlanRequest(
                 kind,
                 run.request().manifest(),

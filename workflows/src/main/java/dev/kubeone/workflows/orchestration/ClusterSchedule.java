@@ -4,7 +4,6 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.messages.ScheduleUpdateRequest;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Plan;
-import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.OutdatedSchedule;
 import dev.kubeone.workflows.contract.ScheduleActivities;
 import io.temporal.failure.ActivityFailure;
@@ -52,9 +51,10 @@ final class ClusterSchedule {
     /** @param last the plan of the run's last observation, which has no steps left */
     void succeeded(Plan last) {
         // A reconcile without steps, or any run that only reported drift, has not applied its manifest.
-        var applied = run.walking()
-                || (run.kind() != RunKind.RECONCILE && last.findings().isEmpty());
-        if (!concerned() || !applied || run.kind() == RunKind.RESET) {
+        var applied = run.kind().appliesManifest()
+                ? run.walking() || last.findings().isEmpty()
+                : run.kind().repairsDrift() && run.walking();
+        if (!concerned() || !applied) {
             return;
         }
         var request = new ScheduleUpdateRequest(

@@ -1,7 +1,6 @@
 package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.messages.RunNotice;
-import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.NoticeWorkflow;
@@ -70,7 +69,7 @@ final class Notifier {
         switch (run.state()) {
             case FAILED, DONE_IN_PART, REFUSED -> notify(notice(RunNotice.ENDED, why, next, List.of()));
             case DONE, DRIFT_FOUND -> {
-                if (!done.isEmpty() && run.plan().kind() == RunKind.RECONCILE) {
+                if (!done.isEmpty() && run.plan().kind().repairsDrift()) {
                     notify(notice(RunNotice.FIXED, "fixed: " + String.join(", ", done), next, done));
                 }
             }

@@ -4,7 +4,6 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Plan;
-import dev.kubeone.model.plan.RunKind;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,7 +70,7 @@ final class Outcome {
             return Stream.of();
         }
         var named = String.join("; ", texts.subList(0, Math.min(NAMED, texts.size())));
-        var what = left.kind() == RunKind.RESET
+        var what = left.kind().removesCluster()
                 ? "the reset left something behind: "
                 : "the cluster still differs from the manifest: ";
         return Stream.of(what + named + (texts.size() > NAMED ? " and " + (texts.size() - NAMED) + " more" : ""));

@@ -6,7 +6,6 @@ import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
-import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
 import io.temporal.failure.ActivityFailure;
@@ -91,7 +90,7 @@ final class RunLine {
                 "facts of " + Count.of(run.request().manifest().hosts().size(), "host"));
         var facts = observation.cluster();
         enter(RunState.PLANNING, "the plan");
-        return observation.plan(facts, run.kind());
+        return observation.plan(facts);
     }
 
     private boolean ended(Plan plan) {
@@ -161,7 +160,7 @@ final class RunLine {
 
     /** Ends well, unless something was found that is left as it is. */
     private void endOr(RunState well, Plan plan) {
-        if (plan.kind() == RunKind.RECONCILE && !run.request().planOnly()) {
+        if (plan.kind().repairsDrift() && !run.request().planOnly()) {
             observation.remember(plan);
         }
         schedule.succeeded(plan);

@@ -1,7 +1,7 @@
 package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.manifest.MaintenanceWindow;
-import dev.kubeone.model.messages.ApproveEach;
+import dev.kubeone.model.plan.ApproveEach;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.model.run.RunState;
 import io.temporal.workflow.Workflow;

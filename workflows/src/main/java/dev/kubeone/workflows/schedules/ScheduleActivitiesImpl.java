@@ -73,7 +73,7 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
     public void markScheduleOutdated() {
         withSchedule(schedule -> {
             var start = ownStart();
-            if (start.type().equals(Names.workflowType(RunKind.RESET))) {
+            if (Names.runKind(start.type()).filter(RunKind::removesCluster).isPresent()) {
                 return store.change(schedule, now -> marked(now, RunName.of(start) + " removes the cluster"));
             }
             var run = start.input(RunRequest.class);

@@ -3,13 +3,14 @@ package dev.kubeone.workflows.trust;
 import dev.kubeone.model.messages.MachinesRequest;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.workflows.contract.Names;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Which role a request needs. */
 final class Roles {
     private static final Set<String> LOOKS = Set.of("RehearseWorkflow", "WorkerKeyWorkflow");
-    private static final Set<String> ADMIN = Set.of("ResetWorkflow", "KubeconfigWorkflow");
 
     private Roles() {}
 
@@ -28,7 +29,8 @@ final class Roles {
         if (input instanceof MachinesRequest machines) {
             return machines.change() == MachinesRequest.Change.NONE ? Role.VIEW : Role.OPERATE;
         }
-        if (ADMIN.contains(type)) {
+        if (type.equals("KubeconfigWorkflow")
+                || Names.runKind(type).filter(RunKind::needsAdmin).isPresent()) {
             return Role.ADMIN;
         }
         if (input instanceof ScheduledRequest scheduled) {

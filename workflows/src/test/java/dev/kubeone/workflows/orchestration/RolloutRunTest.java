@@ -8,16 +8,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.MaintenanceWindow;
 import dev.kubeone.model.manifest.UpgradePolicy;
-import dev.kubeone.model.messages.ApproveEach;
 import dev.kubeone.model.messages.ApproveRequest;
 import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.LimitRequest;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.plan.ApproveEach;
 import dev.kubeone.model.plan.Lane;
 import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.Rollout;
+import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.model.run.Decision;
@@ -484,7 +485,7 @@ class RolloutRunTest {
                             true,
                             false,
                             "ann@laptop",
-                            RunOptions.NONE.withApproveEach(List.of(approveEach))));
+                            RunOptions.of(new RunKind.UpgradeOptions(List.of(approveEach)))));
         }
 
         RunStatus await(Predicate<RunStatus> condition) {

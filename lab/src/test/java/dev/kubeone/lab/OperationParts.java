@@ -1,0 +1,97 @@
+package dev.kubeone.lab;
+
+import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.Example;
+import dev.kubeone.steps.UpgradeExample;
+import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.DesiredCluster;
+import dev.kubeone.steps.step.ManagedFiles;
+import dev.kubeone.workflows.connection.WorkerSetup;
+import dev.kubeone.workflows.contract.Names;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** What a build has of each kind of run. {@code AddingAnOperationTest} applies it to the product and to scratch copies. */
+public final class OperationParts implements Function<Path, Map<String, String>> {
+    @Override
+    public Map<String, String> apply(Path sources) {
+        var missing = new ArrayList<String>();
+        var found = new TreeMap<String, String>();
+        for (var kind : RunKind.values()) {
+            for (var part :
+                    List.<Consumer<RunKind>>of(Operations::of, WorkerSetup::workflowOf, OperationParts::command)) {
+                try {
+                    part.accept(kind);
+                } catch (IllegalStateException e) {
+                    missing.add(e.getMessage());
+                }
+            }
+        }
+        found.put("missing", String.join("\n", missing));
+        if (missing.isEmpty()) {
+            Names.runKind("AuditWorkflow").ifPresent(kind -> found.putAll(plans(kind)));
+        }
+        return found;
+    }
+
+    private static void command(RunKind kind) {
+        try {
+            var all = Class.forName("dev.kubeone.client.command.Commands").getDeclaredMethod("all");
+            var starts =
+                    Class.forName("dev.kubeone.client.command.StartRunCommand").getDeclaredField("kind");
+            all.setAccessible(true);
+            starts.setAccessible(true);
+            for (var command : (List<?>) all.invoke(null)) {
+                if (starts.getDeclaringClass().isInstance(command) && starts.get(command) == kind) {
+                    return;
+                }
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("cannot list the commands", e);
+        }
+        throw new IllegalStateException(kind + " needs a StartRunCommand that is registered in Commands");
+    }
+
+    private record Ticket(String ticket) {}
+
+    private static Map<String, String> plans(RunKind kind) {
+        return Map.of(
+                "first",
+                steps(kind, "T-1", ""),
+                "repeated",
+                steps(kind, "T-1", "T-1"),
+                "next",
+                steps(kind, "T-2", "T-1"));
+    }
+
+    /** @param recorded the marker on one of the control planes */
+    private static String steps(RunKind kind, String ticket, String recorded) {
+        var cluster = UpgradeExample.at("1.34.4").wanted();
+        var hosts = cluster.facts().hosts().stream()
+                .map(host -> host.host().equals("cp-2") && !recorded.isEmpty()
+                        ? host.toBuilder()
+                                .files(Map.of("/var/lib/kubeone/completed/audit", ManagedFiles.digest(recorded)))
+                                .build()
+                        : host)
+                .toList();
+        var desired = DesiredCluster.of(cluster.manifest(), Example.COMPONENTS).with(RunOptions.of(new Ticket(ticket)));
+        var plan = Planner.plan(
+                kind,
+                ClusterView.of(desired, new ClusterFacts(hosts, cluster.facts().api()), OsCatalog.shipped()));
+        return plan.nothingToDo()
+                ? "nothing to do"
+                : plan.steps().map(PlannedStep::name).distinct().collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,44 @@
+package dev.kubeone.steps.addons;
+
+import dev.kubeone.catalog.components.ComponentCatalog;
+import dev.kubeone.model.manifest.Addons.Addon;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.addons.objects.ObjectSet;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Every addon that the manifest names is a folder of the operator's, or a component of this version. */
+public final class AddonsExist implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        var addons = view.manifest().addons();
+        if (addons == null || !addons.enable() || addons.addons().isEmpty()) {
+            return List.of();
+        }
+        var folders = view.components().stream().map(ObjectSet::name).collect(Collectors.toSet());
+        var missing = addons.addons().stream()
+                .filter(addon -> !addon.delete())
+                .map(Addon::name)
+                .filter(name -> !folders.contains(name)
+                        && ComponentCatalog.bundled().called(name).isEmpty())
+                .map(name -> blocker(
+                        "",
+                        "there is no addon " + name
+                                + ": neither a folder of addons.path nor a component of this version",
+                        "make the folder, or take the name out of addons.addons"));
+        var builtIn = addons.addons().stream()
+                .filter(addon -> !addon.delete() && !addon.dependsOn().isEmpty())
+                .map(Addon::name)
+                .filter(name -> ComponentCatalog.bundled().called(name).isPresent()
+                        && view.components().stream()
+                                .noneMatch(set -> set.own() && set.name().equals(name)))
+                .map(name -> blocker(
+                        "",
+                        "addon " + name + " has dependsOn, but built-in components are deployed before Helm releases",
+                        "remove dependsOn from this addon"));
+        return Stream.concat(missing, builtIn).toList();
+    }
+}

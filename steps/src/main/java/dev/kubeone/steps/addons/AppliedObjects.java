@@ -1,0 +1,197 @@
+package dev.kubeone.steps.addons;
+
+import dev.kubeone.catalog.components.ComponentCatalog;
+import dev.kubeone.catalog.objects.KubeObject;
+import dev.kubeone.catalog.objects.Manifests;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.messages.ObjectSource;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
+import dev.kubeone.model.plan.Subject;
+import dev.kubeone.steps.addons.objects.Components;
+import dev.kubeone.steps.addons.objects.ObjectSet;
+import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.kubernetes.ObjectSets.Changes;
+import dev.kubeone.steps.kubernetes.Pruned;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.Applied;
+import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What steps that apply objects have in common: plans name the objects, the worker makes them again and compares. */
+public final class AppliedObjects {
+    private AppliedObjects() {}
+
+    /**
+     * What such a step must know.
+     *
+     * @param digest of the objects; what is recorded as applied
+     * @param objects their keys; plans of older versions have none
+     * @param manifests their text in plans of older versions; runs that wait with one go on with it
+     * @param folder digest of the addons folder where they are made of that
+     * @param cloud whether they are made of what was given for the provider; its credentials travel with the step then
+     * @param prunesLater whether {@link RemoveComponents} prunes the sets instead of this step
+     * @param deleteData objects that the plan deletes with their user data
+     */
+    public record Inputs(
+            String digest,
+            Optional<List<String>> objects,
+            Optional<String> manifests,
+            Optional<String> folder,
+            Optional<Boolean> cloud,
+            Optional<Boolean> prunesLater,
+            Optional<List<String>> deleteData) {}
+
+    /**
+     * The step, if other objects were applied last or the cluster's have drifted.
+     *
+     * @param name of all sets together in the record of what was applied
+     */
+    static Optional<Need<Inputs>> needed(
+            ClusterStep<Inputs> step, String what, String name, List<ObjectSet> sets, ClusterView view) {
+        var api = view.facts().api();
+        var applied = api.applied().getOrDefault(name, "");
+        var prunesLater = sets.stream().anyMatch(ObjectSet::own) && PlannedPruning.deferred(view);
+        var pruning = PlannedPruning.of(
+                view,
+                leftover ->
+                        !prunesLater && sets.stream().anyMatch(set -> set.name().equals(leftover.owner())));
+        var drift = Stream.concat(
+                        sets.stream().flatMap(set -> api.driftOf(set.name()).stream()), pruning.differences().stream())
+                .toList();
+        var digest = digest(sets);
+        if (digest.equals(applied) && drift.isEmpty()) {
+            return Optional.empty();
+        }
+        var folder = sets.stream().anyMatch(ObjectSet::own)
+                ? Optional.of(view.bundle().sha256())
+                : Optional.<String>empty();
+        return Optional.of(Need.of(step, Applied.differences(what, applied, digest, drift))
+                .about(Subject.component(name))
+                .inputs(new Inputs(
+                        digest,
+                        Optional.of(keys(sets)),
+                        Optional.empty(),
+                        folder,
+                        sets.stream().anyMatch(AppliedObjects::ofCloud) ? Optional.of(true) : Optional.empty(),
+                        prunesLater ? Optional.of(true) : Optional.empty(),
+                        pruning.deleteData()))
+                .policy(300, 6, true));
+    }
+
+    private static boolean ofCloud(ObjectSet set) {
+        return !set.own()
+                && ComponentCatalog.bundled()
+                        .find(set.name())
+                        .filter(component -> !component.reads().isEmpty())
+                        .isPresent();
+    }
+
+    /** What the step's objects are made of. */
+    public static ObjectSource source(StepContext context) {
+        var source = context.input().source();
+        if (source == null) {
+            throw new IllegalStateException(context.input().step().id() + " was started without its source");
+        }
+        return source;
+    }
+
+    /**
+     * Applies the sets that are meant, with the secrets among their parameters, and records that.
+     *
+     * @throws OperatorException of kind MANIFEST if they are not the planned ones
+     */
+    static StepResult apply(StepContext context, Inputs inputs, String name, Predicate<ObjectSet> meant) {
+        var source = source(context);
+        if (inputs.folder().isPresent()
+                && !inputs.folder().get().equals(source.files().sha256())) {
+            throw changed(context);
+        }
+        var components = context.components();
+        var planned = components.of(source.manifest(), source.files()).stream()
+                .filter(meant)
+                .toList();
+        if (!digest(planned).equals(inputs.digest()) || !inputs.objects().equals(Optional.of(keys(planned)))) {
+            throw changed(context);
+        }
+        try (var api = context.api()) {
+            var given = new Components.Given(
+                    context.secrets(), api::certificateAuthority, inputs.cloud().isPresent());
+            var opened = components.opened(source.manifest(), source.files(), given).stream()
+                    .filter(meant)
+                    .toList();
+            return apply(api, name, inputs, opened);
+        } catch (OperatorException e) {
+            throw withoutSecrets(context, inputs, e);
+        }
+    }
+
+    /** @param name what the text of an older plan is recorded as */
+    static StepResult applyText(StepContext context, Inputs inputs, String name) {
+        try (var api = context.api()) {
+            var changed = api.objects().apply(Manifests.parse(inputs.manifests().orElseThrow()));
+            api.applied().add(name, inputs.digest());
+            return result(changed, Pruned.NOTHING);
+        }
+    }
+
+    private static StepResult apply(ClusterApi api, String name, Inputs inputs, List<ObjectSet> sets) {
+        var objects = new LinkedHashMap<String, List<KubeObject>>();
+        sets.forEach(set -> objects.put(set.name(), set.objects()));
+        var changes = inputs.prunesLater().isPresent()
+                ? new Changes(api.sets().apply(objects), Pruned.NOTHING)
+                : api.sets().applyAndPrune(objects, PlannedPruning.set(inputs.deleteData()));
+        api.applied().add(name, inputs.digest());
+        return result(changes.applied(), changes.pruned());
+    }
+
+    /** An API server quotes what it refuses. */
+    private static OperatorException withoutSecrets(StepContext context, Inputs inputs, OperatorException e) {
+        var failure = e.failure();
+        var source = source(context);
+        var redactor = Components.redactor(
+                source.manifest(),
+                source.files(),
+                context.secrets(),
+                inputs.cloud().isPresent());
+        return new OperatorException(new Failure(
+                failure.kind(), failure.what(), failure.where(), redactor.redact(failure.why()), failure.next()));
+    }
+
+    private static StepResult result(int applied, Pruned pruned) {
+        var deleted = pruned.deleted() == 0 ? "" : ", " + pruned.deleted() + " deleted";
+        return new StepResult(
+                applied > 0 || !pruned.equals(Pruned.NOTHING),
+                Count.of(applied, "object") + " applied" + deleted + pruned.keptSuffix(),
+                0);
+    }
+
+    private static String digest(List<ObjectSet> sets) {
+        return Manifests.digest(objects(sets));
+    }
+
+    private static List<String> keys(List<ObjectSet> sets) {
+        return sets.stream().flatMap(set -> set.keys().stream()).toList();
+    }
+
+    private static List<KubeObject> objects(List<ObjectSet> sets) {
+        return sets.stream().flatMap(set -> set.objects().stream()).toList();
+    }
+
+    public static OperatorException changed(StepContext context) {
+        return new OperatorException(
+                FailureKind.MANIFEST,
+                context.input().step().title(),
+                "",
+                "its objects are not those of the plan: the manifest or this worker's build changed since it was made",
+                "cancel the run and start it again: it makes a new plan");
+    }
+}

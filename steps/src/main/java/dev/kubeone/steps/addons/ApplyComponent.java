@@ -1,0 +1,52 @@
+package dev.kubeone.steps.addons;
+
+import dev.kubeone.catalog.components.Component;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.addons.objects.ObjectSet;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A component of the catalog. There is one such step for each; any of them runs what a plan has for another. */
+public final class ApplyComponent implements ClusterStep<AppliedObjects.Inputs> {
+    private final Component component;
+
+    public ApplyComponent(Component component) {
+        this.component = component;
+    }
+
+    @Override
+    public String title() {
+        return component.title();
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view) {
+        var name = component.name();
+        return view.components().stream()
+                .filter(of(name))
+                .findFirst()
+                .flatMap(set -> AppliedObjects.needed(this, name, name, List.of(set), view))
+                .flatMap(need -> need.after(name).planned());
+    }
+
+    @Override
+    public boolean wanted(ClusterView view) {
+        return view.components().stream().anyMatch(of(component.name()));
+    }
+
+    /** The component is the one that the planned step is about. */
+    @Override
+    public StepResult run(StepContext context, AppliedObjects.Inputs inputs) {
+        var name = context.input().step().subject().name();
+        return AppliedObjects.apply(context, inputs, name, of(name));
+    }
+
+    private static Predicate<ObjectSet> of(String name) {
+        return set -> !set.own() && set.name().equals(name);
+    }
+}

@@ -1,0 +1,13 @@
+package dev.kubeone.steps.addons;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.steps.step.Step;
+import dev.kubeone.steps.step.StepContext;
+
+/** metrics-server as older versions planned it; {@link ApplyComponent} is planned in its place. */
+public final class DeployMetricsServer implements Step<AppliedObjects.Inputs> {
+    @Override
+    public StepResult run(StepContext context, AppliedObjects.Inputs inputs) {
+        return AppliedObjects.applyText(context, inputs, "metrics-server");
+    }
+}

@@ -1,0 +1,18 @@
+package dev.kubeone.steps.addons;
+
+import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.step.ClusterStep;
+import java.util.List;
+
+/** What the operator keeps in a folder. */
+public final class UserAddons extends Feature {
+    public UserAddons() {
+        super("user-addons", DriftKind.addons, "the manifests of the addons folder");
+    }
+
+    @Override
+    public List<ClusterStep<?>> onCluster() {
+        return List.of(ApplyAddons.beforeReleases());
+    }
+}

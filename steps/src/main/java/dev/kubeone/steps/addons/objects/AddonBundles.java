@@ -1,0 +1,84 @@
+package dev.kubeone.steps.addons.objects;
+
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.messages.FileBundle;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+
+/** Unpacks the addons that a client sent along: a gzipped tar of plain files. */
+final class AddonBundles {
+    private static final List<String> MANIFESTS = List.of(".yaml", ".yml", ".json");
+    private static final int MAX_FILE = 32_000_000;
+    private static final int MAX_TOTAL = 64_000_000;
+
+    private AddonBundles() {}
+
+    /** Texts of all manifests by their paths. */
+    static Map<String, String> unpack(FileBundle bundle) {
+        if (bundle == null || bundle.sha256().isEmpty()) {
+            return Map.of();
+        }
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(bundle.bytes()))) {
+            return files(unzipped(in));
+        } catch (IOException e) {
+            throw new OperatorException(
+                    new Failure(
+                            FailureKind.MANIFEST,
+                            "unpack the addons",
+                            "",
+                            "the bundle is damaged",
+                            "start the run again"),
+                    e);
+        }
+    }
+
+    /** All of it at once: a bound on entries alone would not hold for an archive that is nothing but a long name. */
+    private static byte[] unzipped(InputStream in) throws IOException {
+        var archive = in.readNBytes(MAX_TOTAL + 1);
+        if (archive.length > MAX_TOTAL) {
+            throw new IOException("all entries are larger than " + MAX_TOTAL + " bytes");
+        }
+        return archive;
+    }
+
+    private static Map<String, String> files(byte[] archive) throws IOException {
+        var files = new TreeMap<String, String>();
+        try (var tar = new TarArchiveInputStream(new ByteArrayInputStream(archive), "UTF-8")) {
+            for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                requireGood(entry);
+                if (isManifest(entry)) {
+                    var name = entry.getName();
+                    files.put(
+                            name.startsWith("./") ? name.substring(2) : name,
+                            new String(tar.readAllBytes(), StandardCharsets.UTF_8));
+                }
+            }
+        }
+        return files;
+    }
+
+    private static void requireGood(TarArchiveEntry entry) throws IOException {
+        if (entry.getSize() > MAX_FILE) {
+            throw new IOException("an entry is larger than " + MAX_FILE + " bytes");
+        }
+        if (entry.getName().startsWith("/")
+                || List.of(entry.getName().split("/")).contains("..")) {
+            throw new IOException("an entry leads out of the archive");
+        }
+    }
+
+    private static boolean isManifest(TarArchiveEntry entry) {
+        return entry.isFile() && MANIFESTS.stream().anyMatch(entry.getName().toLowerCase(Locale.ROOT)::endsWith);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.kubeone.steps.addons.objects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kubeone.catalog.objects.KubeObject;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import java.util.Set;
+
+/**
+ * What every pod gets that signs in at a provider, whatever its manifest is: the certificates that the cluster trusts, the
+ * volume that a secrets store fills, and a note of what it read, so that other credentials restart it.
+ *
+ * @param code of what the pods read
+ */
+record CloudPods(KubeOneCluster manifest, String code) {
+    /** Of a pod's template. */
+    static final String ANNOTATION = "kubeone.io/credentials";
+
+    private static final Set<String> WORKLOADS = Set.of("DaemonSet", "Deployment", "StatefulSet");
+    private static final String CERTIFICATES = "ca-bundle";
+    private static final String CERTIFICATES_FOLDER = "/etc/kubeone/certs";
+    private static final String STORE = "secrets-store";
+
+    /** Whether the component has the object of its own: a secrets store makes Secrets itself. */
+    boolean brings(KubeObject object) {
+        return !object.kind().equals("Secret")
+                || manifest.cloudProvider().secretProviderClassName().isEmpty();
+    }
+
+    KubeObject in(KubeObject object) {
+        if (!WORKLOADS.contains(object.kind())) {
+            return object;
+        }
+        var tree = object.tree().deepCopy();
+        var template = tree.withObject("/spec/template");
+        if (!code.isEmpty()) {
+            template.withObject("/metadata/annotations").put(ANNOTATION, code);
+        }
+        if (trusts()) {
+            certificates(template);
+        }
+        if (!manifest.cloudProvider().secretProviderClassName().isEmpty()) {
+            secretsStore(template);
+        }
+        return new KubeObject(object.apiVersion(), object.kind(), object.namespace(), object.name(), tree);
+    }
+
+    private boolean trusts() {
+        var authority = manifest.certificateAuthority();
+        return !authority.bundle().isEmpty() || !authority.file().isEmpty();
+    }
+
+    private static void certificates(ObjectNode template) {
+        volume(template, CERTIFICATES).withObject("/configMap").put("name", CERTIFICATES);
+        for (var container : template.at("/spec/containers")) {
+            var variables = ((ObjectNode) container).withArray("/env");
+            variables.addObject().put("name", "SSL_CERT_FILE").put("value", CERTIFICATES_FOLDER + "/ca-bundle.pem");
+            mount(container, CERTIFICATES, CERTIFICATES_FOLDER);
+        }
+    }
+
+    /** It makes the Secrets that the pod names once the pod mounts it. */
+    private void secretsStore(ObjectNode template) {
+        volume(template, STORE)
+                .withObject("/csi")
+                .put("driver", "secrets-store.csi.k8s.io")
+                .put("readOnly", true)
+                .withObject("/volumeAttributes")
+                .put("secretProviderClass", manifest.cloudProvider().secretProviderClassName());
+        template.at("/spec/containers").forEach(container -> mount(container, STORE, "/mnt/secrets-store"));
+    }
+
+    private static ObjectNode volume(ObjectNode template, String name) {
+        return template.withArray("/spec/volumes").addObject().put("name", name);
+    }
+
+    private static void mount(JsonNode container, String volume, String path) {
+        ((ObjectNode) container)
+                .withArray("/volumeMounts")
+                .addObject()
+                .put("name", volume)
+                .put("mountPath", path)
+                .put("readOnly", true);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.kubeone.steps.addons.objects;
+
+import dev.kubeone.catalog.components.CloudInput;
+import dev.kubeone.catalog.components.Component;
+import dev.kubeone.hosts.Secret;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.secret.SecretSigns;
+import dev.kubeone.steps.secrets.CloudConfig;
+import dev.kubeone.steps.secrets.CloudCredentials;
+import dev.kubeone.steps.secrets.Secrets;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What an operator gave for the controllers of a provider, as far as a component reads it. Plans are made without it: they
+ * hold nothing of a secret, not even a digest.
+ *
+ * @param credentials values by the names that the provider's own programs have for them
+ * @param texts of the other inputs
+ */
+record CloudValues(Map<String, String> credentials, Map<CloudInput, Secret> texts, Secrets secrets) {
+    static final CloudValues NONE = new CloudValues(Map.of(), Map.of(), Secrets.WITHOUT_KEY);
+
+    /** With everything that the manifest lets its cluster have. */
+    static CloudValues opened(KubeOneCluster manifest, FileBundle files, Secrets secrets) {
+        var provider = manifest.cloudProvider();
+        if (!provider.secretProviderClassName().isEmpty()) {
+            return new CloudValues(Map.of(), Map.of(), secrets);
+        }
+        var references = CloudCredentials.references(manifest, files);
+        var texts = new EnumMap<CloudInput, Secret>(CloudInput.class);
+        var credentials = CloudCredentials.values(references.getOrDefault(CloudCredentials.CREDENTIALS, ""), secrets);
+        texts.put(CloudInput.cloudConfig, CloudConfig.of(secrets.resolve(provider.cloudConfig()), credentials));
+        texts.put(CloudInput.csiConfig, CloudConfig.of(secrets.resolve(provider.csiConfig()), credentials));
+        return new CloudValues(credentials, texts, secrets);
+    }
+
+    /** What the templates of a component know, by name. */
+    Map<String, Object> of(Component component) {
+        var known = new TreeMap<String, Object>();
+        if (component.reads().contains(CloudInput.credentials)) {
+            known.put("Credentials", credentials);
+        }
+        if (component.reads().contains(CloudInput.csiConfig)) {
+            known.put("CSIConfig", text(CloudInput.csiConfig));
+        }
+        return known;
+    }
+
+    /** Another one for other values of what the component reads; "" in plans. */
+    String code(Component component) {
+        return secrets.code(new Secret(component.reads().stream()
+                .map(input -> input == CloudInput.credentials ? new TreeMap<>(credentials).toString() : text(input))
+                .collect(Collectors.joining("\n"))));
+    }
+
+    /** What must not be quoted. */
+    List<Secret> hidden() {
+        return Stream.concat(
+                        credentials.entrySet().stream()
+                                .filter(value -> SecretSigns.shown(value.getKey(), value.getValue()))
+                                .map(value -> new Secret(value.getValue())),
+                        texts.values().stream())
+                .toList();
+    }
+
+    private String text(CloudInput input) {
+        return texts.getOrDefault(input, new Secret("")).reveal();
+    }
+
+    /** Without a value. */
+    @Override
+    public String toString() {
+        return credentials.keySet().toString();
+    }
+}

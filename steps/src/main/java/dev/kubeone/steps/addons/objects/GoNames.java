@@ -1,0 +1,31 @@
+package dev.kubeone.steps.addons.objects;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Locale;
+import java.util.Properties;
+
+/** The names that the manifest's fields have in KubeOne's own type: "apiEndpoint" is APIEndpoint there. */
+final class GoNames extends PropertyNamingStrategies.NamingBase {
+    private static final long serialVersionUID = 1;
+
+    /** Those that are not just the field's name with a capital. */
+    private static final Properties OTHERS = others();
+
+    @Override
+    public String translate(String name) {
+        return OTHERS.getProperty(name, name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1));
+    }
+
+    private static Properties others() {
+        try (InputStream names = GoNames.class.getResourceAsStream("go-names.properties")) {
+            var all = new Properties();
+            all.load(names);
+            return all;
+        } catch (IOException e) {
+            throw new UncheckedIOException("go-names.properties cannot be read", e);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.kubeone.steps.addons.objects;
+
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Functions that KubeOne has beside those of sprig, written in terms of those: Helm's engine takes no other ones.
+ *
+ * @param registry that all images come from, or ""
+ * @param bundle certificates that the cluster trusts, or ""
+ */
+record TemplateFunctions(String registry, String bundle) {
+    /** Where the step "publish the manifest's certificates" leaves them, and pods mount them. */
+    private static final String CONFIG_MAP = "ca-bundle";
+
+    private static final String FOLDER = "/etc/kubeone/certs";
+
+    private static final Pattern ACTION = Pattern.compile("\\{\\{.*?}}", Pattern.DOTALL);
+
+    /** Texts first: a name in one is no function. Names with a dot before them are fields. */
+    private static final Pattern TOKEN = Pattern.compile(
+            "\"(?:\\\\.|[^\"\\\\])*\"|`[^`]*`|/\\*.*?\\*/|[$.\\w]+\\.InternalImages\\.Get|\\.InternalImages\\.Get|[$.]*\\w[\\w.]*",
+            Pattern.DOTALL);
+
+    /** The same template for Helm's engine. */
+    String in(String template) {
+        return ACTION.matcher(template)
+                .replaceAll(action ->
+                        Matcher.quoteReplacement(TOKEN.matcher(action.group()).replaceAll(this::written)));
+    }
+
+    private String written(MatchResult token) {
+        return Matcher.quoteReplacement(
+                switch (token.group()) {
+                    case "Registry" -> "coalesce " + quoted(registry);
+                    case "CABundle" -> "print " + quoted(bundle);
+                    case "caBundleEnvVar" -> yaml("- name: SSL_CERT_FILE\n  value: " + FOLDER + "/ca-bundle.pem\n");
+                    case "caBundleVolume" ->
+                        yaml("- configMap:\n    name: " + CONFIG_MAP + "\n  name: " + CONFIG_MAP + "\n");
+                    case "caBundleVolumeMount" ->
+                        yaml("- mountPath: " + FOLDER + "\n  name: " + CONFIG_MAP + "\n  readOnly: true\n");
+                    default -> method(token.group());
+                });
+    }
+
+    /** Methods of KubeOne's types that take something. */
+    private String method(String name) {
+        return name.endsWith(".InternalImages.Get")
+                ? "index " + name.replace(".InternalImages.Get", ".Images")
+                : name.endsWith(".RegistryConfiguration.ImageRegistry") ? "coalesce " + quoted(registry) : name;
+    }
+
+    private static String yaml(String text) {
+        return "(print " + quoted(text) + ")";
+    }
+
+    private static String quoted(String text) {
+        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
+    }
+}

@@ -1,0 +1,27 @@
+package dev.kubeone.steps.apiserver;
+
+import dev.kubeone.model.manifest.Features;
+import dev.kubeone.model.manifest.beside.NamedFile;
+import java.util.stream.Stream;
+
+/** Limits how many events the API server takes, by the operator's own file. */
+final class EventRateLimit implements ApiServerFeature {
+    static final String PATH = AdmissionConfiguration.FOLDER + "/event-rate-limit.yaml";
+
+    private static final String PLUGIN = "EventRateLimit";
+
+    @Override
+    public boolean wanted(Features features) {
+        return features.eventRateLimit().enable();
+    }
+
+    @Override
+    public Stream<String> plugins() {
+        return Stream.of(PLUGIN);
+    }
+
+    @Override
+    public Stream<HostFile> files() {
+        return Stream.of(new HostFile(PATH, Content.named(NamedFile.EVENT_RATE_LIMIT), PLUGIN));
+    }
+}

@@ -1,0 +1,27 @@
+package dev.kubeone.steps.apiserver;
+
+import dev.kubeone.model.manifest.Features;
+import dev.kubeone.model.manifest.beside.NamedFile;
+import java.util.stream.Stream;
+
+/** Gives pods node selectors by their namespace, by the operator's own file. */
+final class PodNodeSelector implements ApiServerFeature {
+    static final String PATH = AdmissionConfiguration.FOLDER + "/pod-node-selector.yaml";
+
+    private static final String PLUGIN = "PodNodeSelector";
+
+    @Override
+    public boolean wanted(Features features) {
+        return features.podNodeSelector().enable();
+    }
+
+    @Override
+    public Stream<String> plugins() {
+        return Stream.of(PLUGIN);
+    }
+
+    @Override
+    public Stream<HostFile> files() {
+        return Stream.of(new HostFile(PATH, Content.named(NamedFile.POD_NODE_SELECTOR), PLUGIN));
+    }
+}

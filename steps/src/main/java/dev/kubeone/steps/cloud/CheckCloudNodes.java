@@ -1,0 +1,105 @@
+package dev.kubeone.steps.cloud;
+
+import dev.kubeone.catalog.components.Component;
+import dev.kubeone.model.components.WantedComponents;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.steps.controlplane.CheckComponents;
+import dev.kubeone.steps.join.CloudTaint;
+import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** No node waits for the provider's cloud controller manager any more: until then it runs next to nothing. */
+public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs> {
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    /** By it the catalog says that a component initialises nodes. */
+    private static final String EXTERNAL = "cloudProvider.external";
+
+    /**
+     * What it must know.
+     *
+     * @param hosts display names, in the order of the nodes
+     * @param controllers what initialises them: namespace, kind and name; empty where the operator brings it
+     */
+    public record Inputs(List<String> hosts, List<String> nodes, List<String> controllers) {}
+
+    @Override
+    public StepKind kind() {
+        return StepKind.GATE;
+    }
+
+    @Override
+    public String title() {
+        return "check that the provider knows the nodes";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view) {
+        if (!wanted(view)) {
+            return Optional.empty();
+        }
+        return Need.of(this, "nodes wait for the provider's cloud controller manager")
+                .inputs(new Inputs(
+                        view.hosts().stream().map(HostView::name).toList(),
+                        view.hosts().stream().map(HostView::nodeName).toList(),
+                        WantedComponents.of(view.manifest()).stream()
+                                .filter(CheckCloudNodes::initialises)
+                                .flatMap(component -> component.ready().stream()
+                                        .map(workload -> component.namespace() + "/" + workload))
+                                .toList()))
+                .policy(900, 3, true)
+                .interruptible()
+                .planned();
+    }
+
+    @Override
+    public boolean wanted(ClusterView view) {
+        return view.manifest().cloudProvider().external();
+    }
+
+    private static boolean initialises(Component component) {
+        return component.conditions().stream()
+                .anyMatch(condition -> condition.field().equals(EXTERNAL));
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var nodes = CheckComponents.notLeftOut(context, inputs.hosts(), inputs.nodes());
+        try (var api = context.api()) {
+            context.progress()
+                    .await(
+                            "the cloud controller manager to know all nodes",
+                            LIMIT,
+                            () -> waiting(api, nodes, inputs.controllers()));
+        }
+        return new StepResult(false, Count.of(nodes.size(), "node") + " initialised", 0);
+    }
+
+    /** Which nodes wait, and what of the controller does not run. */
+    private static Optional<String> waiting(ClusterApi api, List<String> nodes, List<String> controllers) {
+        var waiting = api.facts().nodes().stream()
+                .filter(node -> nodes.contains(node.name()))
+                .filter(CloudTaint::on)
+                .map(node -> node.name())
+                .toList();
+        if (waiting.isEmpty()) {
+            return Optional.empty();
+        }
+        var why = controllers.stream()
+                .map(controller -> controller.split("/", 2))
+                .flatMap(parts -> api.workloads().whyNotAvailable(parts[0], parts[1]).stream())
+                .findFirst()
+                .orElse("its log says why: see its pods in kube-system");
+        return Optional.of("it has not initialised " + String.join(", ", waiting) + "; " + why);
+    }
+}

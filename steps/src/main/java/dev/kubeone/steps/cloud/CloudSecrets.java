@@ -1,0 +1,18 @@
+package dev.kubeone.steps.cloud;
+
+import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.step.ClusterStep;
+import java.util.List;
+
+/** What a provider's controllers sign in with. */
+public final class CloudSecrets extends Feature {
+    public CloudSecrets() {
+        super("cloud-credentials", DriftKind.addons, "the provider's credentials for its own controllers, as Secrets");
+    }
+
+    @Override
+    public List<ClusterStep<?>> onCluster() {
+        return List.of(new PublishCredentials());
+    }
+}

@@ -1,0 +1,33 @@
+package dev.kubeone.steps.controlplane;
+
+import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.steps.apiserver.ControlPlaneFiles;
+import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.OnHost;
+import dev.kubeone.steps.feature.Phase;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The control plane as the manifest configures it. */
+public final class ApiServer extends Feature {
+    public ApiServer() {
+        super(
+                "api-server",
+                DriftKind.files,
+                "flags of the control plane's components, and the files that the API server's name");
+    }
+
+    @Override
+    public List<OnHost> onHosts() {
+        return List.of(
+                new OnHost(Phase.CONTROL_PLANE, new ConfigureApiServer()),
+                new OnHost(Phase.CONTROL_PLANE, new ConfigureComponents()));
+    }
+
+    @Override
+    public Stream<String> files(KubeOneCluster manifest, OsCatalog catalog) {
+        return ControlPlaneFiles.paths().stream();
+    }
+}

@@ -1,0 +1,104 @@
+package dev.kubeone.steps.controlplane;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.steps.etcd.EtcdHealth;
+import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Nodes Ready, static pods ready, etcd whole, CoreDNS available. */
+public final class CheckComponents implements ClusterStep<CheckComponents.Inputs> {
+    private static final Duration LIMIT = Duration.ofMinutes(4);
+
+    /**
+     * What it must know.
+     *
+     * @param hosts display names, in the order of the nodes
+     * @param nodes names of all nodes
+     * @param controlPlanes names of the nodes of control planes
+     */
+    public record Inputs(List<String> hosts, List<String> nodes, List<String> controlPlanes) {}
+
+    @Override
+    public StepKind kind() {
+        return StepKind.GATE;
+    }
+
+    @Override
+    public String title() {
+        return "check nodes, control planes, etcd and DNS";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view) {
+        return Need.of(this, "a run ends with a cluster that works")
+                .inputs(new Inputs(
+                        view.hosts().stream().map(HostView::name).toList(),
+                        names(view.hosts()),
+                        names(view.controlPlanes())))
+                .policy(900, 3, true)
+                .interruptible()
+                .planned();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var nodes = notLeftOut(context, inputs.hosts(), inputs.nodes());
+        try (var api = context.api()) {
+            var progress = context.progress();
+            progress.await("all nodes to be Ready", LIMIT, () -> notReady(api, nodes));
+            for (var node : inputs.controlPlanes()) {
+                progress.await(
+                        "the control plane on " + node,
+                        LIMIT,
+                        () -> api.controlPlanes().whyNotRunning(node));
+            }
+            var members = context.input().controlPlanes();
+            for (var host : members) {
+                progress.await(
+                        "the components of " + host.displayName(), LIMIT, () -> ComponentHealth.problem(context, host));
+            }
+            progress.await("etcd to be whole", LIMIT, () -> EtcdHealth.problem(context, members, members.size()));
+            progress.await(
+                    "CoreDNS", LIMIT, () -> api.workloads().whyNotAvailable("kube-system", "Deployment/coredns"));
+        }
+        return new StepResult(
+                false,
+                Count.of(nodes.size(), "node") + " Ready, "
+                        + inputs.controlPlanes().size() + " healthy etcd members, CoreDNS available",
+                0);
+    }
+
+    /** Nodes of hosts that the run has left out are somebody's to repair: they do not keep it from its end. */
+    public static List<String> notLeftOut(StepContext context, List<String> hosts, List<String> nodes) {
+        var leftOut = context.input().leftOut();
+        return IntStream.range(0, nodes.size())
+                .filter(n -> !leftOut.contains(hosts.get(n)))
+                .mapToObj(nodes::get)
+                .toList();
+    }
+
+    private static List<String> names(List<HostView> hosts) {
+        return hosts.stream().map(HostView::nodeName).toList();
+    }
+
+    private static Optional<String> notReady(ClusterApi api, List<String> wanted) {
+        var ready = api.facts().nodes().stream()
+                .filter(node -> node.ready())
+                .map(node -> node.name())
+                .collect(Collectors.toSet());
+        var missing = wanted.stream().filter(node -> !ready.contains(node)).toList();
+        return missing.isEmpty() ? Optional.empty() : Optional.of("not Ready: " + String.join(", ", missing));
+    }
+}

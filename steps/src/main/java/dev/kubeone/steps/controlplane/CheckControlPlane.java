@@ -1,0 +1,178 @@
+package dev.kubeone.steps.controlplane;
+
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.steps.etcd.EtcdHealth;
+import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The gate between two control planes: the one that was upgraded is whole again, as the other members see it. */
+public final class CheckControlPlane implements HostStep<CheckControlPlane.Inputs> {
+    private static final Duration LIMIT = Duration.ofMinutes(4);
+    private static final List<String> LED = List.of("kube-controller-manager", "kube-scheduler");
+
+    /**
+     * What it must know.
+     *
+     * @param members how many etcd members there must be; without it as many as the manifest has control planes
+     * @param waiting control planes of the manifest that are none yet, separated by commas: nobody asks them
+     */
+    public record Inputs(String node, Optional<Integer> members, Optional<String> waiting) {}
+
+    @Override
+    public StepKind kind() {
+        return StepKind.GATE;
+    }
+
+    @Override
+    public String title() {
+        return "check the control plane";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        return NodeVersion.controlPlaneDiffers(view, host)
+                ? planned(moving(host), view, host, Optional.empty())
+                : Optional.empty();
+    }
+
+    /** The same when the kubelet has been moved: one of another minor release restarts the control plane's pods. */
+    public Optional<PlannedStep> afterKubelet(ClusterView view, HostView host) {
+        return NodeVersion.kubeletDiffers(view, host)
+                ? planned(moving(host).after("kubelet"), view, host, Optional.empty())
+                : Optional.empty();
+    }
+
+    /**
+     * The same after a step of another kind that interrupts the host's control plane.
+     *
+     * @param members how many etcd members there must be: more than the manifest has while some are still to leave
+     */
+    public Optional<PlannedStep> planned(ClusterView view, HostView host, int members) {
+        return planned(touched(host), view, host, Optional.of(members));
+    }
+
+    /** The same after a step of this name; a host may have several of them in one plan. */
+    public Optional<PlannedStep> planned(ClusterView view, HostView host, int members, String step) {
+        return planned(touched(host).after(step), view, host, Optional.of(members));
+    }
+
+    /** The same when a control plane has left, seen from one that stays. */
+    public Optional<PlannedStep> planned(ClusterView view, HostView host, int members, HostView gone) {
+        var need = Need.of(this, host, gone.name() + " has left").after(gone.name());
+        return planned(need, view, host, Optional.of(members));
+    }
+
+    private Need<Inputs> moving(HostView host) {
+        return Need.of(this, host, "the next one moves only when this one is whole");
+    }
+
+    private Need<Inputs> touched(HostView host) {
+        return Need.of(this, host, "the next one is touched only when this one is whole");
+    }
+
+    private static Optional<PlannedStep> planned(
+            Need<Inputs> need, ClusterView view, HostView host, Optional<Integer> members) {
+        var waiting = view.waitingControlPlanes();
+        var all = waiting.isEmpty()
+                ? members
+                : Optional.of(members.orElse(view.controlPlanes().size()));
+        var names = waiting.isEmpty() ? Optional.<String>empty() : Optional.of(String.join(",", waiting));
+        return need.inputs(new Inputs(host.nodeName(), all, names))
+                .policy(1200, 4, false)
+                .planned();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var node = inputs.node();
+        var witnesses = witnesses(context, inputs);
+        var all = inputs.members().orElse(context.input().controlPlanes().size());
+        var progress = context.progress();
+        progress.await("the control plane on " + node, LIMIT, () -> notWell(context, inputs));
+        progress.await(
+                "node " + node,
+                LIMIT,
+                asking(context, inputs, api -> api.nodes().whyNotReady(node)));
+        progress.await("etcd to be whole", LIMIT, () -> EtcdHealth.problem(context, witnesses, all));
+        progress.await(
+                "etcd on " + node,
+                LIMIT,
+                () -> EtcdHealth.problem(context, List.of(context.input().target()), all));
+        var first = new TreeMap<String, String>();
+        progress.await("leaders at work", LIMIT, asking(context, inputs, api -> notLed(api, first)));
+        return new StepResult(
+                false,
+                "API, " + Count.of(all, "etcd member") + " and leaders are well, seen from " + names(witnesses),
+                0);
+    }
+
+    /**
+     * All its containers run, and say themselves that they are well. A kubelet asks them the same, but for the first time
+     * after ten seconds; and what is known of a pod whose kubelet has just been restarted may be old.
+     */
+    private static Optional<String> notWell(StepContext context, Inputs inputs) {
+        var notRunning = asking(context, inputs, api -> api.controlPlanes().whyNotRunning(inputs.node()))
+                .get();
+        return notRunning.isPresent()
+                ? notRunning
+                : ComponentHealth.problem(context, context.input().target());
+    }
+
+    /** The other control planes; the only one is its own witness. */
+    private static List<HostConfig> witnesses(StepContext context, Inputs inputs) {
+        var target = context.input().target().displayName();
+        var waiting = List.of(inputs.waiting().orElse("").split(","));
+        var members = context.input().controlPlanes().stream()
+                .filter(host -> !waiting.contains(host.displayName()))
+                .toList();
+        var others = members.stream()
+                .filter(host -> !host.displayName().equals(target))
+                .toList();
+        return others.isEmpty() ? members : others;
+    }
+
+    private static Supplier<Optional<String>> asking(
+            StepContext context, Inputs inputs, Function<ClusterApi, Optional<String>> question) {
+        var witnesses = witnesses(context, inputs);
+        return () -> {
+            try (var api = context.api(witnesses)) {
+                return question.apply(api);
+            }
+        };
+    }
+
+    /** A lease that was renewed since we first looked has a leader; no clock is asked. */
+    private static Optional<String> notLed(ClusterApi api, Map<String, String> first) {
+        var waiting = new ArrayList<String>();
+        for (var component : LED) {
+            var now = api.controlPlanes().leaseRenewal(component).orElse("");
+            if (now.isEmpty() || now.equals(first.computeIfAbsent(component, any -> now))) {
+                waiting.add(component);
+            }
+        }
+        return waiting.isEmpty()
+                ? Optional.empty()
+                : Optional.of("not renewed yet: the lease of " + String.join(", ", waiting));
+    }
+
+    private static String names(List<HostConfig> hosts) {
+        return String.join(", ", hosts.stream().map(HostConfig::displayName).toList());
+    }
+}

@@ -1,0 +1,5 @@
+/** Filesystems of hosts. */
+@NullMarked
+package dev.kubeone.steps.disk;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package dev.kubeone.steps.dns;
+
+import dev.kubeone.steps.check.HostCheck;
+import dev.kubeone.steps.check.Scope;
+import dev.kubeone.steps.plan.BareHostGuard;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Name resolution on the host, which CoreDNS and the API server depend on. */
+public final class DnsCheck extends HostCheck<DnsCheck.Facts> {
+    public static final DnsCheck DNS = new DnsCheck();
+
+    /** @param withoutLocalhost the hosts file, if it lacks localhost */
+    public record Facts(List<NameServer> unusableServers, Optional<String> withoutLocalhost) {}
+
+    /**
+     * CoreDNS forwards to the host's name servers from inside a pod, where a loopback address is the pod's own. See
+     * https://coredns.io/plugins/loop.
+     *
+     * @param address a loopback address, or "" if the file has no name server
+     */
+    public record NameServer(String address, String file) {
+        String why() {
+            return file
+                    + (address.isEmpty()
+                            ? " names no name server, and CoreDNS does not start without one"
+                            : " names the host itself as name server (" + address
+                                    + "), and CoreDNS asks itself in a loop");
+        }
+    }
+
+    private DnsCheck() {
+        super("dns", "name resolution", Facts.class, 30);
+        guard(
+                Scope.JOIN,
+                new BareHostGuard("NameServersReachable", this::servers),
+                new BareHostGuard("LocalhostNamed", this::localhost));
+    }
+
+    private Stream<Problem> servers(ClusterView view, HostView host) {
+        return of(host).unusableServers().stream()
+                .map(
+                        server -> new Problem(
+                                server.why(),
+                                server.address().isEmpty()
+                                        ? "add the line \"nameserver ADDRESS\" there, with one that pods reach"
+                                        : "name a server there that pods reach, for example the one that the local resolver asks"));
+    }
+
+    private Stream<Problem> localhost(ClusterView view, HostView host) {
+        return of(host).withoutLocalhost().filter(file -> host.controlPlane()).stream()
+                .map(file -> new Problem(
+                        file + " does not name localhost, and the API server does not start without it",
+                        "add the line \"127.0.0.1 localhost\" to it"));
+    }
+
+    /** If CoreDNS is healthy despite a loopback address, it has been configured with other servers. */
+    @Override
+    public void findings(ClusterView view, HostView host, BiConsumer<String, Problem> report) {
+        var unhealthy = view.facts().api().symptoms().stream()
+                .anyMatch(symptom -> symptom.id().equals("workload/coredns"));
+        of(host).unusableServers().stream()
+                .filter(server -> server.address().isEmpty() || unhealthy)
+                .forEach(
+                        server -> report.accept(
+                                "resolver",
+                                new Problem(
+                                        server.why(),
+                                        "name a server there that pods reach; then kubectl -n kube-system rollout restart deployment coredns")));
+    }
+}

@@ -1,0 +1,67 @@
+package dev.kubeone.steps.dns;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * CoreDNS with its Service, kube-proxy, and the configuration that joins and upgrades read, where somebody deleted them:
+ * kubeadm deploys them once more.
+ */
+public final class RestoreAddons implements HostStep<RestoreAddons.Inputs>, ScriptStep {
+    /** What its differences go by; the path of each is the name of the object. */
+    public static final String NAME = "kubeadm-addons";
+
+    /**
+     * What it must know.
+     *
+     * @param addons names of the objects, separated by blanks
+     */
+    public record Inputs(String kubeadmConfig, String addons) {}
+
+    @Override
+    public String title() {
+        return "deploy again what kubeadm keeps in the cluster";
+    }
+
+    /** From the first control plane. */
+    @Override
+    public boolean wanted(ClusterView view, HostView host) {
+        return view.controlPlanesLeaderFirst().stream()
+                .filter(each -> each.facts().reachable() && each.member())
+                .findFirst()
+                .filter(host::equals)
+                .isPresent();
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var missing = view.facts().api().driftOf(NAME);
+        return missing.isEmpty() || !wanted(view, host)
+                ? Optional.empty()
+                : Need.of(this, host, missing)
+                        .inputs(new Inputs(
+                                new KubeadmConfig(view).init(host),
+                                missing.stream()
+                                        .map(each -> each.path()
+                                                .replaceFirst("\\..*", "")
+                                                .replace(' ', '/'))
+                                        .distinct()
+                                        .collect(Collectors.joining(" "))))
+                        .policy(180, 4, true)
+                        .planned();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

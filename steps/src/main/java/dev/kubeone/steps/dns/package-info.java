@@ -1,0 +1,5 @@
+/** CoreDNS and name resolution on hosts. */
+@NullMarked
+package dev.kubeone.steps.dns;
+
+import org.jspecify.annotations.NullMarked;

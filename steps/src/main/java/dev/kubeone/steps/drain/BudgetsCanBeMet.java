@@ -1,0 +1,64 @@
+package dev.kubeone.steps.drain;
+
+import dev.kubeone.model.facts.SafetyFacts.BudgetFacts;
+import dev.kubeone.model.manifest.DrainPolicy.Then;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** No PodDisruptionBudget demands all of its pods at all times: a node with one of them could never be emptied. */
+public final class BudgetsCanBeMet implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return forced(view)
+                ? List.of()
+                : never(view)
+                        .map(budget -> blocker(
+                                "budget " + budget.name(),
+                                demand(budget) + ": none of them can be evicted",
+                                "run more replicas, loosen the budget, or set drain.then: force with"
+                                        + " drain.forcedBy in the manifest"))
+                        .toList();
+    }
+
+    @Override
+    public List<String> warnings(ClusterView view) {
+        var past = forced(view)
+                ? never(view)
+                        .map(budget -> "budget " + budget.name() + ": " + demand(budget)
+                                + "; its pods will be deleted, forced by "
+                                + view.manifest().drain().forcedBy())
+                : Stream.<String>empty();
+        return Stream.concat(
+                        past,
+                        budgets(view)
+                                .filter(budget -> !demandsAll(budget) && budget.allowed() == 0)
+                                .map(budget -> "budget " + budget.name() + " allows no disruption now: "
+                                        + budget.healthy() + " of "
+                                        + budget.expected() + " pods are healthy, " + budget.wanted()
+                                        + " must be; a drain waits for it"))
+                .toList();
+    }
+
+    private static Stream<BudgetFacts> never(ClusterView view) {
+        return budgets(view).filter(BudgetsCanBeMet::demandsAll);
+    }
+
+    private static Stream<BudgetFacts> budgets(ClusterView view) {
+        return view.facts().api().safety().budgets().stream();
+    }
+
+    private static boolean demandsAll(BudgetFacts budget) {
+        return budget.expected() > 0 && budget.wanted() >= budget.expected();
+    }
+
+    private static String demand(BudgetFacts budget) {
+        return budget.rule() + " requires " + budget.wanted() + " healthy pods of " + budget.expected();
+    }
+
+    private static boolean forced(ClusterView view) {
+        return view.manifest().drain().then() == Then.force;
+    }
+}

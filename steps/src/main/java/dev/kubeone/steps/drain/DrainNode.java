@@ -1,0 +1,88 @@
+package dev.kubeone.steps.drain;
+
+import dev.kubeone.model.manifest.DrainPolicy;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.StepTime;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Closes a node for new pods and moves those that are on it, within their budgets.
+ *
+ * <p>It fails with kind WAITING_FOR_DECISION when the policy's patience is over, so that the run parks, or with
+ * DONE_IN_PART when the policy says that the node is to be left out then.
+ */
+public final class DrainNode implements HostStep<DrainNode.Inputs> {
+    /** Beyond the ladder, for pods that take their time to end. */
+    private static final int TIME_TO_END = 900;
+
+    /** By then Kubernetes has replaced the pods of a dead node on other nodes. */
+    private static final int PODS_MOVED = 420;
+
+    /**
+     * What it must know.
+     *
+     * @param othersSeconds how long other nodes may be silent and are waited for: pods must not go to one that is gone
+     */
+    public record Inputs(String node, DrainPolicy policy, Optional<Integer> othersSeconds) {}
+
+    @Override
+    public String title() {
+        return "drain the node";
+    }
+
+    /** Needed where the kubelet will be replaced, and there is another node that its pods could go to. */
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        if (host.node() == null || host.node().kubeletVersion().equals(view.version())) {
+            return Optional.empty();
+        }
+        var alone = view.facts().api().nodes().size() == 1;
+        return alone ? Optional.empty() : planned(view, host, "its kubelet will be replaced");
+    }
+
+    /** The step for a host whatever its version. */
+    public Optional<PlannedStep> planned(ClusterView view, HostView host, String reason) {
+        return planned(host, reason, view.manifest().drain(), Optional.of(PODS_MOVED));
+    }
+
+    /** The step with a policy of its own. */
+    public Optional<PlannedStep> planned(
+            HostView host, String reason, DrainPolicy policy, Optional<Integer> othersSeconds) {
+        var patience = policy.waitSeconds() + policy.notifySeconds() + policy.retrySeconds() + othersSeconds.orElse(0);
+        return Need.of(this, host, reason)
+                .inputs(new Inputs(host.nodeName(), policy, othersSeconds))
+                .mayBeForced()
+                .policy(patience + TIME_TO_END, 6, true)
+                .interruptible()
+                .planned();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        if (context.forcedBy().isEmpty()) {
+            inputs.othersSeconds()
+                    .map(Duration::ofSeconds)
+                    .ifPresent(longest -> awaitOthers(context, inputs.node(), longest));
+        }
+        return new Drain(context, inputs.node(), inputs.policy()).run();
+    }
+
+    private static void awaitOthers(StepContext context, String node, Duration longest) {
+        context.progress().await("the other nodes to answer", longest, () -> {
+            try (var api = context.api()) {
+                return api.nodes().silentBeside(node, longest).entrySet().stream()
+                        .findFirst()
+                        .map(silent -> silent.getKey() + " is silent since " + StepTime.text(silent.getValue())
+                                + ": start its host, or wait until "
+                                + StepTime.text(silent.getValue().plus(longest)) + ", when its pods run elsewhere");
+            }
+        });
+    }
+}

@@ -1,0 +1,42 @@
+package dev.kubeone.steps.drain;
+
+import dev.kubeone.model.manifest.DrainPolicy.Then;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The drain policy lets every pod go that has to move. Waiting changes nothing about one that it keeps. */
+public final class PodsMayLeave implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return view.manifest().drain().then() == Then.park
+                ? kept(view)
+                        .map(pods -> blocker(
+                                pods.node(), pods.why(), "delete them, or set that field to evict in the manifest"))
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public List<String> warnings(ClusterView view) {
+        return view.manifest().drain().then() == Then.skip
+                ? kept(view)
+                        .map(pods -> pods.node() + " will be left out: " + pods.why())
+                        .toList()
+                : List.of();
+    }
+
+    private record Kept(String node, String why) {}
+
+    /** On nodes that the run drains. */
+    private static Stream<Kept> kept(ClusterView view) {
+        var forbidden = view.facts().api().safety().forbiddenPods();
+        return view.hosts().stream()
+                .filter(host -> host.node() != null
+                        && !host.facts().software().kubelet().equals(view.version()))
+                .flatMap(host -> forbidden.getOrDefault(host.nodeName(), List.of()).stream()
+                        .map(why -> new Kept(host.name(), why)));
+    }
+}

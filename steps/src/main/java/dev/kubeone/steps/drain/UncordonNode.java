@@ -1,0 +1,65 @@
+package dev.kubeone.steps.drain;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.kubernetes.Cordon;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Opens a node for pods again, if it was this product that closed it. */
+public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final DrainNode DRAIN = new DrainNode();
+
+    /** What it must know. */
+    public record Inputs(String node) {}
+
+    @Override
+    public String title() {
+        return "uncordon the node";
+    }
+
+    /** Needed after a drain, and where an earlier run has left a node of its own closed. */
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        if (DRAIN.needed(view, host).isPresent()) {
+            var byOthers = host.node() != null && !host.node().schedulable() && !cordonedByUs(host);
+            return planned(
+                    host, byOthers ? "only waits until it is Ready: somebody else's cordon stays" : "it was drained");
+        }
+        return cordonedByUs(host) ? planned(host, "an earlier run left it cordoned") : Optional.empty();
+    }
+
+    /** The step for a host whatever its state. */
+    public Optional<PlannedStep> planned(HostView host, String reason) {
+        return Need.of(this, host, reason)
+                .inputs(new Inputs(host.nodeName()))
+                .policy(420, 6, true)
+                .planned();
+    }
+
+    private static boolean cordonedByUs(HostView host) {
+        return host.node() != null
+                && !host.node().schedulable()
+                && host.node().annotations().containsKey(Cordon.CORDONED);
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var node = inputs.node();
+        context.progress().await("node " + node + " to be Ready", LIMIT, () -> {
+            try (var api = context.api()) {
+                return api.nodes().whyNotReady(node);
+            }
+        });
+        try (var api = context.api()) {
+            var opened = api.nodes().uncordon(node);
+            return new StepResult(opened, opened ? "takes pods again" : "left as it is: kubeone did not cordon it", 0);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package dev.kubeone.steps.drain;
+
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * An admission webhook without a server refuses nodes, pods and drains to everybody. One that checks its own pods stays without
+ * a server once the node of all of them was drained.
+ */
+public final class WebhooksAnswer implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        var safety = view.facts().api().safety();
+        var silent = safety.webhooks().stream()
+                .map(webhook -> blocker(
+                        "",
+                        webhook + " has no ready pod behind it, and the API refuses what it is not asked about",
+                        "bring its service back, or delete the configuration"));
+        var alone = safety.webhooksOnOneNode().stream()
+                .map(
+                        webhook -> blocker(
+                                "",
+                                webhook
+                                        + " checks its own pods, and has none elsewhere: once they are evicted the API refuses new ones",
+                                "run them on two nodes, or exempt them with the webhook's namespaceSelector or objectSelector"));
+        return Stream.concat(silent, alone).toList();
+    }
+}

@@ -1,0 +1,63 @@
+package dev.kubeone.steps.encryption;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.apiserver.Encryption;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/**
+ * The first half of switching encryption off: one API server after the other writes secrets plain, and still reads both; the
+ * last one rewrites all. Only then does any of them lose the key.
+ */
+public final class DecryptSecrets implements HostStep<DecryptSecrets.Inputs>, ScriptStep {
+    /**
+     * What it must know.
+     *
+     * @param last whether no other control plane is still to be switched
+     */
+    public record Inputs(boolean last) {}
+
+    @Override
+    public String title() {
+        return "write secrets plain in etcd";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var due = view.controlPlanesLeaderFirst().stream()
+                .filter(each -> due(view, each))
+                .toList();
+        if (!due.contains(host)) {
+            return Optional.empty();
+        }
+        return Need.of(this, host, "the manifest no longer enables their encryption")
+                .inputs(new Inputs(due.get(due.size() - 1).equals(host)))
+                .policy(900, 3, false)
+                .mayInterrupt()
+                .planned();
+    }
+
+    private static boolean due(ClusterView view, HostView host) {
+        var components = host.facts().components();
+        return !Encryption.wanted(view.manifest())
+                && host.member()
+                && components.apiServerFlags().containsKey(Encryption.FLAG);
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("encryption/encryption.sh", "controlplane/api-server.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

@@ -1,0 +1,68 @@
+package dev.kubeone.steps.encryption;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.apiserver.Encryption;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/**
+ * The second half of switching encryption on for a cluster that runs: only when every API server can read encrypted
+ * secrets does the first one write them so. The last one rewrites those that were there before.
+ */
+public final class EncryptSecrets implements HostStep<EncryptSecrets.Inputs>, ScriptStep {
+    /**
+     * What it must know.
+     *
+     * @param last whether no other control plane is still to be switched
+     */
+    public record Inputs(Encryption.Inputs encryption, boolean last) {}
+
+    @Override
+    public String title() {
+        return "encrypt secrets in etcd";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var due = view.controlPlanesLeaderFirst().stream()
+                .filter(each -> due(view, each))
+                .toList();
+        if (!due.contains(host) || !view.controlPlanes().stream().allMatch(EncryptSecrets::ready)) {
+            return Optional.empty();
+        }
+        var last = due.get(due.size() - 1).equals(host);
+        return Need.of(this, host, last ? "secrets were written before they were encrypted" : "it writes them plain")
+                .inputs(new Inputs(Encryption.inputs(view.manifest()), last))
+                .policy(900, 3, false)
+                .mayInterrupt()
+                .planned();
+    }
+
+    private static boolean ready(HostView host) {
+        return host.member() && !host.facts().components().apiServerFlags().isEmpty();
+    }
+
+    private static boolean due(ClusterView view, HostView host) {
+        var components = host.facts().components();
+        return Encryption.wanted(view.manifest())
+                && (components.encryption().equals(Encryption.SWITCHING)
+                        || !components.apiServerFlags().containsKey(Encryption.FLAG));
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("encryption/encryption.sh", "controlplane/api-server.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

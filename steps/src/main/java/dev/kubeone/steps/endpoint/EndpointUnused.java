@@ -1,0 +1,30 @@
+package dev.kubeone.steps.endpoint;
+
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+
+/** A manifest that was copied with its endpoint leads the new hosts' kubelets to the other cluster. */
+public final class EndpointUnused implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return exists(view)
+                        || view.hosts().stream()
+                                .noneMatch(
+                                        host -> EndpointCheck.ENDPOINT.of(host).apiResponds())
+                ? List.of()
+                : List.of(blocker(
+                        "",
+                        "the API server of another cluster answers at the endpoint "
+                                + view.manifest().controlPlaneEndpoint(),
+                        "choose another apiEndpoint, or have the load balancer lead to the hosts of this manifest"));
+    }
+
+    private static boolean exists(ClusterView view) {
+        return view.facts().api().reachable()
+                || view.hosts().stream()
+                        .anyMatch(host -> !host.facts().reachable()
+                                || host.facts().cluster().any());
+    }
+}

@@ -1,0 +1,5 @@
+/** The API endpoint. */
+@NullMarked
+package dev.kubeone.steps.endpoint;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,102 @@
+package dev.kubeone.steps.etcd;
+
+import static dev.kubeone.steps.kubelet.KubeletCheck.KUBELET;
+
+import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
+import dev.kubeone.model.facts.SafetyFacts.Probe;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Every member of etcd is healthy, all know one another, no alarm is raised: one may be away without harm then. */
+public final class EtcdHealthy implements Guard {
+    private static final String SEE_LOG = "check its log under /var/log/pods on the host";
+
+    /** etcd's default quota is 2 GiB; beyond it takes no more writes. */
+    private static final long LARGE = 1_600_000_000L;
+
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return members(view).stream()
+                .flatMap(member -> Stream.concat(
+                        state(view, member), member.alarms().stream().map(alarm -> raised(member, alarm))))
+                .toList();
+    }
+
+    @Override
+    public List<String> warnings(ClusterView view) {
+        var members = members(view);
+        var large = members.stream()
+                .filter(member -> member.bytes() > LARGE)
+                .map(
+                        member -> "etcd on " + member.host() + " holds " + member.bytes() / 1_000_000
+                                + " MB, its quota is 2147 MB unless you raised it: defragment it or delete objects that are not needed");
+        var spare = members.size() == 1 || members.size() == 2
+                ? Stream.of("etcd has " + members.size() + (members.size() == 1 ? " member" : " members")
+                        + ": the API is unavailable while a control plane is upgraded")
+                : Stream.<String>empty();
+        return Stream.concat(spare, large).toList();
+    }
+
+    private static List<EtcdFacts> members(ClusterView view) {
+        return view.facts().api().safety().etcd();
+    }
+
+    /**
+     * What to do about a member that is not healthy. A reset is mentioned only if the host shows that etcd exited with an
+     * error: a failed health check alone is no evidence of damaged data.
+     */
+    public static String advice(HostView host) {
+        var crashed = KUBELET.of(host).stoppedPods().stream()
+                .anyMatch(pod -> pod.name().equals("etcd") && !pod.lastError().isEmpty());
+        return crashed
+                ? SEE_LOG
+                        + "; only if it reports damaged data and most members are healthy: kubeadm reset --force on the"
+                        + " host, then kubeone-client apply joins it again"
+                : SEE_LOG;
+    }
+
+    private Stream<Blocker> state(ClusterView view, EtcdFacts member) {
+        var unknown = member.whyUnknown(Probe.MEMBER);
+        if (unknown.isPresent()) {
+            return Stream.of(blocker(member.host(), Problem.unknown("etcd", unknown.get())));
+        }
+        return member.problem().isEmpty() ? known(member, view.controlPlanes().size()) : unhealthy(view, member);
+    }
+
+    private Stream<Blocker> unhealthy(ClusterView view, EtcdFacts member) {
+        if (member.problem().contains("ALARM")) {
+            return Stream.of(blocker(
+                    member.host(),
+                    "etcd has raised an alarm and takes no writes: " + member.problem(),
+                    EtcdCheck.disarm(member.host(), member.problem())));
+        }
+        var advice = view.controlPlanes().stream()
+                .filter(host -> host.name().equals(member.host()))
+                .findFirst()
+                .map(EtcdHealthy::advice)
+                .orElse(SEE_LOG);
+        return Stream.of(blocker(
+                member.host(),
+                "the etcd member of the host is unhealthy: " + member.problem(),
+                advice + "; with one member down no other may be restarted"));
+    }
+
+    private Stream<Blocker> known(EtcdFacts member, int wanted) {
+        return member.members() == wanted
+                ? Stream.empty()
+                : Stream.of(blocker(
+                        member.host(),
+                        "the host's etcd knows " + member.members() + " started members, there are " + wanted
+                                + " control planes",
+                        "finish joins with start-install, or remove stale members: etcdctl member remove"));
+    }
+
+    private Blocker raised(EtcdFacts member, String alarm) {
+        return blocker(member.host(), "etcd has raised the alarm " + alarm, EtcdCheck.disarm(member.host(), alarm));
+    }
+}

@@ -1,0 +1,192 @@
+package dev.kubeone.steps.firewall;
+
+import dev.kubeone.hosts.Command;
+import dev.kubeone.hosts.HostException;
+import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.facts.CheckFact;
+import dev.kubeone.model.facts.ClosedPorts;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.messages.ConnectionsRequest;
+import dev.kubeone.steps.hosts.HostAddresses;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.SideBySide;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tries the connections between hosts that a cluster needs, before there is one: hosts that are no nodes yet listen for a
+ * moment, and the others connect. This finds firewalls, security groups and wrong addresses alike.
+ */
+public final class ConnectionObserver {
+    private static final int API_SERVER = 6443;
+    private static final List<Integer> ETCD = List.of(2379, 2380);
+    private static final int KUBELET = 10250;
+    private static final List<Integer> CONTROL_PLANE = List.of(API_SERVER, 2379, 2380, KUBELET);
+    private static final int MOST_AT_ONCE = 50;
+
+    private static final Duration LIMIT = Duration.ofSeconds(50);
+    private static final String LISTEN = Script.file("firewall/listen.sh").withoutPrelude();
+    private static final String CONNECT = Script.file("firewall/connect.sh").withoutPrelude();
+
+    /** How a connection ends where nothing listens. */
+    private static final String REFUSED = "Connection refused";
+
+    private final Hosts hosts;
+
+    public ConnectionObserver(Hosts hosts) {
+        this.hosts = hosts;
+    }
+
+    /** What is closed. On a node a refused connection only means that a program does not run there. */
+    public ClosedPorts observe(ConnectionsRequest request) {
+        var ends = Stream.concat(
+                        request.controlPlanes().stream().map(host -> new End(host, true, request)),
+                        request.workers().stream().map(host -> new End(host, false, request)))
+                .toList();
+        var bare = ends.stream().filter(end -> !end.node()).toList();
+        var unknown = new ConcurrentSkipListMap<String, String>();
+        try {
+            try {
+                SideBySide.map(MOST_AT_ONCE, bare, end -> listen(end, unknown));
+                var reached = ends.stream()
+                        .filter(end -> !unknown.containsKey(end.name()))
+                        .toList();
+                var failed = SideBySide.map(MOST_AT_ONCE, ends, from -> connect(from, reached, unknown));
+                return new ClosedPorts(
+                        closed(failed.stream().flatMap(List::stream).toList(), unknown));
+            } finally {
+                SideBySide.map(MOST_AT_ONCE, bare, end -> command(end, "listen", LISTEN, Map.of("PORTS", "")));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new HostException(
+                    HostException.Kind.UNREACHABLE, "", "trying connections was interrupted", "retry", e);
+        }
+    }
+
+    /** One that a host needs a connection to, or from. */
+    private record End(HostConfig host, boolean controlPlane, boolean node) {
+        End(HostConfig host, boolean controlPlane, ConnectionsRequest request) {
+            this(host, controlPlane, request.nodes().contains(host.displayName()));
+        }
+
+        String name() {
+            return host.displayName();
+        }
+
+        /** Ports of another that this one connects to. */
+        List<Integer> ports(End other) {
+            var ports = new ArrayList<Integer>();
+            if (other.controlPlane) {
+                ports.add(API_SERVER);
+            }
+            if (controlPlane) {
+                ports.add(KUBELET);
+            }
+            if (controlPlane && other.controlPlane) {
+                ports.addAll(ETCD);
+            }
+            return ports;
+        }
+    }
+
+    /** A connection that did not come about. */
+    private record Failed(String from, End to, int port, String how) {}
+
+    /** @param unknown gets why a host cannot listen, by its name */
+    private Said listen(End end, Map<String, String> unknown) {
+        var own = end.controlPlane() ? CONTROL_PLANE : List.of(KUBELET);
+        var ports = own.stream().map(String::valueOf).collect(Collectors.joining(" "));
+        return command(end, "listen", LISTEN, Map.of("PORTS", ports)).orWhy(end, unknown);
+    }
+
+    /** What a host does not reach of the others. */
+    private List<Failed> connect(End from, List<End> others, Map<String, String> unknown) {
+        var byAddress = new TreeMap<String, End>();
+        var wanted = new ArrayList<String>();
+        for (var to : others) {
+            if (!to.equals(from) && !(from.node() && to.node())) {
+                byAddress.put(to.host().privateAddress(), to);
+                from.ports(to).forEach(port -> wanted.add(to.host().privateAddress() + " " + port));
+            }
+        }
+        if (wanted.isEmpty()) {
+            return List.of();
+        }
+        return command(from, "connect", CONNECT, Map.of("ENDS", String.join("\n", wanted)))
+                .orWhy(from, unknown)
+                .output()
+                .lines()
+                .map(line -> line.split(" ", 3))
+                .map(words -> new Failed(from.name(), end(byAddress, words[0]), Integer.parseInt(words[1]), words[2]))
+                .filter(failed -> !(failed.to().node() && failed.how().equals(REFUSED)))
+                .toList();
+    }
+
+    private static End end(Map<String, End> byAddress, String address) {
+        return Objects.requireNonNull(byAddress.get(address), () -> "nobody asked for " + address);
+    }
+
+    private static Map<String, List<CheckFact>> closed(List<Failed> failed, Map<String, String> unknown) {
+        var closed = new TreeMap<String, List<CheckFact>>();
+        unknown.forEach((host, why) -> closed.put(host, new ArrayList<>(List.of(closed("", why)))));
+        var byPort = failed.stream()
+                .collect(Collectors.groupingBy(
+                        failure -> failure.to().name() + " " + failure.port(), TreeMap::new, Collectors.toList()));
+        byPort.values()
+                .forEach(same -> closed.computeIfAbsent(same.get(0).to().name(), host -> new ArrayList<>())
+                        .add(closed(String.valueOf(same.get(0).port()), who(same))));
+        return closed;
+    }
+
+    private static CheckFact closed(String port, String detail) {
+        return CheckFact.of("firewall.closed", port, detail);
+    }
+
+    /** Who does not reach a port, and how it ended: "no answer for cp-2, cp-3". */
+    private static String who(List<Failed> same) {
+        return same.stream()
+                .collect(Collectors.groupingBy(
+                        Failed::how, TreeMap::new, Collectors.mapping(Failed::from, Collectors.toList())))
+                .entrySet()
+                .stream()
+                .map(how -> how.getKey() + " for " + some(how.getValue()))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** A closed port of a control plane is closed to all workers: a few of them tell enough. */
+    public static String some(List<String> names) {
+        var most = 3;
+        return names.size() <= most + 1
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, most)) + " and " + (names.size() - most) + " more";
+    }
+
+    /** @param problem why a command did not do what it should, or "" */
+    private record Said(String output, String problem) {
+        Said orWhy(End end, Map<String, String> unknown) {
+            if (!problem.isEmpty()) {
+                unknown.put(end.name(), problem);
+            }
+            return this;
+        }
+    }
+
+    private Said command(End end, String name, String script, Map<String, String> environment) {
+        try {
+            var result = hosts.session(HostAddresses.of(end.host())).run(new Command(name, script, environment, LIMIT));
+            return new Said(
+                    result.stdout(),
+                    result.succeeded() ? "" : result.stderr().strip().replaceFirst("(?s)^.*\n", ""));
+        } catch (HostException e) {
+            return new Said("", e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.kubeone.steps.firewall;
+
+import static dev.kubeone.steps.firewall.FirewallCheck.FIREWALL;
+
+import dev.kubeone.steps.firewall.FirewallCheck.Port;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostGuard;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Nothing else listens where Kubernetes will, or pods of the node's own network. */
+public final class FreePorts extends HostGuard {
+    /** API server, etcd's two, kubelet, scheduler, controller manager. */
+    public static final List<Integer> CONTROL_PLANE = List.of(6443, 2379, 2380, 10250, 10259, 10257);
+
+    private static final List<Integer> WORKER = List.of(10250);
+
+    @Override
+    protected Optional<Problem> check(ClusterView view, HostView host) {
+        if (host.facts().cluster().any()) {
+            return Optional.empty();
+        }
+        var needed = new ArrayList<>(host.controlPlane() ? CONTROL_PLANE : WORKER);
+        needed.addAll(ComponentPorts.onEveryNode(view));
+        var taken = host.facts().machine().listeningPorts().stream()
+                .filter(needed::contains)
+                .sorted()
+                .toList();
+        return taken.isEmpty()
+                ? Optional.empty()
+                : Problem.of(
+                        listener(host, taken.get(0)) + " listens on port " + taken.get(0) + " already" + others(taken),
+                        "stop it, or give it another port");
+    }
+
+    private static String listener(HostView host, int port) {
+        return FIREWALL.of(host).listeners().stream()
+                .filter(found -> found.number().equals(String.valueOf(port)))
+                .map(Port::detail)
+                .findFirst()
+                .orElse("another process");
+    }
+
+    private static String others(List<Integer> taken) {
+        return taken.size() == 1 ? "" : ", and on " + taken.subList(1, taken.size());
+    }
+}

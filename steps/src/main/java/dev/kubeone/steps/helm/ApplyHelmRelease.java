@@ -1,0 +1,203 @@
+package dev.kubeone.steps.helm;
+
+import dev.kubeone.hosts.Redactor;
+import dev.kubeone.model.manifest.HelmRelease;
+import dev.kubeone.model.manifest.beside.NamedFile;
+import dev.kubeone.model.messages.NamedFiles;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.Subject;
+import dev.kubeone.steps.addons.PlannedPruning;
+import dev.kubeone.steps.kubernetes.Releases.Caller;
+import dev.kubeone.steps.kubernetes.Releases.Release;
+import dev.kubeone.steps.kubernetes.Releases.Transfers;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.secrets.SecretsInValues;
+import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.InputCodec;
+import dev.kubeone.steps.step.InputFamily;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A Helm release of the manifest. It is upgraded where its chart or its values are others than last time. */
+public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inputs> {
+    private static final int DIGITS = 40;
+
+    /**
+     * What it must know.
+     *
+     * @param values by their place: YAML, or what stands for a file
+     * @param username reference to it, or ""
+     * @param adoptable see {@link Transfers}, also for the following two
+     */
+    public record Inputs(
+            String namespace,
+            String release,
+            String chart,
+            String repository,
+            String version,
+            InputFamily values,
+            boolean waits,
+            boolean insecure,
+            int timeoutSeconds,
+            String username,
+            String password,
+            Optional<List<String>> adoptable,
+            Optional<List<String>> wantedByAddons,
+            Optional<List<String>> deleteData) {}
+
+    @Override
+    public boolean wanted(ClusterView view) {
+        return !view.manifest().helmReleases().isEmpty();
+    }
+
+    @Override
+    public String title() {
+        return "install Helm releases";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view) {
+        return all(view).stream().findFirst();
+    }
+
+    @Override
+    public List<PlannedStep> all(ClusterView view) {
+        return IntStream.range(0, view.manifest().helmReleases().size())
+                .mapToObj(n -> needed(view, n))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<PlannedStep> needed(ClusterView view, int n) {
+        var inputs = inputs(view, n);
+        var key = inputs.namespace() + "/" + inputs.release();
+        var is = view.facts().api().releases().get(key);
+        if (digest(inputs).equals(is)) {
+            return Optional.empty();
+        }
+        var difference = is == null
+                ? Difference.missing("Helm release " + key)
+                : is.length() < DIGITS
+                        ? Difference.of("Helm release " + key, is, "deployed")
+                        : Difference.content("Helm release " + key, is, digest(inputs));
+        var dropped = ofRelease(view, key).leftovers().stream()
+                .map(each -> Difference.because(
+                        each.titleWithContents() + " is deleted if the chart no longer contains it"));
+        return Need.of(this, Stream.concat(Stream.of(difference), dropped).toList())
+                .title((is == null ? "install" : "upgrade") + " Helm release " + inputs.release())
+                .about(Subject.component(inputs.release()))
+                .after(inputs.namespace() + "-" + inputs.release())
+                .inputs(inputs)
+                .policy(HelmWait.longestSeconds(Duration.ofSeconds(inputs.timeoutSeconds())), 3, true)
+                .planned();
+    }
+
+    private static PlannedPruning ofRelease(ClusterView view, String key) {
+        return PlannedPruning.of(view, leftover -> leftover.owner().equals(key));
+    }
+
+    private static Inputs inputs(ClusterView view, int n) {
+        var release = view.manifest().helmReleases().get(n);
+        var files = view.files();
+        var values = new ArrayList<String>();
+        for (var v = 0; v < release.values().size(); v++) {
+            var file = files.reference(NamedFile.helmValues(n, v));
+            if (!file.isEmpty()) {
+                values.add(file);
+            }
+            if (!release.values().get(v).inline().isEmpty()) {
+                values.add(SecretsInValues.json(release.values().get(v).inline()));
+            }
+        }
+        return new Inputs(
+                release.namespace(),
+                release.releaseName(),
+                chart(release, files.reference(NamedFile.helmChart(n))),
+                release.repoURL(),
+                release.version(),
+                InputFamily.numbered(values),
+                release.waitUntilReady(),
+                release.insecure(),
+                release.timeoutSeconds(),
+                release.auth() == null ? "" : release.auth().username(),
+                release.auth() == null ? "" : release.auth().password(),
+                PlannedPruning.of(view, leftover -> !leftover.ofRelease()).objects(),
+                PlannedPruning.input(view.facts().api().helmOwned()),
+                ofRelease(view, release.namespace() + "/" + release.releaseName())
+                        .deleteData());
+    }
+
+    /** @param packed what stands for a chart beside the manifest, or "" */
+    private static String chart(HelmRelease release, String packed) {
+        return !packed.isEmpty() ? packed : release.chartURL().isEmpty() ? release.chart() : release.chartURL();
+    }
+
+    /** Of all that makes a release another; short enough for a label. Credentials may be renewed. */
+    private static String digest(Inputs inputs) {
+        var relevant = InputCodec.write(inputs);
+        relevant.keySet().removeAll(List.of("USERNAME", "PASSWORD", "WAITS", "TIMEOUT_SECONDS", "INSECURE"));
+        relevant.keySet().removeAll(List.of("ADOPTABLE", "WANTED_BY_ADDONS", "DELETE_DATA"));
+        return NamedFiles.digest(relevant.toString()).substring(0, DIGITS);
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var planned = InputCodec.read(
+                Inputs.class,
+                context.input().step().inputs(),
+                context.input().step().id());
+        var release = release(context, inputs);
+        var transfers = new Transfers(
+                PlannedPruning.set(inputs.adoptable()),
+                PlannedPruning.set(inputs.wantedByAddons()),
+                PlannedPruning.set(inputs.deleteData()));
+        var caller =
+                new Caller(context.input().runId(), context.input().step().id(), redactor(context, inputs, release));
+        try (var api = context.api()) {
+            // The digest is of the references, as the plan had them.
+            var result = new HelmWait(context.progress(), release.namespace(), release.name(), release.timeout())
+                    .run(api.releases(), releases -> releases.apply(release, digest(planned), transfers, caller));
+            return new StepResult(
+                    result.changed(),
+                    "release " + inputs.release() + " is deployed"
+                            + result.pruned().keptSuffix(),
+                    0);
+        }
+    }
+
+    private static Release release(StepContext context, Inputs inputs) {
+        var texts = inputs.values().values();
+        var values = IntStream.range(0, texts.size())
+                .mapToObj(n -> texts.get(String.valueOf(n)))
+                .map(text -> SecretsInValues.opened(text, context.secrets()))
+                .toList();
+        return new Release(
+                inputs.namespace(),
+                inputs.release(),
+                inputs.chart(),
+                inputs.repository(),
+                inputs.version(),
+                values,
+                inputs.waits(),
+                Duration.ofSeconds(inputs.timeoutSeconds()),
+                inputs.insecure(),
+                context.secrets().resolve(inputs.username()),
+                context.secrets().resolve(inputs.password()));
+    }
+
+    /** Helm's errors and the logs of pods may quote values. */
+    private static Redactor redactor(StepContext context, Inputs inputs, Release release) {
+        var inValues = inputs.values().values().values().stream()
+                .flatMap(text -> SecretsInValues.secrets(text, context.secrets()).stream());
+        return Redactor.of(Stream.concat(inValues, Stream.of(release.username(), release.password()))
+                .toList());
+    }
+}

@@ -1,0 +1,26 @@
+package dev.kubeone.steps.helm;
+
+import dev.kubeone.model.manifest.beside.NamedFile;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The chart of every Helm release is where a worker can get it: those beside the manifest came with it. */
+public final class ChartsCanBeFetched implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        var releases = view.manifest().helmReleases();
+        return IntStream.range(0, releases.size())
+                .filter(n -> releases.get(n).besideManifest()
+                        && view.files().digestOf(NamedFile.helmChart(n)).isEmpty())
+                .mapToObj(releases::get)
+                .map(release -> blocker(
+                        "",
+                        "the chart of Helm release " + release.releaseName() + " is " + release.chart()
+                                + " beside the manifest, and did not come with it",
+                        "start again with a client of this version"))
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** Helm releases. */
+@NullMarked
+package dev.kubeone.steps.helm;
+
+import org.jspecify.annotations.NullMarked;

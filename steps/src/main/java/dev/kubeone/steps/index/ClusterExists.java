@@ -1,0 +1,21 @@
+package dev.kubeone.steps.index;
+
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.pki.AdminCredentials;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+
+/** There is a cluster that can be upgraded. */
+public final class ClusterExists implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        var api = view.facts().api();
+        return api.reachable() || !api.problem().isEmpty() || AdminCredentials.missing(view)
+                ? List.of()
+                : List.of(blocker(
+                        "",
+                        "there is no cluster on the hosts yet",
+                        "install it: kubeone-client start-install -m FILE"));
+    }
+}

@@ -1,0 +1,24 @@
+package dev.kubeone.steps.index;
+
+import dev.kubeone.model.manifest.beside.FileKind;
+import dev.kubeone.model.manifest.beside.NamedFile;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+
+/** Every file that the manifest names was sent with it: clients of older versions, and their schedules, send none. */
+public final class FilesTransferred implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return NamedFile.of(view.manifest()).stream()
+                // Values of charts are not needed yet.
+                .filter(file -> file.kind() != FileKind.HELM_VALUES)
+                .filter(file -> view.files().digestOf(file.field()).isEmpty())
+                .map(file -> blocker(
+                        "",
+                        "the file " + file.path() + " of " + file.field() + " was not sent with the manifest",
+                        "start the run, or create the schedule, with a client of this version"))
+                .toList();
+    }
+}

@@ -1,0 +1,71 @@
+package dev.kubeone.steps.index;
+
+import dev.kubeone.steps.addons.AddonsExist;
+import dev.kubeone.steps.addons.UserDataPruned;
+import dev.kubeone.steps.check.Scope;
+import dev.kubeone.steps.cloud.AwsNodeNames;
+import dev.kubeone.steps.helm.ChartsCanBeFetched;
+import dev.kubeone.steps.nodes.MovedNodes;
+import dev.kubeone.steps.nodes.NodeIdentity;
+import dev.kubeone.steps.nodes.NotInAnotherCluster;
+import dev.kubeone.steps.nodes.SameNames;
+import dev.kubeone.steps.nodes.SameRole;
+import dev.kubeone.steps.nodes.UniqueIdentities;
+import dev.kubeone.steps.os.HostReachable;
+import dev.kubeone.steps.os.OsCheck;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.HostGuard;
+import dev.kubeone.steps.workloads.UnhealthyComponents;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The guards that operations share, by scope: those of the host checks, and those of subjects without a collector. */
+public final class Guards {
+    private Guards() {}
+
+    /** For a run that configures a cluster and skips the hosts that it cannot observe. */
+    public static List<Guard> toConfigure(Guard... own) {
+        return Stream.of(of(Scope.CONFIGURE), Stream.of(own))
+                .flatMap(guards -> guards)
+                .toList();
+    }
+
+    /**
+     * For a run that may install or upgrade Kubernetes, and needs every host.
+     *
+     * @param joins whether it adds hosts to the cluster
+     */
+    public static List<Guard> toInstall(boolean joins, Guard... own) {
+        var observed = Stream.of(
+                new HostReachable(),
+                HostGuard.of("HostObserved", (view, host) -> host.incomplete().findFirst()));
+        return Stream.of(
+                        observed,
+                        toConfigure(own).stream(),
+                        joins ? of(Scope.JOIN) : Stream.<Guard>of(),
+                        of(Scope.INSTALL))
+                .flatMap(guards -> guards)
+                .toList();
+    }
+
+    private static Stream<Guard> of(Scope scope) {
+        Stream<Guard> others = switch (scope) {
+            case CONFIGURE ->
+                Stream.of(
+                        OsCheck.OS.rootAccess(),
+                        new UniqueIdentities(),
+                        new NotInAnotherCluster(),
+                        new SameRole(),
+                        new SameNames(),
+                        new MovedNodes(),
+                        new FilesTransferred(),
+                        new AddonsExist(),
+                        new ChartsCanBeFetched(),
+                        new UserDataPruned());
+            case INSTALL ->
+                Stream.of(new UnhealthyComponents(), new NodeIdentity(), new AwsNodeNames(), new UnsupportedFields());
+            case JOIN -> Stream.of(new TakenOver());
+        };
+        return Stream.concat(others, HostChecks.ALL.stream().flatMap(check -> check.guards(scope)));
+    }
+}

@@ -1,0 +1,23 @@
+package dev.kubeone.steps.index;
+
+import dev.kubeone.steps.check.HostCheck;
+import java.util.List;
+
+/** The index of host checks. Guards, findings and warnings appear in this order. */
+public final class HostChecks {
+    public static final List<HostCheck<?>> ALL = List.of(
+            dev.kubeone.steps.os.OsCheck.OS,
+            dev.kubeone.steps.disk.DiskCheck.DISK,
+            dev.kubeone.steps.packages.PackagesCheck.PACKAGES,
+            dev.kubeone.steps.runtime.RuntimeCheck.RUNTIME,
+            dev.kubeone.steps.kubelet.KubeletCheck.KUBELET,
+            dev.kubeone.steps.pki.PkiCheck.PKI,
+            dev.kubeone.steps.etcd.EtcdCheck.ETCD,
+            dev.kubeone.steps.firewall.FirewallCheck.FIREWALL,
+            dev.kubeone.steps.endpoint.EndpointCheck.ENDPOINT,
+            dev.kubeone.steps.network.NetworkCheck.NETWORK,
+            dev.kubeone.steps.services.ServicesCheck.SERVICES,
+            dev.kubeone.steps.dns.DnsCheck.DNS);
+
+    private HostChecks() {}
+}

@@ -1,0 +1,19 @@
+package dev.kubeone.steps.index;
+
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+
+/** Warns about what a new node already has, and what happens to it. The rules are in docs/existing-hosts.md. */
+final class TakenOver implements Guard {
+    @Override
+    public List<String> warnings(ClusterView view) {
+        return view.hosts().stream()
+                .filter(host -> host.facts().reachable() && !host.member())
+                .flatMap(host -> HostChecks.ALL.stream()
+                        .flatMap(check -> check.takeover(view.manifest(), host))
+                        .distinct()
+                        .map(line -> host.name() + ": " + line))
+                .toList();
+    }
+}

@@ -1,0 +1,29 @@
+package dev.kubeone.steps.index;
+
+import dev.kubeone.model.manifest.gaps.Gap;
+import dev.kubeone.model.manifest.gaps.Gaps;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Fields of the manifest that this version does not support are said before anything runs, never ignored. */
+public final class UnsupportedFields implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return asked(view, Gap.Effect.blocks)
+                .map(gap ->
+                        blocker("", gap.path() + " is not supported by this version: " + gap.reason(), gap.instead()))
+                .toList();
+    }
+
+    @Override
+    public List<String> warnings(ClusterView view) {
+        return asked(view, Gap.Effect.warns).map(Gap::sentence).toList();
+    }
+
+    private static Stream<Gap> asked(ClusterView view, Gap.Effect effect) {
+        return Gaps.askedBy(view.manifest()).stream().filter(gap -> gap.effect() == effect);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.kubeone.steps.join;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.apiserver.ControlPlaneFiles;
+import dev.kubeone.steps.apiserver.Encryption;
+import dev.kubeone.steps.encryption.EncryptionSecrets;
+import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+import java.util.Set;
+
+/** The first control plane. */
+public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptStep {
+    /** What it must know. */
+    public record Inputs(
+            String kubeadmConfig,
+            ControlPlaneFiles.Inputs files,
+            Encryption.Inputs encryption,
+            Optional<String> endpoint,
+            Optional<Integer> endpointPort) {}
+
+    @Override
+    public String title() {
+        return "kubeadm init";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        if (host.member()) {
+            return Optional.empty();
+        }
+        var reason = host.facts().cluster().any()
+                ? "an earlier initialisation did not end"
+                : "there is no control plane yet";
+        return Need.of(this, host, reason)
+                .inputs(new Inputs(
+                        new KubeadmConfig(view).init(host),
+                        ControlPlaneFiles.inputs(view),
+                        Encryption.inputs(view.manifest()),
+                        Optional.of(view.manifest().apiEndpoint().host()),
+                        Optional.of(view.manifest().apiEndpoint().port())))
+                // kubeadm has four minutes for the API server, a load balancer eight to see it.
+                .policy(900, 3, false)
+                .interruptible()
+                .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass())
+                .with(
+                        "encryption/encryption.sh",
+                        "endpoint/own-endpoint.sh",
+                        "kubelet/kubelet-says.sh",
+                        "kubelet/static-pods.sh",
+                        "join/earlier-node.sh");
+    }
+
+    @Override
+    public Set<String> secrets() {
+        return EncryptionSecrets.NAMES;
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs, () -> EncryptionSecrets.given(context, inputs.encryption()));
+    }
+}

@@ -1,0 +1,118 @@
+package dev.kubeone.steps.kubeadm;
+
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.steps.apiserver.ApiServerFeatures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Flags of a control plane's parts that follow from the manifest, as their static pods have them. Observers report the same
+ * ones, and those that the manifest had before.
+ */
+public final class ComponentFlags {
+    public static final String API_SERVER = "kube-apiserver";
+
+    private static final String CONTROLLER_MANAGER = "kube-controller-manager";
+    private static final String SCHEDULER = "kube-scheduler";
+    private static final String ETCD = "etcd";
+    private static final List<String> PARTS = List.of(API_SERVER, CONTROLLER_MANAGER, SCHEDULER, ETCD);
+
+    /** What kubeadm writes where nothing else is asked for, of flags that people often set. */
+    private static final Map<String, Map<String, String>> USUAL = Map.of(
+            API_SERVER,
+            Map.of("enable-admission-plugins", ComponentArguments.NODE_RESTRICTION),
+            CONTROLLER_MANAGER,
+            Map.of(
+                    "bind-address",
+                    "127.0.0.1",
+                    "controllers",
+                    "*,bootstrapsigner,tokencleaner",
+                    "leader-elect",
+                    "true"),
+            SCHEDULER,
+            Map.of("bind-address", "127.0.0.1", "leader-elect", "true"));
+
+    /** Follows the hosts of the control plane, and is brought when one joins or is upgraded. */
+    private static final String MEMBERS = "etcd-servers";
+
+    private ComponentFlags() {}
+
+    /** Every one that each part should have, by the part and by its name. */
+    public static Map<String, Map<String, String>> wanted(KubeOneCluster manifest) {
+        return PARTS.stream().collect(Collectors.toMap(part -> part, part -> wanted(manifest, part)));
+    }
+
+    /** Every one that a part should have, by its name. */
+    public static Map<String, String> wanted(KubeOneCluster manifest, String part) {
+        var arguments = new ComponentArguments(manifest);
+        var flags = named(
+                switch (part) {
+                    case API_SERVER -> arguments.apiServer();
+                    case CONTROLLER_MANAGER -> arguments.controllerManager();
+                    case SCHEDULER -> arguments.scheduler();
+                    case ETCD -> arguments.etcd();
+                    default -> throw new IllegalArgumentException("no part of a control plane: " + part);
+                });
+        flags.remove(MEMBERS);
+        USUAL.getOrDefault(part, Map.of()).forEach(flags::putIfAbsent);
+        return flags;
+    }
+
+    private static Map<String, String> named(List<Map<String, String>> arguments) {
+        return arguments.stream()
+                .collect(Collectors.toMap(
+                        argument -> argument.get("name"),
+                        argument -> argument.get("value"),
+                        (first, last) -> last,
+                        TreeMap::new));
+    }
+
+    /** What a host is asked for: a line for each part, with the names of its flags as a regular expression. */
+    public static String asked(KubeOneCluster manifest) {
+        return PARTS.stream()
+                .map(part -> part + " " + String.join("|", names(part, wanted(manifest, part))))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static List<String> names(String part, Map<String, String> wanted) {
+        var features = part.equals(API_SERVER)
+                ? Stream.concat(
+                                Stream.of("admission-control-", "enable-admission-"),
+                                ApiServerFeatures.ALL.stream().flatMap(feature -> feature.flagPrefixes().stream()))
+                        .map(prefix -> prefix + "[^=]*")
+                : part.equals(ETCD)
+                        ? Stream.of("cipher-suites", "auto-compaction-[^=]*", "quota-backend-bytes")
+                        : Stream.<String>empty();
+        return Stream.concat(features, wanted.keySet().stream()).distinct().toList();
+    }
+
+    /** How the flags that were seen of a part are not those of the manifest. */
+    public static List<Difference> differences(String part, Map<String, String> seen, KubeOneCluster manifest) {
+        var wanted = wanted(manifest, part);
+        var usual = USUAL.getOrDefault(part, Map.of());
+        var names = new TreeSet<>(wanted.keySet());
+        names.addAll(seen.keySet());
+        var differences = new ArrayList<Difference>();
+        for (var name : names) {
+            var is = seen.get(name);
+            var should = wanted.get(name);
+            // A release of kubeadm may leave out what is its program's default.
+            if (!Objects.equals(is, should) && !(is == null && Objects.equals(should, usual.get(name)))) {
+                differences.add(Difference.of(part + "'s flag " + name, shown(is), shown(should)));
+            }
+        }
+        return differences;
+    }
+
+    private static String shown(@Nullable String value) {
+        return value == null || value.isEmpty() ? "unset" : value;
+    }
+}

@@ -1,0 +1,47 @@
+package dev.kubeone.steps.kubeadm;
+
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.KubeProxy;
+import dev.kubeone.steps.render.Yaml;
+import java.util.Map;
+
+/** The configuration of kube-proxy. */
+public final class KubeProxyDocument {
+    private KubeProxyDocument() {}
+
+    /** For a new cluster. */
+    static Map<String, Object> of(KubeOneCluster manifest, String podSubnets) {
+        var document = Yaml.fields()
+                .put("apiVersion", "kubeproxy.config.k8s.io/v1alpha1")
+                .put("kind", "KubeProxyConfiguration")
+                .put("clusterCIDR", podSubnets);
+        return settings(document, manifest.clusterNetwork().kubeProxy());
+    }
+
+    /**
+     * What a manifest says of it. The rest belongs to those who edit it in the cluster, as MetalLB has them do, and so has the
+     * mode where the manifest names none.
+     */
+    public static Map<String, Object> stated(KubeOneCluster manifest) {
+        var proxy = manifest.clusterNetwork().kubeProxy();
+        var said = proxy.ipvs() != null || proxy.nftables() != null || proxy.iptables() != null;
+        return proxy.skipInstallation() || !said ? Map.of() : settings(Yaml.fields(), proxy);
+    }
+
+    private static Map<String, Object> settings(Yaml.Fields document, KubeProxy proxy) {
+        document.put("mode", proxy.mode());
+        var ipvs = proxy.ipvs();
+        if (ipvs != null) {
+            document.put(
+                    "ipvs",
+                    Yaml.fields()
+                            .put("scheduler", ipvs.scheduler())
+                            .put("excludeCIDRs", ipvs.excludeCIDRs())
+                            .put("strictARP", ipvs.strictARP() ? true : null)
+                            .put("tcpTimeout", ipvs.tcpTimeout())
+                            .put("tcpFinTimeout", ipvs.tcpFinTimeout())
+                            .put("udpTimeout", ipvs.udpTimeout()));
+        }
+        return document.map();
+    }
+}

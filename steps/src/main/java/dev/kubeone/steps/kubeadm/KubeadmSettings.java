@@ -1,0 +1,79 @@
+package dev.kubeone.steps.kubeadm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.steps.render.Yaml;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What people add by hand to the configuration that kubeadm keeps in the cluster: names for the API server's certificate; flags,
+ * volumes and variables of the control plane; settings of kubelets. What may be a secret is told by its name alone.
+ */
+public final class KubeadmSettings {
+
+    /** What kubeadm fills in by itself in every cluster (its componentconfigs/kubelet.go). */
+    private static final Set<String> OF_KUBEADM = Set.of(
+            "kubelet.authentication.webhook.enabled: true",
+            "kubelet.authentication.x509.clientCAFile: /etc/kubernetes/pki/ca.crt",
+            "kubelet.authorization.mode: Webhook",
+            "kubelet.containerRuntimeEndpoint: unix:///run/containerd/containerd.sock",
+            "kubelet.healthzBindAddress: 127.0.0.1",
+            "kubelet.healthzPort: 10248",
+            "kubelet.resolvConf: /run/systemd/resolve/resolv.conf",
+            "kubelet.staticPodPath: /etc/kubernetes/manifests");
+
+    /** May hold credentials; or durations of the manifest, which Go writes in another form. */
+    private static final Pattern BY_NAME = Pattern.compile("kubelet\\.(staticPodURL.*|image\\w+GCAge)");
+
+    /** As Go writes a field that nobody has set. */
+    private static final Set<String> UNSET = Set.of("", "0", "0s", "null");
+
+    private KubeadmSettings() {}
+
+    /**
+     * Such as "apiServer.certSANs: api.example.com", "scheduler.extraArgs: v", "kubelet.maxPods: 200".
+     *
+     * @param clusterConfiguration YAML; of "" there are none
+     * @param kubeletConfiguration likewise
+     * @throws IllegalArgumentException if one is no YAML
+     */
+    public static List<String> of(String clusterConfiguration, String kubeletConfiguration) {
+        var document = Yaml.read(clusterConfiguration);
+        var names = Stream.of(document.path("apiServer").path("certSANs"))
+                .flatMap(JsonNode::valueStream)
+                .map(name -> "apiServer.certSANs: " + name.asText().toLowerCase(Locale.ROOT));
+        var flags = Stream.of("apiServer", "controllerManager", "scheduler", "etcd.local")
+                .flatMap(component ->
+                        Stream.of(".extraArgs", ".extraVolumes", ".extraEnvs").map(component::concat))
+                .flatMap(
+                        list -> flags(document.at("/" + list.replace('.', '/'))).map(name -> list + ": " + name));
+        return Stream.of(names, flags, leaves("kubelet", Yaml.read(kubeletConfiguration)))
+                .flatMap(part -> part)
+                .filter(setting -> !OF_KUBEADM.contains(setting))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> leaves(String path, JsonNode value) {
+        if (value.isObject()) {
+            return value.propertyStream().flatMap(field -> leaves(path + "." + field.getKey(), field.getValue()));
+        }
+        if (value.isArray()) {
+            return value.valueStream().flatMap(each -> leaves(path, each));
+        }
+        if (UNSET.contains(value.asText())) {
+            return Stream.of();
+        }
+        return Stream.of(BY_NAME.matcher(path).matches() ? path : path + ": " + value.asText());
+    }
+
+    /** Before v1beta4 they were a mapping, since then a list of names and values. */
+    private static Stream<String> flags(JsonNode arguments) {
+        return arguments.isArray()
+                ? arguments.valueStream().map(each -> each.path("name").asText())
+                : arguments.propertyStream().map(each -> each.getKey());
+    }
+}

@@ -1,0 +1,28 @@
+package dev.kubeone.steps.kubelet;
+
+import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.OnHost;
+import dev.kubeone.steps.feature.Phase;
+import dev.kubeone.steps.kubeadm.KubeletSettings;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What each kubelet has of its own. */
+public final class HostKubelet extends Feature {
+    public HostKubelet() {
+        super("kubelets", DriftKind.files, "each kubelet's own settings");
+    }
+
+    @Override
+    public List<OnHost> onHosts() {
+        return List.of(new OnHost(Phase.PREPARE, new ConfigureKubelet()));
+    }
+
+    @Override
+    public Stream<String> files(KubeOneCluster manifest, OsCatalog catalog) {
+        return Stream.of(KubeletSettings.PATH);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.kubeone.steps.kubelet;
+
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.steps.check.HostCheck;
+import dev.kubeone.steps.check.Scope;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostGuard;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.scripts.Script;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** The kubelet's state and extra configuration, and its static pods. */
+public final class KubeletCheck extends HostCheck<KubeletCheck.Facts> {
+    public static final KubeletCheck KUBELET = new KubeletCheck();
+
+    /**
+     * @param failure present if a node's kubelet is stopped or keeps exiting: its last error, or ""
+     * @param staleFiles left by a previous kubelet on a host that is not a node
+     * @param otherPods static pods outside the control plane, on a host that is not a node
+     */
+    public record Facts(
+            List<Flag> flags,
+            Optional<String> failure,
+            List<String> staleFiles,
+            List<DropIn> dropIns,
+            List<String> otherPods,
+            List<StoppedPod> stoppedPods,
+            List<Duplicate> duplicatePods) {}
+
+    /** From KUBELET_EXTRA_ARGS. */
+    public record Flag(String text, String file) {}
+
+    /** A systemd drop-in of the kubelet or containerd, with the names of what it sets. */
+    public record DropIn(String path, String settings) {}
+
+    /** A control plane component that has a manifest but no process. */
+    public record StoppedPod(String name, String lastError) {}
+
+    /** The kubelet also reads copies of a manifest, and may run the one of an older release. */
+    public record Duplicate(String path, String original) {}
+
+    private KubeletCheck() {
+        super("kubelet", "the kubelet", Facts.class, 45);
+        guard(Scope.CONFIGURE, HostGuard.of("StaticPodsOnce", this::duplicate));
+        guard(Scope.INSTALL, new KubeletFlags());
+    }
+
+    @Override
+    public Script collector() {
+        return super.collector().with("kubelet/kubelet-runs.sh", "kubelet/static-pods.sh", "join/earlier-node.sh");
+    }
+
+    private Optional<Problem> duplicate(ClusterView view, HostView host) {
+        return of(host).duplicatePods().stream()
+                .findFirst()
+                .map(copy -> new Problem(
+                        copy.path() + " describes the same static pod as " + copy.original()
+                                + ", and the kubelet reads both",
+                        "move it out of that folder"));
+    }
+
+    @Override
+    public void findings(ClusterView view, HostView host, BiConsumer<String, Problem> report) {
+        of(host).stoppedPods()
+                .forEach(
+                        pod -> report.accept(
+                                "stopped/" + pod.name(),
+                                new Problem(
+                                        pod.name() + " does not run"
+                                                + (pod.lastError().isEmpty()
+                                                        ? ""
+                                                        : "; its log ends with: " + pod.lastError()),
+                                        "correct that on the host; see its log under /var/log/pods, and journalctl -u kubelet")));
+    }
+
+    @Override
+    public Stream<String> takeover(KubeOneCluster manifest, HostView host) {
+        var facts = of(host);
+        var lines = Stream.<String>builder();
+        facts.flags().forEach(flag -> lines.add(flag.file() + " gives the kubelet " + flag.text() + ": it stays"));
+        facts.staleFiles()
+                .forEach(path -> lines.add(path + " is of an earlier node: it is removed before the host joins"));
+        facts.otherPods()
+                .forEach(path -> lines.add(path
+                        + " is a static pod of somebody's own: the kubelet will run it, and it stays after a reset"));
+        facts.dropIns()
+                .forEach(file -> lines.add(file.path() + " sets " + file.settings()
+                        + ": it stays and takes effect; remove it if it is of an earlier installation"));
+        return lines.build();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.kubeone.steps.kubelet;
+
+import dev.kubeone.model.facts.RecordFacts.FileDrift;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeReadiness;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/** Puts files of Kubernetes back that somebody changed; what runs from them restarts. */
+public final class RestoreFiles implements HostStep<RestoreFiles.Inputs>, ScriptStep {
+    /** What it must know. */
+    public record Inputs(String kubernetesVersion, String node) {}
+
+    @Override
+    public String title() {
+        return "put Kubernetes' files back";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var record = host.facts().record();
+        if (!record.version().equals(view.version()) || record.drifts().isEmpty()) {
+            return Optional.empty();
+        }
+        var modesOnly = record.drifts().stream().allMatch(drift -> drift.kind() == FileDrift.Kind.mode);
+        return Need.of(
+                        this,
+                        host,
+                        record.drifts().stream().map(FileDrift::difference).toList())
+                .inputs(new Inputs(view.version(), host.nodeName()))
+                .policy(600, 3, true)
+                .mayInterrupt(!modesOnly)
+                .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("kubelet/record.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var result = context.runJob(script(""), inputs);
+        NodeReadiness.await(context, inputs.node());
+        return result;
+    }
+}

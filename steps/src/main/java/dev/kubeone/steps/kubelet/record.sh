@@ -1,0 +1,119 @@
+#!/usr/bin/env bash
+# Purpose: functions about the files of Kubernetes on this host that only an upgrade changes: kept on record as they
+#          were when the host was right, and compared with that later.
+# Inputs:  none
+# Effect:  none by itself
+
+record=/var/lib/kubeone/record
+
+# What we write ourselves on other occasions is not among them.
+kubernetes_files() {
+  local path
+  for path in /etc/kubernetes/manifests/{etcd,kube-apiserver,kube-controller-manager,kube-scheduler}.yaml \
+    /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env \
+    /etc/systemd/system/{kubelet,containerd}.service \
+    /etc/systemd/system/{kubelet,containerd}.service.d/*.conf /usr/lib/systemd/system/{kubelet,containerd}.service.d/*.conf; do
+    if [[ -f $path && $path != */kubeone-proxy.conf ]]; then echo "$path"; fi
+  done
+}
+
+# Those that only root may read; their content is nobody's business.
+kubernetes_secrets() {
+  local path
+  for path in /etc/kubernetes/*.conf /etc/kubernetes/pki/*.key /etc/kubernetes/pki/etcd/*.key /etc/kubernetes/pki/kubeone/*; do
+    if [[ -f $path ]]; then echo "$path"; fi
+  done
+}
+
+# asked_version <program>: what it says of itself, without a leading v
+asked_version() {
+  case $1 in
+    containerd) containerd --version | awk '{sub(/^v/, "", $3); print $3}' ;;
+    kubelet) kubelet --version | awk '{sub(/^v/, "", $2); print $2}' ;;
+    kubeadm) kubeadm version -o short | sed 's/^v//' ;;
+    kubectl) kubectl version --client 2>/dev/null | awk '/^Client Version/ {sub(/^v/, "", $3); print $3}' ;;
+  esac
+}
+
+# program_versions [program]: a line for each program that is installed: name, which file it is, version. Only a file that is not on
+# record is started to ask it: that takes a tenth of a second each.
+# shellcheck disable=SC2120 # the argument is optional
+program_versions() {
+  local program path file known
+  known=$(cat "$record/programs" 2>/dev/null || true)
+  for program in ${1:-containerd kubelet kubeadm kubectl}; do
+    path=$(command -v "$program") || continue
+    file=$(stat -Lc '%d:%i:%s:%Y:%Z' "$path")
+    if [[ $'\n'$known$'\n' =~ $'\n'"$program $file "([^$'\n']+)$'\n' ]]; then
+      echo "$program $file ${BASH_REMATCH[1]}"
+    else
+      echo "$program $file $(asked_version "$program")"
+    fi
+  done
+}
+
+kubelet_version() { program_versions kubelet | cut -d' ' -f3; }
+
+# record_files <version>: everything that counts, as it is now.
+record_files() {
+  local path
+  rm -rf "$record.new" || return 1
+  install -d -m 700 "$record.new" "$record.new/files" || return 1
+  while read -r path; do cp -p --parents "$path" "$record.new/files" || return 1; done < <(kubernetes_files)
+  while read -r path; do stat -c '%a %n' "$path" || return 1; done < <(kubernetes_files; kubernetes_secrets) >"$record.new/modes"
+  program_versions >"$record.new/programs" || return 1
+  echo "$1" >"$record.new/version" || return 1
+  sync -f "$record.new" || return 1
+  rm -rf "$record" || return 1
+  mv "$record.new" "$record"
+}
+
+# record_anew <path>: of a file that was changed on purpose, where anything is on record.
+record_anew() {
+  if [[ -d $record/files ]]; then cp -p --parents "$1" "$record/files"; fi
+}
+
+recorded_version() { cat "$record/version" 2>/dev/null || true; }
+
+# put_back <path>: as recorded. Written beside its folder where others read everything in it.
+put_back() {
+  local path=$1 fresh=/etc/kubernetes/kubeone-new
+  if [[ $path != /etc/kubernetes/* ]]; then fresh=$path.kubeone-new; fi
+  install -d -m 755 "${path%/*}"
+  cp -p "$record/files$path" "$fresh"
+  mv -f "$fresh" "$path"
+}
+
+# first_line <sign> <difference>: of a difference, the first line that only one side has.
+first_line() { sed -nE "s/^$1 +(.*[^ ]) *$/\1/p" <<<"$2" | head -1 | cut -c 1-120; }
+
+# compare_files: a line for each difference, its parts separated by "|": kind, path, what is, what was.
+compare_files() {
+  local path difference mode is was modes=() paths=()
+  if [[ ! -d $record ]]; then return; fi
+  while read -r path; do
+    if [[ ! -f $path ]]; then
+      echo "missing|$path||"
+    elif ! cmp -s "$record/files$path" "$path"; then
+      is='' was=''
+      # Drop-ins may hold a proxy's password.
+      if [[ $path == /etc/kubernetes/manifests/* || $path == /var/lib/kubelet/* ]]; then
+        difference=$(diff "$record/files$path" "$path" || true)
+        is=$(first_line '>' "$difference") was=$(first_line '<' "$difference")
+      fi
+      echo "changed|$path|${is//|/ }|${was//|/ }"
+    fi
+  done < <(cd "$record/files" && find . -type f | sed 's/^\.//' | sort)
+  while read -r path; do
+    if [[ ! -e $record/files$path ]]; then echo "extra|$path||"; fi
+  done < <(kubernetes_files)
+  while read -r mode path; do
+    if [[ -f $path ]]; then modes+=("$mode") paths+=("$path"); fi
+  done <"$record/modes"
+  if [[ ${#paths[@]} != 0 ]]; then
+    stat -c %a "${paths[@]}" | paste -d '|' - <(printf '%s\n' "${modes[@]}") <(printf '%s\n' "${paths[@]}") |
+      while IFS='|' read -r is was path; do
+        if [[ $is != "$was" ]]; then echo "mode|$path|$is|$was"; fi
+      done
+  fi
+}

@@ -1,0 +1,139 @@
+package dev.kubeone.steps.machines;
+
+import dev.kubeone.catalog.objects.KubeObject;
+import dev.kubeone.catalog.objects.Manifests;
+import dev.kubeone.model.components.WantedComponents;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.Subject;
+import dev.kubeone.steps.addons.AppliedObjects;
+import dev.kubeone.steps.kubernetes.machines.MachineMaker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A MachineDeployment as the manifest wants it. Its controller begins to make, or to replace, machines at once. */
+public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDeployment.Inputs> {
+    private static final Set<String> CONTROLLERS = Set.of("machine-controller", "operating-system-manager");
+    private static final Duration CONTROLLERS_READY = Duration.ofMinutes(10);
+
+    /**
+     * What it must know.
+     *
+     * @param digest of the object with its references
+     * @param objects its key
+     */
+    public record Inputs(String digest, List<String> objects) {}
+
+    @Override
+    public String title() {
+        return "apply MachineDeployments";
+    }
+
+    @Override
+    public boolean wanted(ClusterView view) {
+        return !view.manifest().dynamicWorkers().isEmpty();
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view) {
+        return all(view).stream().findFirst();
+    }
+
+    @Override
+    public List<PlannedStep> all(ClusterView view) {
+        return WantedMachines.of(view.manifest()).objects().stream()
+                .flatMap(object -> planned(object, view).stream())
+                .toList();
+    }
+
+    private Optional<PlannedStep> planned(KubeObject object, ClusterView view) {
+        var name = object.name();
+        var differences = differences(view, name);
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, differences)
+                        .about(new Subject(Subject.Kind.MACHINES, name))
+                        .title("apply MachineDeployment " + name)
+                        .inputs(new Inputs(Manifests.digest(List.of(object)), List.of(object.key())))
+                        .policy((int) CONTROLLERS_READY.toSeconds() + 120, 6, true)
+                        .after(name)
+                        .planned();
+    }
+
+    /** Of a MachineDeployment that the manifest wants. */
+    static List<Difference> differences(ClusterView view, String name) {
+        return view.facts()
+                .api()
+                .machineDeployment(name)
+                .map(there -> there.differences())
+                .orElse(List.of(Difference.because("it is not there yet")));
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var name = context.input().step().subject().name();
+        var wanted = planned(context, inputs, name);
+        if (MachineMaker.of(wanted) == MachineMaker.MACHINE_CONTROLLER) {
+            awaitControllers(context);
+        }
+        try (var api = context.api()) {
+            if (MachineMaker.of(wanted) == MachineMaker.CLUSTER_API
+                    && !api.machines().knowsClusterApi()) {
+                throw withoutClusterApi(name);
+            }
+            var there = api.machines().deployments().stream()
+                    .filter(each -> each.name().equals(name))
+                    .findFirst();
+            var changed = api.machines().apply(WantedMachines.opened(wanted, there, context.secrets()));
+            return new StepResult(changed, changed ? "applied" : "was so already", 0);
+        } catch (OperatorException e) {
+            throw e.failure().kind() == FailureKind.KUBERNETES_API
+                    ? WantedMachines.withoutSecrets(e, wanted, context.secrets())
+                    : e;
+        }
+    }
+
+    private static OperatorException withoutClusterApi(String name) {
+        return new OperatorException(
+                FailureKind.WAITING_FOR_DECISION,
+                "apply MachineDeployment " + name,
+                name,
+                "the cluster does not know MachineDeployments of Cluster API",
+                "install Cluster API with a provider (clusterctl init) and make the templates that the manifest names, then"
+                        + " retry; or go on without: skip");
+    }
+
+    /** Their webhooks are asked about every MachineDeployment, and nothing is accepted while they do not answer. */
+    private static void awaitControllers(StepContext context) {
+        var controllers = WantedComponents.of(AppliedObjects.source(context).manifest()).stream()
+                .filter(component -> CONTROLLERS.contains(component.name()))
+                .toList();
+        context.progress().await("the controllers of machines", CONTROLLERS_READY, () -> {
+            try (var api = context.api()) {
+                return controllers.stream()
+                        .flatMap(component -> component.ready().stream()
+                                .flatMap(workload ->
+                                        api.workloads().whyNotAvailable(component.namespace(), workload).stream()))
+                        .findFirst();
+            }
+        });
+    }
+
+    /** Made again from the manifest of the run. */
+    private static KubeObject planned(StepContext context, Inputs inputs, String name) {
+        return WantedMachines.of(AppliedObjects.source(context).manifest())
+                .find(name)
+                .filter(object -> inputs.objects().equals(List.of(object.key())))
+                .filter(object -> Manifests.digest(List.of(object)).equals(inputs.digest()))
+                .orElseThrow(() -> AppliedObjects.changed(context));
+    }
+}

@@ -1,0 +1,119 @@
+package dev.kubeone.steps.machines;
+
+import dev.kubeone.model.facts.MachineDeploymentFacts;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.Subject;
+import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Waits until every machine of a MachineDeployment is as that says: made, joined, Ready, at the version of its kubelet, and
+ * no old one left. A machine that will not come by itself ends the waiting with the reason, and the run parks.
+ */
+public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs> {
+    /** A hundred machines, one after another. What stands still is found much earlier. */
+    private static final Duration LONGEST = Duration.ofHours(24);
+
+    /** What it must know. */
+    public record Inputs(String machineDeployment) {}
+
+    @Override
+    public String title() {
+        return "roll out machines";
+    }
+
+    @Override
+    public boolean wanted(ClusterView view) {
+        return !view.manifest().dynamicWorkers().isEmpty();
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view) {
+        return all(view).stream().findFirst();
+    }
+
+    @Override
+    public List<PlannedStep> all(ClusterView view) {
+        return WantedMachines.of(view.manifest()).objects().stream()
+                .flatMap(object -> planned(object.name(), view).stream())
+                .toList();
+    }
+
+    private Optional<PlannedStep> planned(String name, ClusterView view) {
+        var unfinished = view.facts()
+                .api()
+                .machineDeployment(name)
+                .map(MachineDeploymentFacts::unfinished)
+                .orElse("");
+        if (unfinished.isEmpty()
+                && ApplyMachineDeployment.differences(view, name).isEmpty()) {
+            return Optional.empty();
+        }
+        return Need.of(this, Difference.because(unfinished.isEmpty() ? "its machines follow the change" : unfinished))
+                .about(new Subject(Subject.Kind.MACHINES, name))
+                .title("roll out machines of " + name)
+                .inputs(new Inputs(name))
+                .policy((int) LONGEST.toSeconds() + 60, 6, true)
+                .interruptible()
+                .after(name)
+                .planned();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var name = inputs.machineDeployment();
+        var time = context.progress().time();
+        var began = time.now();
+        var look = new RestingLook(time, () -> look(context, name, began, time.now()));
+        context.progress().await("machines of " + name, LONGEST, look::look);
+        return new StepResult(false, "all machines of " + name + " are as they should be", 0);
+    }
+
+    private static Optional<String> look(StepContext context, String name, Instant began, Instant now) {
+        try (var api = context.api()) {
+            var deployment = api.machines().deployments().stream()
+                    .filter(each -> each.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> stands(name, gone(name)));
+            var hints = new MachineRollout(deployment, Hints.NONE).unfinished().isEmpty()
+                    ? Hints.NONE
+                    : Hints.of(api, deployment);
+            return unfinished(deployment, hints, began, now);
+        }
+    }
+
+    private static Optional<String> unfinished(MachineDeployment deployment, Hints hints, Instant began, Instant now) {
+        var unfinished = new MachineRollout(deployment, hints).unfinished();
+        if (unfinished.isPresent()) {
+            new StuckMachines(deployment, hints, began, now).find().ifPresent(stuck -> {
+                throw stands(deployment.name(), stuck);
+            });
+        }
+        return unfinished;
+    }
+
+    private static Stuck gone(String name) {
+        return new Stuck(
+                "somebody deleted MachineDeployment " + name, "cancel the run and start it again: it makes a new plan");
+    }
+
+    private static OperatorException stands(String name, Stuck stuck) {
+        return new OperatorException(
+                FailureKind.WAITING_FOR_DECISION,
+                "roll out machines of " + name,
+                name,
+                stuck.why(),
+                stuck.next() + "; or go on without: skip");
+    }
+}

@@ -1,0 +1,120 @@
+package dev.kubeone.steps.network;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A pod on the node reaches the API server's service and the cluster's DNS. */
+public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, ScriptStep {
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    /**
+     * What it must know.
+     *
+     * @param image of the pod that tries it
+     */
+    public record Inputs(String node, String image, String dnsName) {}
+
+    /**
+     * What its script must know besides, once the pod runs.
+     *
+     * @param dnsElsewhere pods of DNS on other nodes: what answers on the same node says nothing of the way between hosts
+     */
+    public record Environment(
+            String podUid, String dnsName, String apiAddress, String dnsAddress, List<String> dnsElsewhere) {}
+
+    @Override
+    public StepKind kind() {
+        return StepKind.GATE;
+    }
+
+    @Override
+    public String title() {
+        return "check the pod network";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var manifest = view.manifest();
+        return Need.of(this, host, "a run ends with a cluster that works")
+                .inputs(new Inputs(
+                        host.nodeName(),
+                        manifest.containerRuntime().containerd().sandboxImage(),
+                        "kubernetes.default.svc." + manifest.clusterNetwork().serviceDomainName()))
+                .policy(480, 3, true)
+                .interruptible()
+                .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("firewall/forwarding.sh", "network/in-pod.sh");
+    }
+
+    @Override
+    public Class<Environment> environment() {
+        return Environment.class;
+    }
+
+    @Override
+    public boolean onlyLooks() {
+        return true;
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        try {
+            return check(context, inputs);
+        } catch (RuntimeException e) {
+            // A cancel interrupts the check, and the pod would stay.
+            if (Thread.interrupted()) {
+                try (var api = context.api()) {
+                    api.probes().delete(inputs.node());
+                } finally {
+                    Thread.currentThread().interrupt();
+                }
+            }
+            throw e;
+        }
+    }
+
+    private StepResult check(StepContext context, Inputs inputs) {
+        var node = inputs.node();
+        try (var api = context.api()) {
+            api.probes().start(node, inputs.image());
+            context.progress().await("a pod to run on " + node, LIMIT, () -> {
+                var why = api.probes().whyNotRunning(node);
+                if (why.isPresent()) {
+                    // In place of one that was evicted in the meantime.
+                    api.probes().start(node, inputs.image());
+                }
+                return why;
+            });
+            // Only then it is known which of its pods are on other nodes.
+            context.progress()
+                    .await(
+                            "CoreDNS",
+                            LIMIT,
+                            () -> api.workloads().whyNotAvailable("kube-system", "Deployment/coredns"));
+            var environment = new Environment(
+                    api.probes().start(node, inputs.image()),
+                    inputs.dnsName(),
+                    api.services().address("default", "kubernetes"),
+                    api.services().address("kube-system", "kube-dns"),
+                    api.services().podsElsewhere("kube-system", "kube-dns", node));
+            context.runJob(script(""), environment);
+            api.probes().delete(node);
+            return new StepResult(false, "services, DNS and pods of other nodes answer", 0);
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.kubeone.steps.network;
+
+import dev.kubeone.model.manifest.ClusterSubnet;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.network.Cidr;
+import dev.kubeone.model.network.IpAddress;
+import dev.kubeone.steps.check.HostCheck;
+import dev.kubeone.steps.check.Scope;
+import dev.kubeone.steps.plan.BareHostGuard;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.scripts.Script;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The pod network on a node; on other hosts, what would conflict with it. */
+public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
+    public static final NetworkCheck NETWORK = new NetworkCheck();
+
+    /**
+     * @param configs pre-existing CNI configuration files
+     * @param interfaces those of a previous pod network
+     * @param missingAddress the manifest's address, if no interface has it
+     * @param missingRoutes the pod network, if it has no routes to other nodes; there may be no other node
+     * @param apiUnreachable the kubelet's API endpoint, if it does not respond
+     */
+    public record Facts(
+            List<String> configs,
+            Optional<String> interfaces,
+            boolean ipv6Disabled,
+            Optional<Address> missingAddress,
+            List<Neighbour> neighbours,
+            List<Route> routes,
+            Optional<Plugin> missingPlugin,
+            Optional<String> missingRoutes,
+            List<Pod> isolatedPods,
+            Optional<Range> wrongRange,
+            Optional<Unreachable> apiUnreachable) {}
+
+    public record Address(String wanted, String actual) {}
+
+    /** @param role gateway or name server */
+    public record Neighbour(String address, String role) {}
+
+    /** A route into one of the cluster's subnets. */
+    public record Route(String destination, String device) {}
+
+    public record Plugin(String path, String config) {
+        /** flannel's pod installs it when it starts, so {@link RenewPodRange} repairs it. */
+        boolean ofFlannel() {
+            return path.matches(".*/(flannel|10-flannel\\.conflist)");
+        }
+    }
+
+    /** A pod that is attached to another CNI network than the cluster's. */
+    public record Pod(String namespacedName, String network) {}
+
+    /** The address of the pod bridge, which is outside the node's pod CIDR. */
+    public record Range(String bridge, String podCidr) {}
+
+    public record Unreachable(String url, String reason) {}
+
+    private NetworkCheck() {
+        super("network", "the pod network", Facts.class, 30);
+        guard(Scope.CONFIGURE, new SamePodNetwork(), new SameSubnets());
+        guard(
+                Scope.JOIN,
+                new BareHostGuard("RoutesApart", this::routes),
+                new BareHostGuard("NeighboursApart", this::neighbours),
+                new BareHostGuard("IPv6On", this::ipv6));
+    }
+
+    @Override
+    public Script collector() {
+        return super.collector()
+                .with("check/curl.sh", "pki/certificates.sh", "network/pod-range.sh", "join/earlier-node.sh");
+    }
+
+    @Override
+    public Map<String, String> environment(KubeOneCluster manifest, HostConfig host) {
+        return Map.of(
+                "ADDRESS",
+                host.privateAddress(),
+                "NETWORKS",
+                ClusterSubnet.of(manifest.clusterNetwork()).stream()
+                        .map(ClusterSubnet::text)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    /** The CNI configurations that are moved aside until a reset, because containerd could prefer them. */
+    public List<String> movedAside(HostView host) {
+        return host.facts().cluster().owner().isEmpty() ? of(host).configs() : List.of();
+    }
+
+    private Stream<Problem> routes(ClusterView view, HostView host) {
+        return of(host).routes().stream().map(route -> {
+            var subnet = overlapping(view, route.destination());
+            return new Problem(
+                    "the host reaches " + route.destination() + " over " + route.device() + ", and the "
+                            + subnet.map(ClusterSubnet::name).orElse("pod network") + " takes these addresses over",
+                    "choose another clusterNetwork."
+                            + subnet.map(ClusterSubnet::field).orElse("podSubnet")
+                            + ", or remove the route where nobody needs it");
+        });
+    }
+
+    private Stream<Problem> neighbours(ClusterView view, HostView host) {
+        return of(host).neighbours().stream()
+                .flatMap(neighbour -> overlapping(view, neighbour.address()).stream()
+                        .map(subnet -> new Problem(
+                                "the host's " + neighbour.role() + " is " + neighbour.address() + ", and the "
+                                        + subnet.name() + " takes this address over",
+                                "choose another clusterNetwork." + subnet.field())));
+    }
+
+    private static Optional<ClusterSubnet> overlapping(ClusterView view, String destination) {
+        return ClusterSubnet.of(view.manifest().clusterNetwork()).stream()
+                .filter(subnet -> Cidr.parse(destination)
+                        .map(subnet.range()::overlaps)
+                        .or(() -> IpAddress.parse(destination).map(subnet.range()::contains))
+                        .orElse(false))
+                .findFirst();
+    }
+
+    private Stream<Problem> ipv6(ClusterView view, HostView host) {
+        return of(host).ipv6Disabled()
+                ? Stream.of(
+                        new Problem(
+                                "the cluster has IPv6 networks, and IPv6 is off on the host",
+                                "set net.ipv6.conf.all.disable_ipv6 to 0 there, or take the IPv6 networks out of clusterNetwork"))
+                : Stream.of();
+    }
+
+    @Override
+    public void findings(ClusterView view, HostView host, BiConsumer<String, Problem> report) {
+        var facts = of(host);
+        for (var pod : facts.isolatedPods()) {
+            report.accept(
+                    "apart/" + pod.namespacedName(),
+                    new Problem(
+                            "pod " + pod.namespacedName() + " has the network " + pod.network()
+                                    + " instead of the cluster's, and no other node reaches it",
+                            "kubectl -n " + pod.namespacedName().replace("/", " delete pod ")
+                                    + ", and create it again where no Deployment or other controller does"));
+        }
+        facts.missingPlugin()
+                .filter(plugin -> !plugin.ofFlannel())
+                .ifPresent(
+                        plugin -> report.accept(
+                                "plugin",
+                                new Problem(
+                                        plugin.path() + " is missing, which " + plugin.config()
+                                                + " names, and no pod gets a network",
+                                        "install the package kubernetes-cni again, or have the pod network's own pod on this node replaced, whichever brought it")));
+        // For a node that is not Ready, that finding names this cause.
+        facts.apiUnreachable()
+                .filter(api -> host.ready() || host.node() == null)
+                .ifPresent(api -> report.accept(
+                        "unchecked/the-node-s-pod-range",
+                        Problem.unknown("the node's pod range", api.url() + ": " + api.reason())));
+    }
+
+    @Override
+    public Stream<String> takeover(KubeOneCluster manifest, HostView host) {
+        return Stream.concat(
+                of(host).configs().stream()
+                        .map(path -> path + " configures a pod network already: it is moved aside until a reset"),
+                of(host).interfaces().stream()
+                        .map(names -> "interfaces of an earlier pod network are removed before it joins: " + names));
+    }
+}

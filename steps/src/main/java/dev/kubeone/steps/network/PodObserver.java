@@ -1,0 +1,178 @@
+package dev.kubeone.steps.network;
+
+import static dev.kubeone.steps.etcd.EtcdCheck.ETCD;
+import static dev.kubeone.steps.kubelet.KubeletCheck.KUBELET;
+
+import dev.kubeone.hosts.Command;
+import dev.kubeone.hosts.HostException;
+import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.facts.Symptom;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.ApiRequest;
+import dev.kubeone.steps.firewall.ConnectionObserver;
+import dev.kubeone.steps.hosts.HostAddresses;
+import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.kubernetes.pods.ProbeSet;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.ScriptReport;
+import dev.kubeone.steps.step.SideBySide;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tries what a cluster is for: a new pod starts on each node, and reaches the API, DNS, pods of other nodes and a new Service.
+ * That finds a node that is Ready and useless whatever the cause; see decision 27.
+ */
+public final class PodObserver {
+    private static final String SYSTEM = "kube-system";
+    private static final String SCRIPT = Script.file("network/pod.sh")
+            .with("firewall/forwarding.sh", "network/in-pod.sh")
+            .text();
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final int MOST_AT_ONCE = 100;
+    /** Facts travel through histories: of a cluster that is broken all over, a part tells enough. */
+    private static final int MOST = 20;
+
+    private final Hosts hosts;
+
+    public PodObserver(Hosts hosts) {
+        this.hosts = hosts;
+    }
+
+    /** What a pod on a node cannot do. */
+    private record Fault(String node, String why, String next) {}
+
+    /**
+     * Nodes that are cordoned or not Ready are left out. Of nodes without a host in the manifest only the pod's start is seen.
+     */
+    public List<Symptom> observe(ClusterApi api, List<NodeFacts> nodes, ApiRequest request) {
+        // A node stays Ready for a while after its kubelet has ended; the look at its host has told that.
+        var stopped = request.hosts().stream()
+                .filter(host -> KUBELET.of(host).failure().isPresent())
+                .map(host -> host.cluster().nodeName())
+                .toList();
+        var usable = nodes.stream()
+                .filter(node -> node.ready() && node.schedulable() && !stopped.contains(node.name()))
+                .map(NodeFacts::name)
+                .toList();
+        // With an alarm etcd takes no writes, and a guard says so.
+        var alarm =
+                request.hosts().stream().anyMatch(host -> ETCD.of(host).alarm().isPresent());
+        if (usable.isEmpty() || alarm) {
+            return List.of();
+        }
+        try (var probes = api.probes()
+                .startOn(
+                        usable,
+                        request.manifest().containerRuntime().containerd().sandboxImage())) {
+            if (!probes.refusal().isEmpty()) {
+                return List.of(new Symptom(
+                        "probe",
+                        "the API refuses a new pod or Service in kube-system: " + probes.refusal(),
+                        "correct what it names; exempt kube-system from such a quota, policy or webhook"));
+            }
+            var notStarted = probes.failed().entrySet().stream()
+                    .map(pod -> new Fault(
+                            pod.getKey(),
+                            "a new pod does not start: " + pod.getValue(),
+                            "correct on the host what it names; journalctl -u containerd -u kubelet says more"));
+            return together(Stream.concat(notStarted, network(api, probes, request).stream()));
+        } catch (OperatorException e) {
+            // An API that takes no writes still answers reads, and guards need those to name the cause.
+            return List.of(
+                    new Symptom(
+                            "probe",
+                            "new pods could not be tried: " + e.failure().why(),
+                            "see that the API servers and etcd take writes; their logs are under /var/log/pods on the control planes"));
+        }
+    }
+
+    private List<Fault> network(ClusterApi api, ProbeSet probes, ApiRequest request) {
+        if (probes.service().isEmpty()) {
+            return List.of();
+        }
+        var common = environment(api, probes, request.manifest());
+        var dns = api.services().podsElsewhere(SYSTEM, "kube-dns", "");
+        var configs =
+                request.manifest().hosts().stream().collect(Collectors.toMap(HostConfig::displayName, host -> host));
+        var asked = request.hosts().stream()
+                .filter(host -> probes.running().containsKey(host.cluster().nodeName()))
+                .toList();
+        try {
+            return SideBySide.map(MOST_AT_ONCE, asked, host -> {
+                        var node = host.cluster().nodeName();
+                        var environment = new TreeMap<>(common);
+                        environment.put("POD_UID", probes.running().get(node));
+                        environment.put(
+                                "DNS_ELSEWHERE",
+                                dns.stream()
+                                        .filter(pod -> !pod.startsWith(node + "="))
+                                        .collect(Collectors.joining(" ")));
+                        return fromPod(Objects.requireNonNull(configs.get(host.host())), node, environment);
+                    })
+                    .stream()
+                    .flatMap(Optional::stream)
+                    .toList();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new HostException(
+                    HostException.Kind.UNREACHABLE, "", "trying the pod network was interrupted", "retry", e);
+        }
+    }
+
+    private static Map<String, String> environment(ClusterApi api, ProbeSet probes, KubeOneCluster manifest) {
+        var domain = ".svc." + manifest.clusterNetwork().serviceDomainName();
+        return Map.of(
+                "API_ADDRESS",
+                api.services().address("default", "kubernetes"),
+                "DNS_ADDRESS",
+                api.services().address(SYSTEM, "kube-dns"),
+                "DNS_NAME",
+                "kubernetes.default" + domain,
+                "NEW_ADDRESS",
+                api.services().address(SYSTEM, probes.service()),
+                "NEW_NAME",
+                probes.service() + "." + SYSTEM + domain);
+    }
+
+    private Optional<Fault> fromPod(HostConfig host, String node, Map<String, String> environment) {
+        try {
+            var result = hosts.session(HostAddresses.of(host)).run(new Command("try-pod", SCRIPT, environment, LIMIT));
+            return result.succeeded()
+                    ? Optional.empty()
+                    : Optional.of(ScriptReport.failure("try the pod network", node, result))
+                            .map(failure -> new Fault(node, failure.why(), failure.next()));
+        } catch (HostException e) {
+            return Optional.of(new Fault(node, "its pod network could not be tried: " + e.getMessage(), e.next()));
+        }
+    }
+
+    /** What fails alike on several nodes is one symptom. */
+    private static List<Symptom> together(Stream<Fault> faults) {
+        return faults
+                .sorted(Comparator.comparing(Fault::node))
+                .collect(Collectors.groupingBy(Fault::why, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .limit(MOST)
+                .map(same -> new Symptom(
+                        "probe/" + same.get(0).node(),
+                        "on "
+                                + ConnectionObserver.some(
+                                        same.stream().map(Fault::node).toList()) + " "
+                                + same.get(0).why(),
+                        same.get(0).next()))
+                .toList();
+    }
+}

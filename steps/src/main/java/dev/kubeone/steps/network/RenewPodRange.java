@@ -1,0 +1,89 @@
+package dev.kubeone.steps.network;
+
+import static dev.kubeone.steps.network.NetworkCheck.NETWORK;
+import static dev.kubeone.steps.services.ServicesCheck.SERVICES;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pod network of a node: addresses, where its Node was deleted, registered once more, and got another range; routes and
+ * rules, where a restart of the host's network or a firewall has taken them; flannel's program, which no package owns.
+ */
+public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, ScriptStep {
+    /**
+     * What it must know.
+     *
+     * @param alone whether the cluster has no other node
+     * @param services their network; older histories have none
+     */
+    public record Inputs(
+            String node, boolean alone, @Nullable String services) {}
+
+    @Override
+    public String title() {
+        return "renew the node's pod network";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var found = NETWORK.of(host).wrongRange().stream()
+                .filter(range -> host.member())
+                .map(range -> Difference.of("address of the pods' bridge", range.bridge(), "in " + range.podCidr()));
+        var registers = host.nodeMissing(view)
+                        && !host.renamed()
+                        && "10-flannel.conflist".equals(host.facts().cluster().networkFile())
+                ? Stream.of(Difference.because("the node is registered again, and may get another range"))
+                : Stream.<Difference>empty();
+        var alone = view.facts().api().nodes().size() < 2;
+        var routes = NETWORK.of(host).missingRoutes().stream()
+                .filter(network -> host.member() && !alone)
+                .map(network ->
+                        Difference.because(network + " has lost the routes between its pods and those of other nodes"));
+        var plugin = NETWORK.of(host).missingPlugin().stream()
+                .filter(program -> host.member() && program.ofFlannel())
+                .map(program -> Difference.because(program.path() + " is missing, and no pod gets a network"));
+        var services = SERVICES.of(host).rulesMissing().stream()
+                .filter(service -> host.ready())
+                .map(service -> Difference.because(
+                        "kube-proxy's rules are gone: " + service.url() + " is not reached: " + service.reason()));
+        return Stream.of(plugin, found, routes, registers, services)
+                .flatMap(each -> each)
+                .findFirst()
+                .flatMap(why -> Need.of(this, host, why)
+                        .inputs(new Inputs(
+                                host.nodeName(),
+                                alone,
+                                view.manifest().clusterNetwork().serviceSubnet()))
+                        .policy(300, 4, true)
+                        .mayInterrupt()
+                        .planned());
+    }
+
+    @Override
+    public boolean wanted(ClusterView view, HostView host) {
+        return false;
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass())
+                .with("network/pod-range.sh", "check/curl.sh", "services/service-probe.sh", "join/earlier-node.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

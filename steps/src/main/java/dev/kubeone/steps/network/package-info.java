@@ -1,0 +1,5 @@
+/** The pod network. */
+@NullMarked
+package dev.kubeone.steps.network;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,64 @@
+package dev.kubeone.steps.nodes;
+
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.HostView;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The manifest's hosts are the cluster's nodes: all of them, and as control planes no others. */
+public final class HostsAreNodes implements Guard {
+    private final boolean joins;
+
+    /** @param joins whether hosts that are no nodes yet are made ones by the same run */
+    public HostsAreNodes(boolean joins) {
+        this.joins = joins;
+    }
+
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        if (!view.facts().api().reachable()) {
+            return List.of();
+        }
+        var hosts = view.hosts().stream().map(HostView::nodeName).collect(Collectors.toSet());
+        var missing = view.hosts().stream()
+                .filter(host -> host.facts().reachable() && host.node() == null)
+                .filter(host -> host.member() || !joins)
+                .map(host -> host.member()
+                        ? deleted(host)
+                        : blocker(
+                                host.name(),
+                                "the host is not a node of the cluster",
+                                "apply upgrades the cluster and adds the host; or finish the install first, at the current version:"
+                                        + " kubeone-client start-install"));
+        var foreign = view.facts().api().nodes().stream()
+                .filter(NodeFacts::controlPlane)
+                .filter(node -> !hosts.contains(node.name()))
+                .map(node -> blocker(
+                        node.name(),
+                        "the control plane is not in the manifest",
+                        "add it to the manifest, or remove it from the cluster: it would stay at the old version"));
+        return Stream.concat(missing, foreign).toList();
+    }
+
+    private Blocker deleted(HostView host) {
+        return blocker(
+                host.name(),
+                "its Node object " + host.nodeName() + " is missing: somebody deleted it",
+                "kubeone-client reconcile --fix labels registers it again; then upgrade");
+    }
+
+    /** Workers that somebody else manages are upgraded by somebody else. */
+    @Override
+    public List<String> warnings(ClusterView view) {
+        var hosts = view.hosts().stream().map(HostView::nodeName).collect(Collectors.toSet());
+        return view.facts().api().nodes().stream()
+                .filter(node -> !node.controlPlane() && !hosts.contains(node.name()))
+                .filter(node -> !view.unlisted().listed(node)) // of a host that is quarantined
+                .map(node -> "node " + node.name() + " is not in the manifest: it stays at " + node.kubeletVersion())
+                .toList();
+    }
+}

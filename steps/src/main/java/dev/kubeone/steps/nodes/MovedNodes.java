@@ -1,0 +1,27 @@
+package dev.kubeone.steps.nodes;
+
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.HostView;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A kubelet keeps the address that its node joined with (--node-ip), and the API server asks it there. A host that got another
+ * one goes on saying that it is Ready, while nobody reaches its pods and logs.
+ */
+public final class MovedNodes implements Guard {
+    public static final String CURE =
+            "give the host back its address, or run kubeadm reset -f on it and let kubeone-client apply join it again";
+
+    @Override
+    public List<String> warnings(ClusterView view) {
+        return view.hosts().stream().flatMap(host -> moved(host).stream()).toList();
+    }
+
+    private static Optional<String> moved(HostView host) {
+        return host.previousAddresses()
+                .map(known -> host.name() + ": its node has the address " + known + ", and the manifest says "
+                        + host.config().privateAddress() + ": its pods and logs are not reached; " + CURE);
+    }
+}

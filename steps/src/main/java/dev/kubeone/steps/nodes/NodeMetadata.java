@@ -1,0 +1,26 @@
+package dev.kubeone.steps.nodes;
+
+import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.OnHost;
+import dev.kubeone.steps.feature.Phase;
+import dev.kubeone.steps.network.RenewPodRange;
+import java.util.List;
+
+/** That a host has its Node object, and what that says. */
+public final class NodeMetadata extends Feature {
+    public NodeMetadata() {
+        super(
+                "node-metadata",
+                DriftKind.labels,
+                "Node objects with their labels, annotations and taints, and pods in the range that a node has");
+    }
+
+    @Override
+    public List<OnHost> onHosts() {
+        return List.of(
+                new OnHost(Phase.MEMBER, new RegisterNode()),
+                new OnHost(Phase.MEMBER, new SetNodeMetadata()),
+                new OnHost(Phase.MEMBER, new RenewPodRange()));
+    }
+}

@@ -1,0 +1,37 @@
+package dev.kubeone.steps.nodes;
+
+import dev.kubeone.model.facts.HostFacts.ClusterState;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostGuard;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import java.util.Optional;
+
+/** A host that belongs to another cluster is never touched. */
+public final class NotInAnotherCluster extends HostGuard {
+    private static final ClusterState ONLY_DATA =
+            ClusterState.NONE.toBuilder().etcdData(true).build();
+
+    @Override
+    protected Optional<Problem> check(ClusterView view, HostView host) {
+        var cluster = host.facts().cluster();
+        var name = view.manifest().name();
+        if (!cluster.owner().isEmpty() && !cluster.owner().equals(name)) {
+            return Problem.of(
+                    "the host belongs to cluster " + cluster.owner(),
+                    "remove it from this manifest, or reset it with the other manifest first");
+        }
+        if (cluster.owner().isEmpty() && cluster.equals(ONLY_DATA)) {
+            return Problem.of(
+                    "/var/lib/etcd holds the data of an earlier cluster",
+                    "move /var/lib/etcd/member elsewhere if you may need it, else delete it");
+        }
+        if (cluster.owner().isEmpty() && cluster.any() && host.node() == null) {
+            var where = cluster.server().isEmpty() ? "" : " (" + cluster.server() + ")";
+            return Problem.of(
+                    "the host belongs to a Kubernetes cluster that kubeone did not create" + where,
+                    "remove it from this manifest, or run kubeadm reset on it");
+        }
+        return Optional.empty();
+    }
+}

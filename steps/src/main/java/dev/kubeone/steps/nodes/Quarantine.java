@@ -1,0 +1,72 @@
+package dev.kubeone.steps.nodes;
+
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Workers that an upgrade goes on without from its start: what would quarantine them in its middle does so before it. All
+ * of them, or none where there are more than the failure budget allows: then guards name them, and nothing begins.
+ *
+ * @param view the cluster without them
+ * @param hosts why each is quarantined, by display name
+ */
+public record Quarantine(ClusterView view, Map<String, Failure> hosts) {
+    public Quarantine {
+        hosts = Map.copyOf(hosts);
+    }
+
+    /** Nobody is set aside. */
+    public static Quarantine none(ClusterView view) {
+        return new Quarantine(view, Map.of());
+    }
+
+    /** What the operator should know of each. */
+    public Stream<String> warnings() {
+        return hosts.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(host -> host.getKey() + " is quarantined: "
+                        + host.getValue().why() + "; the others are upgraded without it, and a later run finishes it");
+    }
+
+    public static Quarantine of(ClusterView view) {
+        var dead = new TreeMap<String, Failure>();
+        view.workers().forEach(host -> why(view, host).ifPresent(failure -> dead.put(host.name(), failure)));
+        if (dead.isEmpty()
+                || dead.size() > WorkerGroups.rollout(view.manifest()).failureBudget()) {
+            return none(view);
+        }
+        var others = view.hosts().stream()
+                .filter(host -> !dead.containsKey(host.name()))
+                .toList();
+        return new Quarantine(view.only(others), dead);
+    }
+
+    /** Whether a node is not Ready for another reason than an upgrade that did not end: to finish that is the cure. */
+    public static boolean notReady(ClusterView view, HostView host) {
+        return host.node() != null && !host.node().ready() && !begun(view, host, host.node());
+    }
+
+    private static Optional<Failure> why(ClusterView view, HostView host) {
+        if (!host.facts().reachable()) {
+            return Optional.of(host.facts().silence());
+        }
+        return host.incomplete()
+                .findFirst()
+                .or(() -> notReady(view, host) ? Optional.of(NodesReady.why(host)) : Optional.empty())
+                .map(problem -> new Failure(
+                        FailureKind.KUBERNETES_API, "look at the nodes", host.name(), problem.why(), problem.next()));
+    }
+
+    private static boolean begun(ClusterView view, HostView host, NodeFacts node) {
+        var installed = host.facts().software().kubelet();
+        return !host.facts().components().unfinished().isEmpty()
+                || (installed.equals(view.version()) && !installed.equals(node.kubeletVersion()));
+    }
+}

@@ -1,0 +1,42 @@
+package dev.kubeone.steps.nodes;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/** The Node object of a member, where somebody deleted it. A host that was renamed meanwhile cannot register. */
+public final class RegisterNode implements HostStep<RegisterNode.Inputs>, ScriptStep {
+    /** What it must know. */
+    public record Inputs(String node) {}
+
+    @Override
+    public String title() {
+        return "register the node again";
+    }
+
+    @Override
+    public boolean wanted(ClusterView view, HostView host) {
+        return host.member();
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        return host.nodeMissing(view) && !host.renamed()
+                ? Need.of(this, host, "its Node object " + host.nodeName() + " is missing")
+                        .inputs(new Inputs(host.nodeName()))
+                        .policy(180, 3, true)
+                        .planned()
+                : Optional.empty();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

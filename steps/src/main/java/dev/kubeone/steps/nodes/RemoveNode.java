@@ -1,0 +1,45 @@
+package dev.kubeone.steps.nodes;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/** Takes the Node object of a host that was reset out of the cluster that goes on without it. */
+public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
+    /** What it must know. */
+    public record Inputs(String node) {}
+
+    @Override
+    public String title() {
+        return "remove the node";
+    }
+
+    /** Nodes that nobody could ask about are not known to be gone. */
+    @Override
+    public boolean wanted(ClusterView view, HostView host) {
+        return view.facts().api().reachable();
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        return host.node() == null
+                ? Optional.empty()
+                : Need.of(this, host, "the cluster counts on node " + host.nodeName())
+                        .inputs(new Inputs(host.nodeName()))
+                        .policy(60, 3, true)
+                        .planned();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        try (var api = context.api()) {
+            var removed = api.nodes().remove(inputs.node());
+            return new StepResult(removed, removed ? "node removed" : "was gone already", 0);
+        }
+    }
+}

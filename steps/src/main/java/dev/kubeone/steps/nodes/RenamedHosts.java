@@ -1,0 +1,50 @@
+package dev.kubeone.steps.nodes;
+
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.HostView;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A node keeps the name that it joined with: a kubelet that starts under another one is refused by the API. */
+public final class RenamedHosts implements Guard {
+    private final boolean restarts;
+
+    /** @param restarts whether the run restarts kubelets, which stops nodes of other names for good */
+    public RenamedHosts(boolean restarts) {
+        this.restarts = restarts;
+    }
+
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return restarts
+                ? renamed(view)
+                        .map(host -> blocker(host.name(), why(host), next(host)))
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public List<String> warnings(ClusterView view) {
+        return restarts
+                ? List.of()
+                : renamed(view)
+                        .map(host -> host.name() + ": " + why(host) + "; " + next(host))
+                        .toList();
+    }
+
+    private static Stream<HostView> renamed(ClusterView view) {
+        return view.hosts().stream().filter(HostView::renamed);
+    }
+
+    private static String why(HostView host) {
+        return "the host is called " + host.facts().cluster().registersAs() + " now and its node " + host.nodeName()
+                + ": the next start of the kubelet fails";
+    }
+
+    private static String next(HostView host) {
+        return "give it back its name: hostnamectl set-hostname " + host.nodeName()
+                + "; or reset the host and let it join anew";
+    }
+}

@@ -1,0 +1,30 @@
+package dev.kubeone.steps.nodes;
+
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostGuard;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import java.util.Optional;
+
+/** A node stays what it is: kubeadm makes no control plane of a worker, and no worker of a control plane. */
+public final class SameRole extends HostGuard {
+    @Override
+    protected Optional<Problem> check(ClusterView view, HostView host) {
+        var cluster = host.facts().cluster();
+        if (!host.member() || !cluster.complete() || controlPlane(host) == host.controlPlane()) {
+            return Optional.empty();
+        }
+        var is = host.controlPlane() ? "worker" : "control plane";
+        var wanted = host.controlPlane() ? "control plane" : "worker";
+        return Problem.of(
+                "the host is a " + is + " of this cluster, and the manifest makes it a " + wanted,
+                "take it out of the manifest and run kubeone-client apply --remove-hosts -m FILE, then add it in its new"
+                        + " role");
+    }
+
+    /** One whose static pods somebody deleted still has its data or its credentials. */
+    private static boolean controlPlane(HostView host) {
+        var cluster = host.facts().cluster();
+        return cluster.staticPods().contains("kube-apiserver") || cluster.etcdData() || cluster.adminConf();
+    }
+}

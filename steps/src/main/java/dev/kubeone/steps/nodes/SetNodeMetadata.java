@@ -1,0 +1,153 @@
+package dev.kubeone.steps.nodes;
+
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.facts.UnlistedNodes;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.manifest.Taint;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.kubernetes.OwnTaints;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Labels, annotations and taints of a node, as the manifest gives them. */
+public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
+    /** What it must know. */
+    public record Inputs(
+            String node, Map<String, String> labels, Map<String, String> annotations, List<Taint> taints) {}
+
+    /** What kubeadm marks a control plane with. */
+    private static final List<String> KUBEADM_LABELS =
+            List.of("node-role.kubernetes.io/control-plane", "node.kubernetes.io/exclude-from-external-load-balancers");
+
+    private static final String NO_TAINTS = OwnTaints.ANNOTATION + "-";
+
+    @Override
+    public String title() {
+        return "set labels, annotations and taints";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        // A Node that cannot be seen may be there.
+        if (host.member() && host.node() == null && !host.nodeMissing(view)) {
+            return Optional.empty();
+        }
+        var differences = differences(host);
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .inputs(new Inputs(
+                                host.nodeName(),
+                                labels(host),
+                                annotations(host.config()),
+                                host.config().taints()))
+                        .policy(180, 5, true)
+                        .planned();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        try (var api = context.api()) {
+            var changed =
+                    api.nodes().setMetadata(inputs.node(), inputs.labels(), inputs.annotations(), inputs.taints());
+            return new StepResult(changed, changed ? "node changed" : "was already right", 0);
+        }
+    }
+
+    private static List<Difference> differences(HostView host) {
+        var config = host.config();
+        if (host.node() == null || !host.member()) {
+            // The taints of a new node come with its registration, and a control plane's role with its making.
+            if (host.member()) {
+                return List.of(Difference.because("the node is registered again"));
+            }
+            return config.labels().isEmpty() && annotations(config).keySet().equals(Set.of(NO_TAINTS))
+                    ? List.of()
+                    : List.of(Difference.because("the node is new"));
+        }
+        return Stream.of(
+                        differing("label", labels(host), host.node().labels()),
+                        differing("annotation", annotations(config), host.node().annotations()),
+                        taintsDiffer(host.node(), config.taints()))
+                .flatMap(found -> found)
+                .toList();
+    }
+
+    /**
+     * Those of the manifest. A control plane that has lost its role, because somebody deleted its Node, gets back what
+     * kubeadm had given it; one that has only lost the other label keeps it off: that is how balancers are told to use it.
+     */
+    private static Map<String, String> labels(HostView host) {
+        var all = new TreeMap<>(host.config().labels());
+        if (host.controlPlane()
+                && (host.node() == null || !host.member() || !host.node().controlPlane())) {
+            KUBEADM_LABELS.stream()
+                    .filter(label -> !all.containsKey(label + "-"))
+                    .forEach(label -> all.putIfAbsent(label, ""));
+        }
+        return all;
+    }
+
+    /** Those of the manifest; what of the node is ours; and the host's pinned key: who takes it away later knows it still. */
+    private static Map<String, String> annotations(HostConfig config) {
+        var all = new TreeMap<>(config.annotations());
+        if (!config.sshHostPublicKey().isBlank()) {
+            all.putIfAbsent(
+                    UnlistedNodes.SSH_HOST_KEY, config.sshHostPublicKey().strip());
+        }
+        var taints = OwnTaints.record(config.taints());
+        all.put(taints.isEmpty() ? NO_TAINTS : OwnTaints.ANNOTATION, taints);
+        return all;
+    }
+
+    private static Stream<Difference> differing(String what, Map<String, String> wanted, Map<String, String> seen) {
+        return wanted.entrySet().stream().flatMap(entry -> {
+            var key = entry.getKey();
+            if (key.endsWith("-")) {
+                var name = key.substring(0, key.length() - 1);
+                return seen.containsKey(name) ? Stream.of(Difference.unwanted(what + " " + name)) : Stream.empty();
+            }
+            return entry.getValue().equals(seen.get(key))
+                    ? Stream.empty()
+                    : Stream.of(
+                            entry.getValue().isEmpty() && !seen.containsKey(key)
+                                    ? Difference.missing(what + " " + key)
+                                    : Difference.of(
+                                            what + " " + key,
+                                            seen.getOrDefault(key, Difference.ABSENT),
+                                            entry.getValue()));
+        });
+    }
+
+    private static Stream<Difference> taintsDiffer(NodeFacts node, List<Taint> wanted) {
+        var should = byIdentity(new OwnTaints(node.annotations()).merged(node.taints(), wanted));
+        var is = byIdentity(node.taints());
+        var names = new TreeSet<>(should.keySet());
+        names.addAll(is.keySet());
+        return names.stream()
+                .map(name -> Difference.of(
+                        "taint " + name,
+                        is.getOrDefault(name, Difference.ABSENT),
+                        should.getOrDefault(name, Difference.ABSENT)))
+                .filter(taint -> !taint.is().equals(taint.should()))
+                .map(taint -> taint.is().equals(Difference.ABSENT) ? Difference.missing(taint.path()) : taint);
+    }
+
+    /** The value of each. */
+    private static Map<String, String> byIdentity(List<Taint> taints) {
+        return taints.stream().collect(Collectors.toMap(OwnTaints::identity, Taint::value, (one, other) -> one));
+    }
+}

@@ -1,0 +1,5 @@
+/** Node objects and their identity. */
+@NullMarked
+package dev.kubeone.steps.nodes;
+
+import org.jspecify.annotations.NullMarked;

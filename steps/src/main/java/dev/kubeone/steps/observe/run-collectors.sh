@@ -1,0 +1,38 @@
+#!/usr/bin/env bash
+# Purpose: functions that run collectors in parallel, each in its own shell and with its own time limit.
+# Inputs:  none
+# Effect:  none. No temporary file is used: the disk may be full or read-only.
+set -euo pipefail
+
+# attempt <seconds> <script>: sets lines, status (empty on a timeout), error and again.
+# Reading stops at the deadline, because a process that hangs in the kernel survives SIGKILL and keeps the pipe open.
+attempt() {
+  local deadline=$((SECONDS + $1 + 2)) line
+  lines=() status='' error='' again=false
+  while ((SECONDS < deadline)) && IFS= read -rt $((deadline - SECONDS)) line; do
+    case $line in
+      @retry) again=true ;;
+      @exit=124 | @exit=137) break ;;
+      @exit=*) status=${line#*=} && break ;;
+      @*) lines+=("${line#@}") ;;
+      ?*) error=$line ;;
+    esac
+  done < <(
+    exec 2>&1
+    printf '{\n%s\n} </dev/null' "$2" | timeout -k 1 "$1" bash -s && code=0 || code=$?
+    printf '\n@exit=%s\n' "$code"
+  )
+}
+
+# collect <check> <title> <seconds> <script>: a collector that fails or is inconclusive runs once more, unless it timed out
+collect() {
+  local line lines status error again reason="timed out after $3 s"
+  attempt "$3" "$4"
+  if [[ -n $status && ($status != 0 || $again == true) ]]; then attempt "$3" "$4"; fi
+  if [[ -n $status ]]; then reason="the script exited with code $status${error:+: ${error:0:300}}"; fi
+  if [[ $status != 0 ]]; then lines+=("fact=incomplete"$'\t'"$2"$'\t'"${reason//$'\t'/ }"); fi
+  # One write for each line, so that the lines of collectors do not mix.
+  for line in ${lines[@]+"${lines[@]}"}; do printf '%s\n' "${line/#fact=/check.$1=}"; done
+}
+
+echo "clock.ms=$(date +%s%3N)"

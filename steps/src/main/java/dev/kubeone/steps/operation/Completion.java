@@ -1,0 +1,66 @@
+package dev.kubeone.steps.operation;
+
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.plan.Stage;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.ManagedFiles;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How an operation knows that it is complete.
+ *
+ * @param marker "" for {@link #CONVERGED}
+ */
+public record Completion(String marker) {
+    /** When its sequence has no steps left. */
+    public static final Completion CONVERGED = new Completion("");
+
+    /**
+     * When a control plane has recorded the marker, which a final stage does. This is for actions that leave no difference
+     * to observe.
+     *
+     * @param marker identifies the request, without secrets. A request that repeats the last one's marker does nothing.
+     */
+    public static Completion byMarker(String marker) {
+        if (marker.isEmpty()) {
+            throw new IllegalArgumentException("a completion marker must not be empty");
+        }
+        return new Completion(marker);
+    }
+
+    /** The marker files of all kinds of run, one per line. */
+    public static String paths() {
+        return Arrays.stream(RunKind.values()).map(Completion::path).collect(Collectors.joining("\n"));
+    }
+
+    private static String path(RunKind kind) {
+        return "/var/lib/kubeone/completed/" + kind.verb();
+    }
+
+    /** One control plane is enough: all other steps precede the first marker. */
+    boolean isRecorded(RunKind kind, ClusterView view) {
+        return !marker.isEmpty()
+                && view.controlPlanes().stream()
+                        .anyMatch(host ->
+                                ManagedFiles.differing(host, path(kind), marker).isEmpty());
+    }
+
+    /** The sequence's stages, followed by the one that records the marker. */
+    List<Stage> stages(RunKind kind, ClusterView view, List<Stage> sequence) {
+        if (marker.isEmpty()) {
+            return sequence;
+        }
+        var hosts = view.controlPlanes().stream()
+                .filter(host -> host.facts().reachable())
+                .toList();
+        var last = new OutlineBuilder(view)
+                .stage("Record completion")
+                .eachHost(hosts, List.of(new RecordCompletion(path(kind), marker)))
+                .end();
+        return Stream.concat(sequence.stream(), last.outline().stages().stream())
+                .toList();
+    }
+}

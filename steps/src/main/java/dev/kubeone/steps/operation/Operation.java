@@ -1,0 +1,29 @@
+package dev.kubeone.steps.operation;
+
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.nodes.Quarantine;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+
+/**
+ * How one kind of run is planned. {@link Operations} finds the implementation by the verb of its {@link RunKind}, which has
+ * the title, role, confirmation, required facts and options. See docs/adding-an-operation.md.
+ */
+public interface Operation {
+    List<Guard> guards(ClusterView view);
+
+    Sequence sequence();
+
+    Completion completion(ClusterView view);
+
+    /** The workers that the run leaves out from its start. The other methods get the view without them. */
+    default Quarantine quarantine(ClusterView view) {
+        return Quarantine.none(view);
+    }
+
+    /** The kind that the plan is labelled with. */
+    default RunKind planKind(RunKind requested, ClusterView view) {
+        return requested;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.kubeone.steps.operation;
+
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.plan.Plan;
+import dev.kubeone.model.plan.PlanBuilder;
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.PlanDigest;
+import dev.kubeone.steps.workloads.UnhealthyComponents;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Makes the plan of a run. Pure: the same picture gives the same plan, down to its hash. */
+public final class Planner {
+    private Planner() {}
+
+    public static Plan plan(RunKind requested, ClusterView whole) {
+        var operation = Operations.of(requested);
+        var quarantine = operation.quarantine(whole);
+        var view = quarantine.view();
+        var completion = operation.completion(view);
+        // The preconditions of a completed action need not hold any more.
+        var complete = completion.isRecorded(requested, view);
+        var guards = complete ? List.<Guard>of() : operation.guards(view);
+        var blockers =
+                guards.stream().flatMap(guard -> guard.blockers(view).stream()).toList();
+        // Steps read facts that a blocked host may not have given.
+        var proceeds = blockers.isEmpty() && !complete;
+        var outline = proceeds ? operation.sequence().outline(view) : Sequence.Outline.EMPTY;
+        var found = outline.findings().stream()
+                .flatMap(finding -> Stream.of(finding.what(), finding.what() + " → " + finding.next()))
+                .toList();
+        var warnings = Stream.of(
+                        guards.stream().flatMap(guard -> guard.warnings(view).stream()),
+                        outsideWindows(view),
+                        quarantine.warnings())
+                .flatMap(texts -> texts)
+                .filter(text -> !found.contains(text))
+                .toList();
+        var unsigned = PlanBuilder.builder()
+                .kind(operation.planKind(requested, view))
+                .cluster(view.manifest().name())
+                .kubernetesVersion(view.version())
+                .hosts(view.manifest().hosts().stream()
+                        .map(HostConfig::displayName)
+                        .toList())
+                .stages(proceeds ? completion.stages(requested, view, outline.stages()) : List.of())
+                .kept(outline.kept())
+                .blockers(blockers)
+                .warnings(warnings)
+                .findings(outline.findings())
+                .hash("")
+                .rollout(outline.rollout())
+                .quarantined(blockers.isEmpty() ? quarantine.hosts() : Map.of())
+                .build();
+        // Symptoms count restarts and name containers: with them no plan would be the same when it is approved.
+        var symptoms = new UnhealthyComponents().warnings(view);
+        var lasting = warnings.stream().filter(text -> !symptoms.contains(text)).toList();
+        return unsigned.signed(
+                PlanDigest.of(PlanBuilder.builder(unsigned).warnings(lasting).build()));
+    }
+
+    private static Stream<String> outsideWindows(ClusterView view) {
+        return view.reportUntilMs() == 0
+                ? Stream.of()
+                : Stream.of("outside the maintenance windows nothing is fixed; the next one opens at "
+                        + Instant.ofEpochMilli(view.reportUntilMs()));
+    }
+}

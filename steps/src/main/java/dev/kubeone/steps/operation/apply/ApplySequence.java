@@ -1,0 +1,57 @@
+package dev.kubeone.steps.operation.apply;
+
+import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.install.InstallSequence;
+import dev.kubeone.steps.operation.upgrade.UpgradeSequence;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.sequence.ClusterFindings;
+import dev.kubeone.steps.sequence.LeavingHosts;
+import dev.kubeone.steps.step.Step;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Makes a cluster as its manifest says: all that is missing, in one plan. Nodes move to the version first, for no host may
+ * join with a kubelet newer than an API server; then hosts join; then what has drifted is brought back; then hosts leave.
+ */
+public final class ApplySequence implements Sequence {
+    private final InstallSequence install = new InstallSequence();
+    private final UpgradeSequence upgrade = new UpgradeSequence();
+    private final Function<ClusterView, Needs> needsOf;
+
+    public ApplySequence(Function<ClusterView, Needs> needsOf) {
+        this.needsOf = needsOf;
+    }
+
+    @Override
+    public Stream<Step<?>> steps() {
+        return Stream.of(install.steps(), upgrade.steps(), LeavingHosts.steps()).flatMap(steps -> steps);
+    }
+
+    @Override
+    public Outline outline(ClusterView view) {
+        var needs = needsOf.apply(view);
+        var upgrades = needs.upgrades();
+        var joins = needs.joins();
+        if (needs.creates()) {
+            return install.outline(view);
+        }
+        var outline = new OutlineBuilder(view);
+        var waiting = InstallSequence.waiting(view);
+        var nodes = view.only(
+                view.hosts().stream().filter(host -> !waiting.contains(host)).toList());
+        var picture = upgrades ? view.seeing(upgrade.move(nodes, outline).facts()) : view;
+        // A host that nobody asked to join is a finding.
+        var present = joins ? picture : picture.only(nodes.hosts());
+        install.complete(present, outline.at(present, ""), upgrades);
+        if (joins) {
+            install.checkJoined(outline, waiting);
+        }
+        install.checkDeployed(present, outline, joins ? waiting : List.of());
+        new LeavingHosts(view).outline(outline);
+        ClusterFindings.of(joins ? nodes : view).forEach(outline::found);
+        return outline.outline();
+    }
+}

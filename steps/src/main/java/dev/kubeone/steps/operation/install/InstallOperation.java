@@ -1,0 +1,40 @@
+package dev.kubeone.steps.operation.install;
+
+import dev.kubeone.steps.encryption.EncryptionSwitch;
+import dev.kubeone.steps.etcd.EtcdCheck;
+import dev.kubeone.steps.index.Guards;
+import dev.kubeone.steps.network.PodNetworkPlanned;
+import dev.kubeone.steps.nodes.RenamedHosts;
+import dev.kubeone.steps.operation.Completion;
+import dev.kubeone.steps.operation.Operation;
+import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.versions.SameVersion;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Creates a cluster, or finishes creating it at its current version. */
+public final class InstallOperation implements Operation {
+    @Override
+    public List<Guard> guards(ClusterView view) {
+        return guards(new SameVersion());
+    }
+
+    @Override
+    public Sequence sequence() {
+        return new InstallSequence();
+    }
+
+    @Override
+    public Completion completion(ClusterView view) {
+        return Completion.CONVERGED;
+    }
+
+    /** The guards for adding hosts, preceded by others. */
+    public static List<Guard> guards(Guard... first) {
+        var own = Stream.of(
+                new RenamedHosts(false), EtcdCheck.ETCD.alarm(), new PodNetworkPlanned(), new EncryptionSwitch(false));
+        return Guards.toInstall(true, Stream.concat(Stream.of(first), own).toArray(Guard[]::new));
+    }
+}

@@ -1,0 +1,110 @@
+package dev.kubeone.steps.operation.install;
+
+import dev.kubeone.steps.cloud.CheckCloudNodes;
+import dev.kubeone.steps.controlplane.CheckComponents;
+import dev.kubeone.steps.controlplane.CheckControlPlane;
+import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.network.CheckPodNetwork;
+import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.OwnSteps;
+import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.sequence.ClusterFindings;
+import dev.kubeone.steps.sequence.ComponentChecks;
+import dev.kubeone.steps.sequence.Drift;
+import dev.kubeone.steps.sequence.MachineStages;
+import dev.kubeone.steps.step.Step;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Makes hosts a cluster, or finishes doing so: what they get stands in the features, here stands in which order. */
+public final class InstallSequence implements Sequence {
+    private final OwnSteps own = new OwnSteps();
+    private final JoiningHosts joining = new JoiningHosts(own);
+    private final CheckControlPlane gate = own.add(new CheckControlPlane());
+    private final CheckCloudNodes cloudNodes = own.add(new CheckCloudNodes());
+    private final CheckComponents components = own.add(new CheckComponents());
+    private final CheckPodNetwork podNetwork = own.add(new CheckPodNetwork());
+    private final ComponentChecks checks = new ComponentChecks(own);
+
+    @Override
+    public Stream<Step<?>> steps() {
+        return Stream.concat(Features.steps(), own.stream());
+    }
+
+    @Override
+    public Outline outline(ClusterView view) {
+        var outline = new OutlineBuilder(view);
+        complete(view.fixingAll(), outline, false);
+        // Whatever changed is looked at as a whole; a cluster that nothing is done to is not.
+        if (!outline.nothingYet() || !view.hosts().stream().allMatch(InstallSequence::ready)) {
+            outline.stage("Check the cluster")
+                    .lane("cluster")
+                    .clusterSteps(List.of(cloudNodes))
+                    .planned(checks.all(view))
+                    .clusterSteps(List.of(components))
+                    .end()
+                    .eachHost(view.hosts(), List.of(podNetwork))
+                    .end();
+            checks.policies(outline, view.hosts());
+        }
+        // Steps may be the cure of what is found; a cluster that none is planned for is not right for that.
+        if (outline.nothingYet()) {
+            ClusterFindings.of(view).forEach(outline::found);
+        }
+        return outline.outline();
+    }
+
+    /**
+     * Nodes get what they lack, then the other hosts become nodes: what joins is configured by what is there.
+     *
+     * @param moved whether an earlier part of the plan has moved control planes, and planned gates behind each
+     */
+    public void complete(ClusterView view, OutlineBuilder outline, boolean moved) {
+        var waiting = waiting(view);
+        var nodes = view.only(
+                view.hosts().stream().filter(host -> !waiting.contains(host)).toList());
+        var drift = new Drift(gate, nodes, outline, moved);
+        drift.hosts();
+        var stage = outline.stage("Prepare hosts, join them, deploy addons");
+        joining.lanes(view, stage, waiting);
+        if (view.toInitialise().isPresent()) {
+            joining.afterInit(view, stage.lane("addons"))
+                    .clusterSteps(Features.onCluster())
+                    .end();
+            stage.end();
+        } else {
+            stage.end();
+            drift.cluster();
+        }
+        if (view.toInitialise().isPresent() || view.facts().api().reachable()) {
+            new MachineStages(view, outline).outline();
+        }
+    }
+
+    public static List<HostView> waiting(ClusterView view) {
+        return view.hosts().stream()
+                .filter(host -> host.facts().reachable() && !host.member())
+                .toList();
+    }
+
+    /** The gate behind hosts that have joined a cluster. */
+    public void checkJoined(OutlineBuilder outline, List<HostView> hosts) {
+        outline.stage("Check the hosts that have joined")
+                .lane("cluster")
+                .clusterSteps(hosts.isEmpty() ? List.of() : List.of(cloudNodes))
+                .end()
+                .eachHost(hosts, List.of(podNetwork))
+                .end();
+    }
+
+    /** @see ComponentChecks#deployed */
+    public void checkDeployed(ClusterView view, OutlineBuilder outline, List<HostView> joined) {
+        checks.deployed(view, outline, joined);
+    }
+
+    private static boolean ready(HostView host) {
+        return host.node() != null && host.node().ready();
+    }
+}

@@ -1,0 +1,84 @@
+package dev.kubeone.steps.operation.install;
+
+import dev.kubeone.steps.feature.Phase;
+import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.join.JoinControlPlane;
+import dev.kubeone.steps.join.JoinWorker;
+import dev.kubeone.steps.join.KubeadmInit;
+import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.OwnSteps;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.HostStep;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Hosts on their way to being nodes, a lane for each. Nobody waits for the slowest: the first control plane starts as soon
+ * as its own host is ready, and what needs it starts as soon as both are.
+ */
+final class JoiningHosts {
+    private final KubeadmInit init;
+    private final JoinControlPlane joinControlPlane;
+    private final JoinWorker joinWorker;
+
+    JoiningHosts(OwnSteps own) {
+        init = own.add(new KubeadmInit());
+        joinControlPlane = own.add(new JoinControlPlane());
+        joinWorker = own.add(new JoinWorker());
+    }
+
+    /** @param hosts those that are to become nodes */
+    void lanes(ClusterView view, OutlineBuilder.StageBuilder stage, Collection<HostView> hosts) {
+        var first = view.toInitialise();
+        first.ifPresent(host -> lane(stage, host, List.of(init)).end());
+        controlPlanes(view, stage, hosts);
+        for (var host : view.workers()) {
+            if (hosts.contains(host)) {
+                prepared(stage, host)
+                        .after(init, first)
+                        .hostSteps(List.of(joinWorker), host)
+                        .hostSteps(Features.onHosts(Phase.MEMBER), host)
+                        .end();
+            }
+        }
+    }
+
+    /** The cluster's own lane starts as soon as there is a cluster. */
+    OutlineBuilder.LaneBuilder afterInit(ClusterView view, OutlineBuilder.LaneBuilder lane) {
+        return lane.after(init, view.toInitialise());
+    }
+
+    /**
+     * etcd takes one new member at a time. Joining control planes side by side was measured and is slower: whoever
+     * waits for its turn has an API server that starts in vain meanwhile and is held back by the kubelet for it.
+     */
+    private void controlPlanes(ClusterView view, OutlineBuilder.StageBuilder stage, Collection<HostView> hosts) {
+        var first = view.toInitialise();
+        var previous = Optional.<HostView>empty();
+        for (var host : view.controlPlanes()) {
+            if (first.filter(host::equals).isPresent() || !hosts.contains(host)) {
+                continue;
+            }
+            prepared(stage, host)
+                    .after(init, first)
+                    .after(joinControlPlane, previous)
+                    .hostSteps(List.of(joinControlPlane), host)
+                    .hostSteps(Features.onHosts(Phase.MEMBER), host)
+                    .end();
+            if (!host.member()) {
+                previous = Optional.of(host);
+            }
+        }
+    }
+
+    private static OutlineBuilder.LaneBuilder lane(
+            OutlineBuilder.StageBuilder stage, HostView host, List<HostStep<?>> becomes) {
+        return prepared(stage, host).hostSteps(becomes, host).hostSteps(Features.onHosts(Phase.MEMBER), host);
+    }
+
+    private static OutlineBuilder.LaneBuilder prepared(OutlineBuilder.StageBuilder stage, HostView host) {
+        return stage.lane(host.name()).hostSteps(Features.onHosts(Phase.PREPARE), host);
+    }
+}

@@ -1,0 +1,5 @@
+/** The install operation. */
+@NullMarked
+package dev.kubeone.steps.operation.install;
+
+import org.jspecify.annotations.NullMarked;

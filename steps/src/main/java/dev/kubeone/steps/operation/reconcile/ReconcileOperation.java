@@ -1,0 +1,41 @@
+package dev.kubeone.steps.operation.reconcile;
+
+import dev.kubeone.steps.drain.ForeignCordons;
+import dev.kubeone.steps.encryption.EncryptionSwitch;
+import dev.kubeone.steps.etcd.EtcdCheck;
+import dev.kubeone.steps.index.ClusterExists;
+import dev.kubeone.steps.index.Guards;
+import dev.kubeone.steps.nodes.RenamedHosts;
+import dev.kubeone.steps.operation.Completion;
+import dev.kubeone.steps.operation.Operation;
+import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.apply.ApplySequence;
+import dev.kubeone.steps.operation.apply.Needs;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.versions.ControlPlaneAtVersion;
+import java.util.List;
+
+/** Repairs the requested kinds of drift and reports the others. Unreachable hosts are findings, not blockers. */
+public final class ReconcileOperation implements Operation {
+    @Override
+    public List<Guard> guards(ClusterView view) {
+        return Guards.toConfigure(
+                new ClusterExists(),
+                EtcdCheck.ETCD.alarm(),
+                new ForeignCordons(false),
+                new ControlPlaneAtVersion(),
+                new RenamedHosts(false),
+                new EncryptionSwitch(false));
+    }
+
+    @Override
+    public Sequence sequence() {
+        return new ApplySequence(view -> new Needs(false, false, false));
+    }
+
+    @Override
+    public Completion completion(ClusterView view) {
+        return Completion.CONVERGED;
+    }
+}

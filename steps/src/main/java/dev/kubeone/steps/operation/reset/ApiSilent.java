@@ -1,0 +1,18 @@
+package dev.kubeone.steps.operation.reset;
+
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.HostView;
+import java.util.List;
+
+/** Says what a reset goes without where a cluster is there and its API does not answer. */
+public final class ApiSilent implements Guard {
+    @Override
+    public List<String> warnings(ClusterView view) {
+        return view.facts().api().reachable() || view.hosts().stream().noneMatch(HostView::member)
+                ? List.of()
+                : List.of(
+                        "the Kubernetes API cannot be asked: pods are not evicted, and Node objects and volumes of a cloud stay"
+                                + " as they are");
+    }
+}

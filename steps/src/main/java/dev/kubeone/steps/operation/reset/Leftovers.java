@@ -1,0 +1,70 @@
+package dev.kubeone.steps.operation.reset;
+
+import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.os.HostFiles;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What of a cluster is left on a host. */
+final class Leftovers {
+    private static final List<String> OURS =
+            List.of(HostFiles.MODULES, HostFiles.SYSCTL, HostFiles.JOURNALD, HostFiles.PROXY_ENV, HostFiles.LEDGER);
+
+    private Leftovers() {}
+
+    /** Why a reset has something to do on the host; nothing if it is clean. A host that is not seen may hold anything. */
+    static List<Difference> of(ClusterView view, HostView host) {
+        var facts = host.facts();
+        if (!facts.reachable()) {
+            return because("it does not answer, so what is on it is unknown: "
+                    + facts.silence().why());
+        }
+        var cluster = facts.cluster();
+        if (cluster.any()) {
+            return because(
+                    cluster.complete()
+                            ? "the host is a member of the cluster"
+                            : "what was begun of a cluster is on the host");
+        }
+        if (!cluster.owner().isEmpty()) {
+            return because("the host was prepared for the cluster");
+        }
+        var left = new ArrayList<>(present(OURS, facts));
+        if (view.options(RunKind.ResetOptions.class).removeBinaries()) {
+            left.addAll(binaries(host));
+        }
+        return left;
+    }
+
+    /** containerd is known for ours by its repository. The package, and a hold of it, may be somebody else's. */
+    private static List<Difference> binaries(HostView host) {
+        var software = host.facts().software();
+        if (!software.kubelet().isEmpty()
+                || !software.kubeadm().isEmpty()
+                || !software.kubectl().isEmpty()) {
+            return because("Kubernetes' programs are installed");
+        }
+        return host.supported() ? present(repositories(host), host.facts()) : List.of();
+    }
+
+    private static List<String> repositories(HostView host) {
+        return host.family().packages().stream()
+                .flatMap(packages -> packages.repositories().paths())
+                .toList();
+    }
+
+    private static List<Difference> present(List<String> files, HostFacts facts) {
+        return files.stream()
+                .filter(facts.files()::containsKey)
+                .map(Difference::unwanted)
+                .toList();
+    }
+
+    private static List<Difference> because(String sentence) {
+        return List.of(Difference.because(sentence));
+    }
+}

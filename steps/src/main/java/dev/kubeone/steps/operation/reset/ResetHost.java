@@ -1,0 +1,137 @@
+package dev.kubeone.steps.operation.reset;
+
+import dev.kubeone.hosts.Command;
+import dev.kubeone.hosts.HostException;
+import dev.kubeone.hosts.Ledger;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Takes everything of the cluster off a host, the ledger last.
+ *
+ * <p>Where the ledger is gone already the script runs once more, finds nothing, and the ledger of that goes too: twice
+ * is the same as once.
+ */
+public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
+    private static final Command HELLO = new Command("hello", "exit 0", Map.of(), Duration.ofSeconds(10));
+    private static final Duration JOB_ENDS = Duration.ofSeconds(30);
+
+    /**
+     * What it must know.
+     *
+     * @param etcdMember remove or leave
+     * @param apiGoesOn whether other control planes serve the cluster afterwards
+     * @param binaries remove or keep
+     * @param silent whether the host did not answer when it was planned
+     */
+    public record Inputs(
+            String cluster,
+            String etcdMember,
+            boolean apiGoesOn,
+            boolean nodeKnown,
+            String podSubnets,
+            String binaries,
+            boolean silent) {}
+
+    @Override
+    public String title() {
+        return "take the cluster off the host";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        return needed(view, host, false);
+    }
+
+    /** @param leavesEtcd whether the host's etcd member leaves the others before */
+    public Optional<PlannedStep> needed(ClusterView view, HostView host, boolean leavesEtcd) {
+        return planned(view, host, leavesEtcd, false);
+    }
+
+    /** The step for a host that leaves a cluster which goes on. */
+    public Optional<PlannedStep> leaving(ClusterView view, HostView host) {
+        return planned(view, host, host.controlPlane(), host.controlPlane());
+    }
+
+    private Optional<PlannedStep> planned(ClusterView view, HostView host, boolean leavesEtcd, boolean apiGoesOn) {
+        var traces = Leftovers.of(view, host);
+        return traces.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, traces)
+                        .inputs(new Inputs(
+                                view.manifest().name(),
+                                leavesEtcd ? "remove" : "leave",
+                                apiGoesOn,
+                                host.node() != null,
+                                podSubnets(view),
+                                view.options(RunKind.ResetOptions.class).removeBinaries() ? "remove" : "keep",
+                                !host.facts().reachable()))
+                        .policy(900, 3, true)
+                        .mayInterrupt()
+                        .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.onAnyFamily(getClass())
+                .with(
+                        "firewall/firewall.sh",
+                        "kubelet/static-pods.sh",
+                        "join/earlier-node.sh",
+                        "operation/reset/functions.sh")
+                .then(Script.file("operation/reset/network.sh"))
+                .then(Script.file("operation/reset/files.sh"));
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        if (inputs.silent()) {
+            requireAnswer(context);
+        }
+        var result = context.runJob(script(""), inputs);
+        context.progress().await("the last job on the host to end", JOB_ENDS, () -> ledgerStays(context));
+        return result;
+    }
+
+    /** A host that was silent when the plan was made is asked once more, not waited for: the run goes on without it. */
+    private void requireAnswer(StepContext context) {
+        try {
+            context.session().run(HELLO);
+        } catch (HostException e) {
+            throw new OperatorException(
+                    new Failure(
+                            FailureKind.DONE_IN_PART,
+                            title(),
+                            e.host(),
+                            "it still does not answer, so it is left out: " + e.getMessage(),
+                            "run start-reset again when it answers; what is on it is still there"),
+                    e);
+        }
+    }
+
+    private static String podSubnets(ClusterView view) {
+        var network = view.manifest().clusterNetwork();
+        return (network.podSubnet() + " " + network.podSubnetIPv6()).strip();
+    }
+
+    private static Optional<String> ledgerStays(StepContext context) {
+        var result = context.session().run(Ledger.removal());
+        return result.succeeded()
+                ? Optional.empty()
+                : Optional.of(result.stderr().strip().replace("\n", "; "));
+    }
+}

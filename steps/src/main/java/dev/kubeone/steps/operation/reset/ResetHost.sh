@@ -1,0 +1,143 @@
+#!/usr/bin/env bash
+# Purpose: take everything of a cluster off this host, whatever state it is in. Continued by network.sh and files.sh.
+# Inputs:  CLUSTER       the cluster that the host must belong to, if it belongs to any
+#          ETCD_MEMBER   remove: this host's etcd member leaves the others first; leave: there is nobody to tell
+#          NODE_KNOWN    true: the cluster's API names the host as its node; else only our mark makes the host the cluster's
+#          API_GOES_ON   true: clients use the other API servers meanwhile, so this one drains them first
+#          POD_SUBNETS   of the cluster, separated by spaces
+#          BINARIES      remove: packages, programs and repositories go as well; keep
+# Family:  remove_packages <package…>   removes those that are installed, and what belongs to their repositories
+#          CERTIFICATE_FOLDER, CERTIFICATE_SUFFIX, CERTIFICATE_UPDATE, PACKAGE_PROXY_FILE,
+#          KUBERNETES_REPOSITORY_FILE, CONTAINERD_REPOSITORY_FILE; all empty on a host of no family
+# Effect:  no process, container, mount, interface, rule, unit or file of the cluster is left; what the operating system
+#          lost to it (a firewall, SELinux' enforcing mode, swap, others' files) is put back
+
+if [[ -s $KUBEONE_STATE/cluster && $(<"$KUBEONE_STATE/cluster") != "$CLUSTER" ]]; then
+  fail "the host belongs to cluster $(<"$KUBEONE_STATE/cluster")" "take it out of this manifest"
+fi
+
+# ---- whose host it is: what does not carry our mark is not ours to destroy. The mark goes last, so a host without it
+# was reset already, or was never the cluster's.
+marked=false
+if [[ -s $KUBEONE_STATE/cluster || $NODE_KNOWN == true ]]; then marked=true; fi
+if [[ $marked == false ]] && { [[ -e /etc/kubernetes/admin.conf || -e /etc/kubernetes/kubelet.conf ]] ||
+  has_control_plane || holds /var/lib/etcd; }; then
+  fail "there is a Kubernetes cluster on the host that kubeone did not make" "take the host out of this manifest, or run kubeadm reset on it"
+fi
+
+spare_others_in_etcd
+
+# ---- files of others in /etc/kubernetes: kubeadm empties its folder of keys, and all of it goes here at the end
+spared=$KUBEONE_STATE/others
+keep_others() {
+  local path name
+  for path in /etc/kubernetes/* /etc/kubernetes/pki/*; do
+    name=${path#/etc/kubernetes/}
+    case $name in
+      admin.conf | super-admin.conf | kubelet.conf | bootstrap-kubelet.conf | controller-manager.conf | scheduler.conf) ;;
+      manifests | pki | tmp | kubeone | kubelet.conf.d | *.kubeone-new | '*' | 'pki/*') ;;
+      pki/ca.crt | pki/ca.key | pki/sa.key | pki/sa.pub | pki/etcd | pki/kubeone) ;;
+      pki/apiserver*.crt | pki/apiserver*.key | pki/front-proxy-*.crt | pki/front-proxy-*.key) ;;
+      *)
+        install -d -m 700 "$spared/${name%"${name##*/}"}"
+        mv -T "$path" "$spared/$name"
+        ;;
+    esac
+  done
+}
+give_others_back() {
+  if [[ ! -d $spared ]]; then return 0; fi
+  install -d -m 755 /etc/kubernetes
+  cp -a "$spared/." /etc/kubernetes/
+  chmod 755 /etc/kubernetes
+  echo "kubeone: left in /etc/kubernetes, for the cluster did not make it: $(cd "$spared" && find . -type f | sed 's|^[.]/||' | sort | paste -sd ' ' | cut -c 1-300)"
+  rm -rf "$spared"
+}
+keep_others
+keep_static_pods "$spared/manifests"
+
+# ---- jobs of ours that an abandoned run left behind: they must not work against this one
+self=$(sed -n 's|^[0-9]*:[^:]*:.*/\(kubeone-[^/]*\.service\).*|\1|p' /proc/self/cgroup | head -1)
+while read -r unit; do
+  if [[ -n $self && $unit != "$self" ]]; then
+    systemctl stop "$unit" || true
+    changed "$unit stopped"
+  fi
+done < <(systemctl list-units --no-legend --plain --state=active,activating 'kubeone-*.service' | awk '{print $1}')
+
+# ---- whoever else keeps containers here, Docker for one, keeps containerd
+others=
+if has_control_plane && systemctl cat containerd >/dev/null 2>&1; then
+  # kubeadm lists containers through it.
+  systemctl start containerd || true
+fi
+if has ctr && systemctl is-active --quiet containerd; then
+  others=$(ctr namespaces list -q 2>/dev/null | grep -vxE 'k8s\.io|default' || true)
+  if [[ -n $(ctr -n default containers list -q 2>/dev/null || true) ]]; then others+="${others:+$'\n'}default"; fi
+fi
+# Docker's daemon may be off just now.
+if [[ -z $others ]] && has dockerd; then others=docker; fi
+if [[ -z $others && $marked == false && ! -e $CONTAINERD_REPOSITORY_FILE ]]; then
+  others="somebody who is not known"
+fi
+
+# ---- the API server goes as after SIGTERM: not ready first, so that a balancer leaves it, then without open requests.
+# The etcd member goes before it: kubeadm finds that by the API server's pod.
+member=$ETCD_MEMBER
+no_api_server() { ! pgrep -x kube-apiserver >/dev/null; }
+if [[ ${API_GOES_ON:-false} == true && -e /etc/kubernetes/manifests/kube-apiserver.yaml ]] && has kubeadm &&
+  systemctl is-active --quiet kubelet; then
+  if [[ $member != remove ]] || timeout 120 kubeadm reset phase remove-etcd-member </dev/null; then
+    if [[ $member == remove ]]; then changed "etcd member removed"; fi
+    member=removed
+    rm -f /etc/kubernetes/manifests/kube-apiserver.yaml
+    wait_until 120 "the API server to end" no_api_server
+  fi
+fi
+
+# ---- kubeadm's own reset: the etcd member, static pods, containers
+if has kubeadm && { [[ -e /etc/kubernetes/admin.conf || -e /etc/kubernetes/kubelet.conf ]] ||
+  has_control_plane || holds /var/lib/kubelet || holds /var/lib/etcd; }; then
+  arguments=(--force --cleanup-tmp-dir --cri-socket unix:///run/containerd/containerd.sock)
+  if [[ $member != remove ]]; then arguments+=(--skip-phases=remove-etcd-member); fi
+  if timeout 180 kubeadm reset "${arguments[@]}" </dev/null; then
+    changed "kubeadm reset"
+  else
+    echo "kubeone: kubeadm reset ended with exit code $?; all it would have removed is removed without it"
+  fi
+fi
+if systemctl cat kubelet >/dev/null 2>&1; then
+  systemctl disable --quiet --now kubelet || true
+  systemctl reset-failed kubelet 2>/dev/null || true
+fi
+
+# ---- containers: through containerd where it answers, then by their control groups
+if has ctr && systemctl is-active --quiet containerd; then
+  for task in $(timeout 20 ctr -n k8s.io tasks list -q 2>/dev/null || true); do
+    timeout 20 ctr -n k8s.io tasks kill --all --signal KILL "$task" >/dev/null 2>&1 || true
+    timeout 20 ctr -n k8s.io tasks delete --force "$task" >/dev/null 2>&1 || true
+  done
+  for container in $(timeout 20 ctr -n k8s.io containers list -q 2>/dev/null || true); do
+    timeout 20 ctr -n k8s.io containers delete "$container" >/dev/null 2>&1 || true
+  done
+fi
+systemctl stop kubepods.slice kubelet.slice 2>/dev/null || true
+while read -r shim; do
+  kill -KILL "$shim" 2>/dev/null || true
+done < <(pgrep -f 'containerd-shim.* -namespace k8s\.io' || true)
+for group in /sys/fs/cgroup/kubepods.slice /sys/fs/cgroup/kubepods /sys/fs/cgroup/systemd/kubepods.slice; do
+  if [[ -e $group/cgroup.kill ]]; then echo 1 >"$group/cgroup.kill" || true; fi
+done
+no_pods() { ! pgrep -f 'containerd-shim.* -namespace k8s\.io' >/dev/null; }
+wait_until 20 "the last container to end" no_pods
+
+# ---- mounts
+unmount_below /var/lib/kubelet
+unmount_below /run/containerd/io.containerd.runtime.v2.task/k8s.io
+unmount_below /run/containerd/io.containerd.grpc.v1.cri
+for namespace in /run/netns/cni-*; do
+  if [[ -e $namespace ]]; then
+    umount -l "$namespace" 2>/dev/null || true
+    rm -f "$namespace"
+  fi
+done

@@ -1,0 +1,30 @@
+package dev.kubeone.steps.operation.reset;
+
+import dev.kubeone.steps.etcd.EtcdCheck;
+import dev.kubeone.steps.nodes.NotInAnotherCluster;
+import dev.kubeone.steps.operation.Completion;
+import dev.kubeone.steps.operation.Operation;
+import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.os.OsCheck;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+
+/** Removes a cluster. Unreachable or half-installed hosts and a dead API do not block it. */
+public final class ResetOperation implements Operation {
+    @Override
+    public List<Guard> guards(ClusterView view) {
+        return List.of(
+                OsCheck.OS.rootAccess(), new NotInAnotherCluster(), EtcdCheck.ETCD.otherFiles(true), new ApiSilent());
+    }
+
+    @Override
+    public Sequence sequence() {
+        return new ResetSequence();
+    }
+
+    @Override
+    public Completion completion(ClusterView view) {
+        return Completion.CONVERGED;
+    }
+}

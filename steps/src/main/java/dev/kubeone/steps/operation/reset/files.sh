@@ -1,0 +1,129 @@
+#!/usr/bin/env bash
+# Purpose: last part of ResetHost: removes containerd's data, files and packages, and restores the host's settings.
+# Inputs:  BINARIES and the family's, see ResetHost.sh
+# Effect:  the host is as it was before the cluster
+# shellcheck disable=SC2154 # ResetHost.sh sets others
+
+# ---- containerd: its store if nobody else uses it; of its configuration what we wrote
+if systemctl cat containerd >/dev/null 2>&1; then
+  if [[ -z $others ]]; then
+    if systemctl is-active --quiet containerd || systemctl is-enabled --quiet containerd; then
+      systemctl disable --quiet --now containerd || true
+      changed "containerd stopped"
+    fi
+    systemctl reset-failed containerd 2>/dev/null || true
+    unmount_below /run/containerd
+    unmount_below /var/lib/containerd
+    wipe /var/lib/containerd /run/containerd
+  else
+    timeout 120 ctr -n k8s.io images list -q 2>/dev/null | xargs -r -n 20 ctr -n k8s.io images rm >/dev/null 2>&1 || true
+    echo "kubeone: containerd stays: ${others//$'\n'/, } uses it"
+  fi
+fi
+ours() { grep -qs '^# Written by kubeone' "$1"; }
+if ours /etc/containerd/config.toml; then remove_file /etc/containerd/config.toml || true; fi
+for folder in /etc/containerd/certs.d/*/; do
+  if ours "$folder/hosts.toml"; then
+    remove_file "${folder}hosts.toml"
+    rmdir --ignore-fail-on-non-empty "$folder" # certificates of others may lie there
+  fi
+done
+rmdir /etc/containerd/certs.d /etc/containerd 2>/dev/null || true
+
+# ---- certificates that the host trusts for the manifest's sake
+if [[ -n $CERTIFICATE_FOLDER ]]; then
+  trusted=("$CERTIFICATE_FOLDER"/kubeone-*."$CERTIFICATE_SUFFIX")
+  # The bundle goes with the files below: whoever was cut off between the two comes here again.
+  if [[ -e ${trusted[0]} || -e /etc/kubeone/ca-bundle.pem ]]; then
+    rm -f "${trusted[@]}"
+    if has "${CERTIFICATE_UPDATE[0]}" && ! "${CERTIFICATE_UPDATE[@]}" >/dev/null 2>&1; then
+      echo "kubeone: ${CERTIFICATE_UPDATE[*]} failed; run it on the host, which trusts the certificates until then"
+    fi
+    changed "certificates of the manifest no longer trusted"
+  fi
+fi
+
+# ---- files
+wipe /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/cni /etc/cni/net.d /run/flannel /run/calico \
+  /var/lib/calico /run/cilium /var/run/kubernetes /var/log/pods /var/log/containers /run/kubeone-discovery.conf /etc/kubeone
+give_others_back
+rmdir /etc/cni 2>/dev/null || true
+if remove_file /etc/systemd/journald.conf.d/kubeone.conf; then systemctl restart systemd-journald; fi
+rmdir /etc/systemd/journald.conf.d 2>/dev/null || true
+for path in /etc/modules-load.d/kubeone.conf /etc/sysctl.d/{zzz,99}-kubeone.conf \
+  "$PACKAGE_PROXY_FILE" /etc/systemd/system/containerd.service.d/kubeone-proxy.conf \
+  /etc/systemd/system/kubelet.service.d/kubeone-proxy.conf /etc/systemd/system/containerd.service.d/10-kubeone.conf; do
+  remove_file "$path" || true
+done
+if [[ -f /etc/fstab ]] && grep -q '^# off by kubeone: ' /etc/fstab; then
+  sed -i 's/^# off by kubeone: //' /etc/fstab
+  changed "swap in /etc/fstab again, for the next boot"
+fi
+rm -f /etc/fstab.kubeone-old
+
+# ---- what was the operator's
+while read -r sort value; do shut "$sort" "$value"; done < <(remembered firewall)
+rm -f "$KUBEONE_STATE/firewall"
+if [[ -n $(remembered ufw) ]]; then
+  ufw --force enable >/dev/null
+  changed "ufw on again"
+fi
+while read -r mode; do
+  setenforce "$mode"
+  sed -i "s/^SELINUX=permissive/SELINUX=enforcing/" /etc/selinux/config
+  changed "SELinux enforcing again"
+done < <(remembered selinux)
+while read -r unit; do
+  systemctl unmask --quiet "$unit"
+  changed "$unit no longer masked"
+done < <(remembered masked)
+while read -r unit; do
+  systemctl enable --quiet --now "$unit" || echo "kubeone: $unit is enabled again and does not start"
+  changed "$unit on again"
+done < <(remembered unit)
+
+# ---- packages, programs, repositories
+packages=(kubelet kubeadm kubectl kubernetes-cni cri-tools)
+# Docker's package needs that of containerd.
+if [[ -z $others ]]; then packages+=(containerd.io); fi
+
+if [[ $BINARIES == remove ]]; then
+  # The unit names the folder that the programs were put into.
+  unit=/etc/systemd/system/kubelet.service
+  if [[ -f $unit ]]; then
+    folder=$(sed -n 's|^ExecStart=\(/[^ ]*\)/kubelet.*|\1|p' "$unit")
+    for program in kubelet kubeadm kubectl; do
+      if [[ -n $folder ]]; then remove_file "$folder/$program" || true; fi
+    done
+    remove_file "$unit" || true
+    remove_file /etc/systemd/system/kubelet.service.d/10-kubeadm.conf || true
+  fi
+  if declare -F remove_packages >/dev/null; then remove_packages "${packages[@]}"; fi
+  remove_file "$KUBERNETES_REPOSITORY_FILE" || true
+  remove_file "$CONTAINERD_REPOSITORY_FILE" || true
+  # Plugins of the packages, of their archive and of pod networks go; those that somebody else has put there stay.
+  for path in /opt/cni/bin/*; do
+    case ${path##*/} in
+      bandwidth | bridge | calico* | cilium* | dhcp | dummy | firewall | flannel | host-device | host-local | install-conf | ipvlan | loopback | \
+        macvlan | portmap | ptp | sbr | static | tap | tuning | vlan | vrf | weave* | README* | LICENSE*) remove_file "$path" || true ;;
+      \*) ;;
+      *) echo "kubeone: $path stays: it is no plugin of this cluster" ;;
+    esac
+  done
+  rmdir /opt/cni/bin /opt/cni 2>/dev/null || true
+  rmdir /opt/containerd 2>/dev/null || true
+fi
+
+# ---- files of others: only now, for a package takes its configuration along
+while read -r path; do
+  # A relative link leads nowhere from there.
+  if [[ -e $KUBEONE_STATE/aside$path || -L $KUBEONE_STATE/aside$path ]]; then
+    install -d -m 755 "${path%/*}"
+    mv -f "$KUBEONE_STATE/aside$path" "$path"
+    changed "$path back in its place"
+  fi
+done < <(remembered file)
+rm -rf "$KUBEONE_STATE/put-back" "$KUBEONE_STATE/aside"
+
+rmdir /etc/systemd/system/kubelet.service.d /etc/systemd/system/containerd.service.d 2>/dev/null || true
+systemctl daemon-reload

@@ -1,0 +1,120 @@
+package dev.kubeone.steps.operation.upgrade;
+
+import dev.kubeone.model.facts.ApiFacts;
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.ComponentFacts;
+import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.facts.HostFacts.Software;
+import dev.kubeone.model.facts.RecordFacts;
+import dev.kubeone.steps.apiserver.ControlPlaneFiles;
+import dev.kubeone.steps.kubeadm.ComponentFlags;
+import dev.kubeone.steps.kubernetes.Cordon;
+import dev.kubeone.steps.packages.Repositories;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.ManagedFiles;
+import dev.kubeone.steps.versions.UpgradePath;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** What will be seen when one part of the way of an upgrade is behind: the next part is planned from it. Pure. */
+final class FactsAfter {
+    private final ClusterView at;
+    private final UpgradePath.Hop hop;
+
+    /** @param at the picture that the part was planned from */
+    FactsAfter(ClusterView at, UpgradePath.Hop hop) {
+        this.at = at;
+        this.hop = hop;
+    }
+
+    /** What the next part, or what comes behind the upgrade, is planned from. */
+    ClusterView picture() {
+        return at.seeing(facts());
+    }
+
+    private ClusterFacts facts() {
+        var views = at.hosts().stream().collect(Collectors.toMap(HostView::name, view -> view));
+        var hosts = at.facts().hosts().stream()
+                .map(facts -> views.containsKey(facts.host()) ? host(views.get(facts.host())) : facts)
+                .toList();
+        return new ClusterFacts(hosts, api(at.facts().api()));
+    }
+
+    private HostFacts host(HostView view) {
+        var facts = view.facts();
+        var fetched = view.controlPlane() || hop.movesKubelets();
+        return facts.toBuilder()
+                .software(fetched ? software(facts.software()) : facts.software())
+                .files(fetched ? files(view) : facts.files())
+                .components(view.controlPlane() ? components(facts.components()) : facts.components())
+                .record(hop.movesKubelets() ? recorded() : facts.record())
+                .build();
+    }
+
+    private RecordFacts recorded() {
+        return new RecordFacts(hop.version(), List.of());
+    }
+
+    private Software software(Software now) {
+        return new Software(
+                now.containerd(),
+                hop.movesKubelets() ? hop.version() : now.kubelet(),
+                hop.version(),
+                hop.movesKubelets() ? hop.version() : now.kubectl(),
+                now.cniPlugins(),
+                now.held(),
+                now.activeUnits(),
+                now.enabledUnits());
+    }
+
+    /** Each minor release has a repository of its own; an upgrade brings the files that the API server's flags name. */
+    private Map<String, String> files(HostView view) {
+        var files = new HashMap<>(view.facts().files());
+        var list = new Repositories(at.manifest(), view).kubernetesList();
+        if (!list.isEmpty()) {
+            var repositories = view.family().packages().orElseThrow().repositories();
+            files.put(repositories.kubernetes().path(), ManagedFiles.digest(list));
+        }
+        if (view.controlPlane()) {
+            ControlPlaneFiles.of(at.manifest(), at.files()).forEach(file -> files.put(file.path(), file.digest()));
+        }
+        return files;
+    }
+
+    private ComponentFacts components(ComponentFacts now) {
+        var versions = new HashMap<>(now.versions());
+        ComponentFacts.OF_KUBERNETES.forEach(name -> versions.computeIfPresent(name, (pod, old) -> hop.version()));
+        return now.toBuilder()
+                .versions(versions)
+                .unfinished("")
+                .upgraded(hop.version())
+                .apiServerFlags(
+                        now.apiServerFlags().isEmpty()
+                                ? Map.of()
+                                : ComponentFlags.wanted(at.manifest(), ComponentFlags.API_SERVER))
+                .flags(now.flags().isEmpty() ? Map.of() : ComponentFlags.wanted(at.manifest()))
+                .build();
+    }
+
+    private ApiFacts api(ApiFacts now) {
+        var ours = at.hosts().stream().map(HostView::nodeName).collect(Collectors.toSet());
+        var nodes = now.nodes().stream()
+                .map(node -> hop.movesKubelets() && ours.contains(node.name()) ? moved(node) : node)
+                .toList();
+        return now.toBuilder().version(hop.version()).nodes(nodes).build();
+    }
+
+    private NodeFacts moved(NodeFacts node) {
+        var annotations = new HashMap<>(node.annotations());
+        var closedByUs = annotations.remove(Cordon.CORDONED) != null;
+        return node.toBuilder()
+                .schedulable(node.schedulable() || closedByUs)
+                .kubeletVersion(hop.version())
+                .annotations(annotations)
+                .build();
+    }
+}

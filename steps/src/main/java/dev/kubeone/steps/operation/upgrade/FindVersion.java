@@ -1,0 +1,82 @@
+package dev.kubeone.steps.operation.upgrade;
+
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.packages.KubernetesPrograms;
+import dev.kubeone.steps.packages.Repositories;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Packages and images of a version that an upgrade over several releases will come to: found, and the images fetched,
+ * before anything moves. Otherwise a version that is not to be had would be noticed halfway.
+ */
+public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptStep {
+    private static final List<String> CONTROL_PLANE =
+            List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy");
+    private static final List<String> WORKER = List.of("kube-proxy");
+
+    /**
+     * What it must know.
+     *
+     * @param images one a line
+     */
+    public record Inputs(KubernetesPrograms programs, String kubernetesRepository, String images) {}
+
+    @Override
+    public String title() {
+        return "find packages and images";
+    }
+
+    /** For the wanted version, where the host is not at it. */
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        return NodeVersion.upgraded(view, host) ? Optional.empty() : planned(view, host, "kubeadm kubelet kubectl");
+    }
+
+    /** For a version that only the control plane passes through. */
+    public Optional<PlannedStep> passing(ClusterView view, HostView host) {
+        return planned(view, host, host.controlPlane() ? "kubeadm" : "");
+    }
+
+    private Optional<PlannedStep> planned(ClusterView view, HostView host, String packages) {
+        var repositories = new Repositories(view.manifest(), host);
+        return Need.of(this, host, "nothing moves before every version on the way is found")
+                .inputs(new Inputs(
+                        KubernetesPrograms.of(view, host, view.version(), packages),
+                        repositories.kubernetes(),
+                        images(view, host)))
+                .policy(1800, 4, false)
+                .planned();
+    }
+
+    private static String images(ClusterView view, HostView host) {
+        var own = view.manifest().registryConfiguration().overwriteRegistry();
+        var registry = own.isEmpty() ? KubernetesReleases.REGISTRY : own;
+        return String.join(
+                "\n",
+                (host.controlPlane() ? CONTROL_PLANE : WORKER)
+                        .stream()
+                                .map(name -> registry + "/" + name + ":v" + view.version())
+                                .toList());
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass(), variant).with("packages/pull.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(inputs.programs().variant()), inputs);
+    }
+}

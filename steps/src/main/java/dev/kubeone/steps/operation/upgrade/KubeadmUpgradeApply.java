@@ -1,0 +1,78 @@
+package dev.kubeone.steps.operation.upgrade;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.apiserver.ControlPlaneFiles;
+import dev.kubeone.steps.apiserver.Encryption;
+import dev.kubeone.steps.encryption.UpgradeSecrets;
+import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The first control plane, and what the whole cluster shares: kubeadm's own configuration is brought up to the manifest,
+ * then {@code kubeadm upgrade apply}.
+ */
+public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.Inputs>, ScriptStep {
+    /**
+     * What it must know.
+     *
+     * @param controlPlanes how many
+     */
+    public record Inputs(
+            String kubernetesVersion,
+            String kubeadmConfig,
+            ControlPlaneFiles.Inputs files,
+            Encryption.Inputs encryption,
+            int controlPlanes) {}
+
+    @Override
+    public String title() {
+        return "kubeadm upgrade apply";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var differences = NodeVersion.controlPlane(view, host);
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .inputs(inputs(view, host))
+                        .policy(1500, 3, false)
+                        .mayInterrupt()
+                        .planned();
+    }
+
+    private static Inputs inputs(ClusterView view, HostView host) {
+        return new Inputs(
+                view.version(),
+                new KubeadmConfig(view).upgrade(host),
+                ControlPlaneFiles.inputs(view),
+                Encryption.inputs(view.manifest()),
+                view.controlPlanes().size());
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass())
+                .with("encryption/encryption.sh", "etcd/own-member.sh", "operation/upgrade/upgrade.sh");
+    }
+
+    @Override
+    public Set<String> secrets() {
+        return UpgradeSecrets.names();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs, () -> UpgradeSecrets.given(context, inputs.encryption()));
+    }
+}

@@ -1,0 +1,68 @@
+package dev.kubeone.steps.operation.upgrade;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.apiserver.ControlPlaneFiles;
+import dev.kubeone.steps.apiserver.Encryption;
+import dev.kubeone.steps.encryption.UpgradeSecrets;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Role;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+import java.util.Set;
+
+/** Every node after the first control plane: its part of the control plane if it has one, and the kubelet's configuration. */
+public final class KubeadmUpgradeNode implements HostStep<KubeadmUpgradeNode.Inputs>, ScriptStep {
+    /** What it must know. */
+    public record Inputs(
+            String kubernetesVersion, String role, ControlPlaneFiles.Inputs files, Encryption.Inputs encryption) {}
+
+    @Override
+    public String title() {
+        return "kubeadm upgrade node";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var differences = host.controlPlane() ? NodeVersion.controlPlane(view, host) : NodeVersion.kubelet(view, host);
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .inputs(inputs(view, host))
+                        .policy(1500, 3, false)
+                        .mayInterrupt(host.controlPlane())
+                        .planned();
+    }
+
+    private static Inputs inputs(ClusterView view, HostView host) {
+        return new Inputs(
+                view.version(),
+                host.role().word(),
+                host.controlPlane() ? ControlPlaneFiles.inputs(view) : ControlPlaneFiles.Inputs.NONE,
+                host.controlPlane() ? Encryption.inputs(view.manifest()) : Encryption.Inputs.NONE);
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass())
+                .with("encryption/encryption.sh", "etcd/own-member.sh", "operation/upgrade/upgrade.sh");
+    }
+
+    @Override
+    public Set<String> secrets() {
+        return UpgradeSecrets.names();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return inputs.role().equals(Role.WORKER.word())
+                ? context.runJob(script(""), inputs)
+                : context.runJob(script(""), inputs, () -> UpgradeSecrets.given(context, inputs.encryption()));
+    }
+}

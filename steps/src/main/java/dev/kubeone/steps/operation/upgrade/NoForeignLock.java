@@ -1,0 +1,22 @@
+package dev.kubeone.steps.operation.upgrade;
+
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+
+/** No other tool is in the middle of an upgrade: KubeOne leaves a label on nodes it works on. */
+public final class NoForeignLock implements Guard {
+    static final String LABEL = "kubeone.io/upgrade-in-progress";
+
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return view.facts().api().nodes().stream()
+                .filter(node -> node.labels().containsKey(LABEL))
+                .map(node -> blocker(
+                        node.name(),
+                        "a KubeOne upgrade of the node is in progress",
+                        "wait for it; if it was aborted: kubectl label node " + node.name() + " " + LABEL + "-"))
+                .toList();
+    }
+}

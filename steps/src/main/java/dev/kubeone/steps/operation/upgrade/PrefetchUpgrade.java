@@ -1,0 +1,87 @@
+package dev.kubeone.steps.operation.upgrade;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.packages.KubernetesPrograms;
+import dev.kubeone.steps.packages.PullImages;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Packages and images of the new version, on every host before the first component stops: nothing waits for a download then. */
+public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, ScriptStep {
+    /** Unpacking is work for the disk that etcd writes to. */
+    private static final int AT_ONCE = 1;
+
+    /**
+     * What it must know.
+     *
+     * @param atOnce how many images at a time
+     * @param featureGates of the control plane: "A=true,B=false"; older histories have none
+     */
+    public record Inputs(
+            KubernetesPrograms programs,
+            PullImages.Images images,
+            String addonImages,
+            int atOnce,
+            @Nullable String featureGates) {}
+
+    @Override
+    public String title() {
+        return "fetch packages and images of the new version";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        if (NodeVersion.upgraded(view, host)) {
+            return Optional.empty();
+        }
+        return planned(view, host, "kubelet kubectl");
+    }
+
+    /** Where only the control plane of the host will move: its images alone. */
+    public Optional<PlannedStep> passing(ClusterView view, HostView host) {
+        return NodeVersion.controlPlaneDiffers(view, host) ? planned(view, host, "") : Optional.empty();
+    }
+
+    private Optional<PlannedStep> planned(ClusterView view, HostView host, String packages) {
+        return Need.of(this, host, "the host is about to run " + view.version())
+                .inputs(new Inputs(
+                        KubernetesPrograms.of(view, host, view.version(), packages),
+                        PullImages.images(view, host),
+                        "",
+                        AT_ONCE,
+                        host.controlPlane() ? featureGates(view) : ""))
+                .policy(1800, 4, false)
+                .planned();
+    }
+
+    private static String featureGates(ClusterView view) {
+        var components = view.manifest().controlPlaneComponents();
+        return Stream.of(components.apiServer(), components.controllerManager(), components.scheduler())
+                .flatMap(component -> component.featureGates().entrySet().stream())
+                .map(gate -> gate.getKey() + "=" + gate.getValue())
+                .sorted()
+                .distinct()
+                .collect(Collectors.joining(","));
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass(), variant).with("kubelet/kubelet-says.sh").then(PullImages.script());
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(inputs.programs().variant()), inputs);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.kubeone.steps.operation.upgrade;
+
+import dev.kubeone.steps.controlplane.ControlPlanePodsAllowed;
+import dev.kubeone.steps.disk.DiskCheck;
+import dev.kubeone.steps.drain.BudgetsCanBeMet;
+import dev.kubeone.steps.drain.ForeignCordons;
+import dev.kubeone.steps.drain.PodsMayLeave;
+import dev.kubeone.steps.drain.WebhooksAnswer;
+import dev.kubeone.steps.encryption.EncryptionSwitch;
+import dev.kubeone.steps.etcd.EtcdHealthy;
+import dev.kubeone.steps.etcd.ZombieMembers;
+import dev.kubeone.steps.index.ClusterExists;
+import dev.kubeone.steps.index.Guards;
+import dev.kubeone.steps.kubelet.FilesEditedByHand;
+import dev.kubeone.steps.kubelet.KubeadmEditedByHand;
+import dev.kubeone.steps.nodes.HostsAreNodes;
+import dev.kubeone.steps.nodes.NodesReady;
+import dev.kubeone.steps.nodes.Quarantine;
+import dev.kubeone.steps.nodes.RenamedHosts;
+import dev.kubeone.steps.operation.Completion;
+import dev.kubeone.steps.operation.Operation;
+import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.pki.CertificatesHold;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.versions.NoDowngrade;
+import dev.kubeone.steps.versions.RemovedApisInUse;
+import dev.kubeone.steps.versions.SkewPolicy;
+import dev.kubeone.steps.workloads.UnhealthyWorkloads;
+import java.util.List;
+
+/** Upgrades a cluster to the manifest's version. */
+public final class UpgradeOperation implements Operation {
+    @Override
+    public List<Guard> guards(ClusterView view) {
+        return guards(false);
+    }
+
+    @Override
+    public Sequence sequence() {
+        return new UpgradeSequence();
+    }
+
+    @Override
+    public Completion completion(ClusterView view) {
+        return Completion.CONVERGED;
+    }
+
+    @Override
+    public Quarantine quarantine(ClusterView view) {
+        return Quarantine.of(view);
+    }
+
+    /** @param joins whether the same run adds hosts after the upgrade */
+    public static List<Guard> guards(boolean joins) {
+        return Guards.toInstall(
+                joins,
+                new ClusterExists(),
+                new HostsAreNodes(joins),
+                new RenamedHosts(true),
+                new NodesReady(),
+                new ForeignCordons(true),
+                new NoForeignLock(),
+                new NoDowngrade(),
+                new SkewPolicy(),
+                DiskCheck.DISK.upgradeSpace(),
+                new CertificatesHold(),
+                new EtcdHealthy(),
+                new ZombieMembers(),
+                new BudgetsCanBeMet(),
+                new PodsMayLeave(),
+                new RemovedApisInUse(),
+                new UnhealthyWorkloads(),
+                new WebhooksAnswer(),
+                new ControlPlanePodsAllowed(),
+                new KubeadmEditedByHand(),
+                new FilesEditedByHand(),
+                new EncryptionSwitch(true));
+    }
+}

@@ -1,0 +1,234 @@
+package dev.kubeone.steps.operation.upgrade;
+
+import dev.kubeone.model.plan.Part;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.controlplane.CheckComponents;
+import dev.kubeone.steps.controlplane.CheckControlPlane;
+import dev.kubeone.steps.drain.DrainNode;
+import dev.kubeone.steps.drain.UncordonNode;
+import dev.kubeone.steps.etcd.SnapshotEtcd;
+import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.kubelet.RecordFiles;
+import dev.kubeone.steps.network.RenewPodRange;
+import dev.kubeone.steps.nodes.WorkerGroups;
+import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.OwnSteps;
+import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.packages.ConfigureRepositories;
+import dev.kubeone.steps.packages.UpgradeKubeadm;
+import dev.kubeone.steps.packages.UpgradeKubelet;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.runtime.InstallContainerd;
+import dev.kubeone.steps.sequence.ComponentChecks;
+import dev.kubeone.steps.sequence.Drift;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Step;
+import dev.kubeone.steps.versions.UpgradePath;
+import dev.kubeone.steps.workloads.CheckHttp;
+import dev.kubeone.steps.workloads.CheckJob;
+import dev.kubeone.steps.workloads.CheckWorkloads;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Moves a cluster to the manifest's version, in an order of its own; then, at that version, brings everything else that the
+ * manifest wants.
+ */
+public final class UpgradeSequence implements Sequence {
+    private final OwnSteps own = new OwnSteps();
+    private final ConfigureRepositories repositories = own.add(new ConfigureRepositories());
+    private final UpgradeKubeadm kubeadm = own.add(new UpgradeKubeadm());
+    private final RenewPodRange podRange = own.add(new RenewPodRange());
+    private final PrefetchUpgrade prefetch = own.add(new PrefetchUpgrade());
+    private final SnapshotEtcd snapshot = own.add(new SnapshotEtcd());
+    private final KubeadmUpgradeApply upgradeApply = own.add(new KubeadmUpgradeApply());
+    private final KubeadmUpgradeNode upgradeNode = own.add(new KubeadmUpgradeNode());
+    private final CheckControlPlane gate = own.add(new CheckControlPlane());
+    private final DrainNode drain = own.add(new DrainNode());
+    private final UpgradeKubelet kubelet = own.add(new UpgradeKubelet());
+    private final UncordonNode uncordon = own.add(new UncordonNode());
+    private final RecordFiles record = own.add(new RecordFiles());
+    private final CheckWorkloads workloads = own.add(new CheckWorkloads());
+    private final CheckHttp http = own.add(new CheckHttp());
+    private final CheckJob job = own.add(new CheckJob());
+    private final CheckComponents components = own.add(new CheckComponents());
+    private final FindVersion find = own.add(new FindVersion());
+    private final ComponentChecks checks = new ComponentChecks(own);
+    private final InstallContainerd containerd = new InstallContainerd();
+
+    /** On all hosts side by side, before anything stops: nothing waits for a download later, and kubeadm's first pod starts. */
+    private final List<HostStep<?>> fetch = List.of(podRange, repositories, kubeadm, prefetch);
+
+    private final List<HostStep<?>> firstControlPlane = List.of(upgradeApply, gate);
+    private final List<HostStep<?>> otherControlPlanes = List.of(upgradeNode, gate);
+    private final List<HostStep<?>> reopen = List.of(uncordon, record);
+    /** A worker that needs one of these belongs to a batch. */
+    private final List<HostStep<?>> moves = List.of(kubelet, uncordon);
+
+    @Override
+    public Stream<Step<?>> steps() {
+        return Stream.concat(Features.steps(), own.stream());
+    }
+
+    @Override
+    public Outline outline(ClusterView view) {
+        var outline = new OutlineBuilder(view);
+        var picture = move(view, outline);
+        new Drift(gate, picture.fixingAll(), outline, true).outline();
+        checks.deployed(picture, outline, List.of());
+        return outline.outline();
+    }
+
+    /**
+     * The way's parts, each planned from what will be seen when the one before is behind.
+     *
+     * @return what will be seen when all of them are
+     */
+    public ClusterView move(ClusterView view, OutlineBuilder outline) {
+        var path = UpgradePath.of(view);
+        outline.rollout(WorkerGroups.rollout(view.manifest()));
+        gatesHold(view, outline);
+        find(view, path, outline);
+        var picture = view;
+        for (var hop : path.hops()) {
+            var at = picture.to(hop.version());
+            var last = hop.version().equals(view.version());
+            outline.at(at, last ? "" : hop.version());
+            part(at, hop, path.throughOthers() ? " to " + hop.version() : "", outline);
+            picture = new FactsAfter(at, hop).picture();
+        }
+        outline.at(picture, "");
+        return picture;
+    }
+
+    /** Where several releases lie on the way, each is looked for before anything moves. */
+    private void find(ClusterView view, UpgradePath path, OutlineBuilder outline) {
+        if (!path.throughOthers()) {
+            return;
+        }
+        var stage = outline.stage("Find every version on the way: "
+                + String.join(
+                        ", ", path.hops().stream().map(UpgradePath.Hop::version).toList()));
+        for (var host : view.hosts()) {
+            var lane = stage.lane(host.name());
+            for (var hop : path.hops()) {
+                var at = view.to(hop.version());
+                outline.at(at, hop.version().equals(view.version()) ? "" : hop.version());
+                lane.planned(hop.movesKubelets() ? find.needed(at, host) : find.passing(at, host));
+            }
+            lane.end();
+        }
+        stage.end();
+    }
+
+    private void part(ClusterView at, UpgradePath.Hop hop, String to, OutlineBuilder outline) {
+        fetch(at, hop, outline);
+        controlPlane(at, to, outline);
+        if (hop.movesKubelets()) {
+            kubelets(at, to, outline);
+            workers(at, to, outline);
+        }
+        if (!outline.nothingYet()) {
+            outline.stage("Check the cluster" + (to.isEmpty() ? "" : " at " + at.version()))
+                    .lane("cluster")
+                    .clusterSteps(List.of(components))
+                    .end()
+                    .end();
+        }
+    }
+
+    private void fetch(ClusterView view, UpgradePath.Hop hop, OutlineBuilder outline) {
+        var where = hop.movesKubelets() ? "all hosts" : "the control planes";
+        var stage = outline.stage("Fetch " + view.version() + " on " + where + ", keep a snapshot");
+        if (hop.movesKubelets()) {
+            stage.eachHost(view.hosts(), fetch);
+        } else {
+            for (var host : view.controlPlanes()) {
+                stage.lane(host.name())
+                        .hostSteps(List.of(repositories, kubeadm), host)
+                        .planned(prefetch.passing(view, host))
+                        .end();
+            }
+        }
+        stage.lane("etcd").clusterSteps(List.of(snapshot)).end().end();
+    }
+
+    /** One member at a time, each whole again before the next moves. */
+    private void controlPlane(ClusterView view, String to, OutlineBuilder outline) {
+        for (var host : view.controlPlanesLeaderFirst()) {
+            outline.stage("Upgrade control plane " + host.name() + to)
+                    .lane(host.name())
+                    .hostSteps(leads(view, host) ? firstControlPlane : otherControlPlanes, host)
+                    .end()
+                    .end(Part.CONTROL_PLANE);
+        }
+    }
+
+    /** Only when every API server is new: no kubelet may be newer than any of them. */
+    private void kubelets(ClusterView view, String to, OutlineBuilder outline) {
+        for (var host : view.controlPlanesLeaderFirst()) {
+            outline.stage("Upgrade the kubelet of control plane " + host.name() + to)
+                    .lane(host.name())
+                    .hostSteps(drained(view, host, outline), host)
+                    .planned(gate.afterKubelet(view, host))
+                    .hostSteps(reopen, host)
+                    .end()
+                    .end(Part.CONTROL_PLANE);
+        }
+    }
+
+    /** Batch by batch; the next one starts only when workloads are well again. */
+    private void workers(ClusterView view, String to, OutlineBuilder outline) {
+        var stage = outline.stage("Upgrade workers" + to);
+        for (var host : toMove(view)) {
+            stage.lane(host.name())
+                    .hostSteps(List.of(upgradeNode), host)
+                    .hostSteps(drained(view, host, outline), host)
+                    .hostSteps(reopen, host)
+                    .end();
+        }
+        stage.endInBatches(gates(view));
+    }
+
+    /** containerd moves with the kubelet, while the node is drained; at a version that is passed through it stays. */
+    private List<HostStep<?>> drained(ClusterView view, HostView host, OutlineBuilder outline) {
+        return outline.passes() || kubelet.needed(view, host).isEmpty()
+                ? List.of(drain, kubelet)
+                : List.of(drain, containerd, kubelet);
+    }
+
+    /** What is built in first: where workloads are missing, what the manifest asks for would fail for that reason. */
+    private List<PlannedStep> gates(ClusterView view) {
+        return Stream.of(
+                        workloads.planned(view, "batch").stream(),
+                        http.planned(view, "batch"),
+                        job.planned(view, "batch"))
+                .flatMap(each -> each)
+                .toList();
+    }
+
+    /** A gate that does not hold before anything moves says nothing of the upgrade afterwards. */
+    private void gatesHold(ClusterView view, OutlineBuilder outline) {
+        if (toMove(view).isEmpty()) {
+            return;
+        }
+        var lane = outline.stage("Check the manifest's gates before anything moves")
+                .lane("gates");
+        Stream.concat(http.planned(view, "before"), job.planned(view, "before"))
+                .forEach(step -> lane.planned(Optional.of(step)));
+        lane.end().end();
+    }
+
+    private List<HostView> toMove(ClusterView view) {
+        return view.workers().stream()
+                .filter(host ->
+                        moves.stream().anyMatch(step -> step.needed(view, host).isPresent()))
+                .toList();
+    }
+
+    private static boolean leads(ClusterView view, HostView host) {
+        return host.equals(view.controlPlanesLeaderFirst().get(0));
+    }
+}

@@ -1,0 +1,22 @@
+package dev.kubeone.steps.os;
+
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+
+/** Every host can be reached and lets us in. */
+public final class HostReachable implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return view.hosts().stream()
+                .filter(host -> !host.facts().reachable())
+                .map(host -> blocker(host.name(), host.facts().silence()))
+                .toList();
+    }
+
+    private Blocker blocker(String host, Failure failure) {
+        return new Blocker(name(), host, failure.why(), failure.next(), failure.kind());
+    }
+}

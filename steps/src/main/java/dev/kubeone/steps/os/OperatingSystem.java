@@ -1,0 +1,37 @@
+package dev.kubeone.steps.os;
+
+import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.OnHost;
+import dev.kubeone.steps.feature.Phase;
+import dev.kubeone.steps.firewall.FirewallRules;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What Kubernetes expects of an operating system. */
+public final class OperatingSystem extends Feature {
+    public OperatingSystem() {
+        super(
+                "operating-system",
+                DriftKind.os,
+                "swap off, kernel modules and settings, the journal's limit, proxies, firewalls that let the cluster in");
+    }
+
+    @Override
+    public List<OnHost> onHosts() {
+        return List.of(new OnHost(Phase.PREPARE, new PrepareOs()));
+    }
+
+    @Override
+    public Stream<String> files(KubeOneCluster manifest, OsCatalog catalog) {
+        return Stream.of(
+                HostFiles.MODULES,
+                HostFiles.SYSCTL,
+                HostFiles.JOURNALD,
+                HostFiles.PROXY_ENV,
+                HostFiles.LEDGER,
+                FirewallRules.PATH);
+    }
+}

@@ -1,0 +1,139 @@
+package dev.kubeone.steps.os;
+
+import static dev.kubeone.steps.firewall.FirewallCheck.FIREWALL;
+import static dev.kubeone.steps.network.NetworkCheck.NETWORK;
+import static dev.kubeone.steps.packages.PackagesCheck.PACKAGES;
+
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.firewall.FirewallRules;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.ManagedFiles;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Swap, kernel modules, kernel settings, the journal's limit and proxies. */
+public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
+    /**
+     * What it must know.
+     *
+     * @param firewall, selinux as the manifest's host policy says
+     * @param firewallRules see {@link FirewallRules}
+     * @param podNetworks files of others that configure a pod network
+     * @param hiding files of others that come before those of packages
+     */
+    public record Inputs(
+            String family,
+            String cluster,
+            String modulesConf,
+            String sysctlConf,
+            String journaldConf,
+            String proxyEnv,
+            Optional<String> packageProxyConf,
+            Optional<String> firewall,
+            Optional<String> firewallRules,
+            Optional<String> selinux,
+            Optional<List<String>> podNetworks,
+            Optional<List<String>> hiding) {}
+
+    @Override
+    public String title() {
+        return "prepare the operating system";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var manifest = view.manifest();
+        var proxy = HostFiles.proxyEnv(manifest, host);
+        var differences = differences(manifest, host, proxy);
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .inputs(new Inputs(
+                                host.family().name(),
+                                manifest.name(),
+                                HostFiles.modules(),
+                                HostFiles.sysctl(manifest, host),
+                                HostFiles.journald(),
+                                proxy,
+                                HostFiles.packageProxy(manifest, host.family()),
+                                Optional.of(manifest.hostPolicy().firewall().name()),
+                                Optional.of(FirewallRules.of(manifest, host)),
+                                Optional.of(manifest.hostPolicy().selinux().name()),
+                                Optional.of(NETWORK.movedAside(host)),
+                                Optional.of(PACKAGES.movedAside(manifest, host))))
+                        // A host may be in its first start, which is waited for.
+                        .policy(900, 4, false)
+                        .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass(), variant).with("network/pod-range.sh", "os/swap.sh", "firewall/firewall.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(inputs.family()), inputs);
+    }
+
+    /** A host of no cluster lacks all of it: that is said instead of everything one by one. */
+    private static List<Difference> differences(KubeOneCluster manifest, HostView host, String proxy) {
+        if (host.facts().cluster().owner().isEmpty()) {
+            return List.of(Difference.because("the host belongs to no cluster yet"));
+        }
+        var files = Stream.of(
+                        ManagedFiles.differing(host, HostFiles.MODULES, HostFiles.modules()),
+                        ManagedFiles.differing(host, HostFiles.SYSCTL, HostFiles.sysctl(manifest, host)),
+                        ManagedFiles.differing(host, HostFiles.JOURNALD, HostFiles.journald()),
+                        ManagedFiles.differing(host, HostFiles.PROXY_ENV, proxy))
+                .flatMap(Optional::stream);
+        return Stream.of(machine(host), files, firewall(manifest, host))
+                .flatMap(found -> found)
+                .toList();
+    }
+
+    private static Stream<Difference> firewall(KubeOneCluster manifest, HostView host) {
+        var active = FIREWALL.of(host).active().stream();
+        return switch (manifest.hostPolicy().firewall()) {
+            case keep -> Stream.of();
+            case disable -> active.map(found -> Difference.of(found, "active", "off"));
+            case open ->
+                active.filter(found -> ManagedFiles.differing(
+                                        host, FirewallRules.PATH, FirewallRules.of(manifest, host))
+                                .isPresent())
+                        .map(found ->
+                                Difference.because(found + " does not let all of the cluster's hosts and pods in"));
+        };
+    }
+
+    private static Stream<Difference> machine(HostView host) {
+        var machine = host.facts().machine();
+        var swap = machine.swap() ? Stream.of(Difference.of("swap", "on", "off")) : Stream.<Difference>of();
+        var modules = HostFiles.WANTED_MODULES.stream()
+                .filter(module -> !machine.modules().contains(module))
+                .map(module -> Difference.because("kernel module " + module + " is not loaded"));
+        return Stream.of(swap, modules, settings(host)).flatMap(found -> found);
+    }
+
+    private static Stream<Difference> settings(HostView host) {
+        var machine = host.facts().machine();
+        return new TreeMap<>(HostFiles.settings(host))
+                .entrySet().stream()
+                        .map(setting -> Difference.of(
+                                setting.getKey(),
+                                machine.sysctl().getOrDefault(setting.getKey(), "unset"),
+                                setting.getValue()))
+                        .filter(setting -> !setting.is().equals(setting.should()));
+    }
+}

@@ -1,0 +1,103 @@
+#!/usr/bin/env bash
+# Purpose: bring kernel, swap, journal and proxy settings to what a node needs.
+# Inputs:  MODULES_CONF, SYSCTL_CONF, JOURNALD_CONF   contents of the files of ours
+#          PROXY_ENV                                  content of the proxy file, or empty for none
+#          PACKAGE_PROXY_CONF                         content of the package manager's proxy file
+#          CLUSTER                                    the cluster this host belongs to from now on
+#          FIREWALL         open, keep or disable
+#          FIREWALL_RULES   see firewall/firewall.sh
+#          POD_NETWORKS     files of others that configure a pod network, separated by spaces
+#          HIDING           files of others that come before those of packages, separated by spaces
+# Family:  PACKAGE_PROXY_FILE, UNITS_OFF
+# Effect:  swap off now and after a reboot; modules loaded; settings active; firewalls let the cluster in; files of
+#          others that are in the way moved aside; host marked as the cluster's. What was the operator's is remembered for a reset.
+
+if command -v cloud-init >/dev/null && [[ $(cloud-init status 2>/dev/null || true) == *@(running|not started)* ]]; then
+  echo "kubeone: waiting for cloud-init, which sets the host up, for ten minutes at most"
+  code=0
+  timeout 600 cloud-init status --wait >/dev/null 2>&1 || code=$?
+  if ((code == 124)); then
+    fail "cloud-init has not ended within ten minutes" "see cloud-init status --long on the host, then retry"
+  fi
+fi
+
+install -d -m 700 "$KUBEONE_STATE"
+if [[ ! -s $KUBEONE_STATE/cluster ]]; then
+  echo "$CLUSTER" >"$KUBEONE_STATE/cluster"
+  changed "host belongs to cluster $CLUSTER"
+fi
+
+# Before modules are loaded: a firewall may unload them when it ends.
+for unit in "${UNITS_OFF[@]}"; do
+  unit_off "$unit"
+done
+for path in ${POD_NETWORKS:-} ${HIDING:-}; do
+  if [[ -e $path || -L $path ]]; then
+    install -d -m 700 "$KUBEONE_STATE/aside${path%/*}"
+    remember file "$path"
+    mv -f "$path" "$KUBEONE_STATE/aside$path"
+    changed "$path moved aside"
+  fi
+done
+
+# What makes swap at the next start, too.
+while read -r unit; do unit_off "$unit"; done < <(swap_services)
+if [[ $(wc -l </proc/swaps) -gt 1 ]]; then
+  swapoff -a
+  changed "swap off"
+fi
+if [[ -f /etc/fstab ]] && grep -qE '^[^#].*\sswap\s' /etc/fstab; then
+  sed -i.kubeone-old -E 's/^([^#].*\sswap\s.*)$/# off by kubeone: \1/' /etc/fstab
+  changed "swap removed from /etc/fstab"
+fi
+if [[ -n $(find /run/systemd/generator* /etc/systemd/system -name '*.swap' -print -quit 2>/dev/null) ]]; then
+  while read -r unit; do
+    remember masked "$unit"
+    systemctl mask --quiet --now "$unit"
+    changed "$unit masked"
+  done < <(systemctl list-unit-files --type=swap --state=enabled,generated --no-legend 2>/dev/null | awk '{print $1}')
+fi
+
+write_file /etc/modules-load.d/kubeone.conf 0644 "$MODULES_CONF" || true
+while read -r module; do
+  if [[ $module =~ ^[a-z] && ! -d /sys/module/$module ]]; then modprobe "$module"; fi
+done <<<"$MODULES_CONF"
+
+# Settings are also applied where the file was right but somebody changed them by hand.
+write_file /etc/sysctl.d/zzz-kubeone.conf 0644 "$SYSCTL_CONF" || true
+remove_file /etc/sysctl.d/99-kubeone.conf || true # of earlier versions
+while IFS=' =' read -r name value; do
+  if [[ $name == [a-z]* && $(sysctl -n "$name" 2>/dev/null) != "$value" ]]; then changed "$name=$value"; fi
+done <<<"$SYSCTL_CONF"
+sysctl --quiet --load=/etc/sysctl.d/zzz-kubeone.conf
+
+if write_file /etc/systemd/journald.conf.d/kubeone.conf 0644 "$JOURNALD_CONF"; then
+  systemctl restart systemd-journald
+fi
+
+if [[ -n $PROXY_ENV ]]; then
+  write_file /etc/kubeone/proxy-env 0644 "$PROXY_ENV" || true
+  for unit in containerd kubelet; do
+    write_file "/etc/systemd/system/$unit.service.d/kubeone-proxy.conf" 0644 $'[Service]\nEnvironmentFile=/etc/kubeone/proxy-env\n' || true
+  done
+  if [[ -n $PACKAGE_PROXY_FILE && -n ${PACKAGE_PROXY_CONF:-} ]]; then
+    write_file "$PACKAGE_PROXY_FILE" 0644 "$PACKAGE_PROXY_CONF" || true
+  fi
+elif remove_file /etc/kubeone/proxy-env; then
+  remove_file /etc/systemd/system/containerd.service.d/kubeone-proxy.conf || true
+  remove_file /etc/systemd/system/kubelet.service.d/kubeone-proxy.conf || true
+  if [[ -n $PACKAGE_PROXY_FILE ]]; then remove_file "$PACKAGE_PROXY_FILE" || true; fi
+fi
+systemctl daemon-reload
+
+case ${FIREWALL:-keep} in
+  open) if [[ -n ${FIREWALL_RULES:-} ]]; then open_firewalls; fi ;;
+  disable)
+    unit_off firewalld
+    if ufw_active; then
+      remember ufw active
+      ufw --force disable >/dev/null
+      changed "ufw off"
+    fi
+    ;;
+esac

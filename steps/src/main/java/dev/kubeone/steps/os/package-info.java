@@ -1,0 +1,5 @@
+/** The operating system of hosts. */
+@NullMarked
+package dev.kubeone.steps.os;
+
+import org.jspecify.annotations.NullMarked;

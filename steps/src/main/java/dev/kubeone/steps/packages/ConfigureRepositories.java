@@ -1,0 +1,86 @@
+package dev.kubeone.steps.packages;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.ManagedFiles;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Package repositories of Kubernetes and containerd. */
+public final class ConfigureRepositories implements HostStep<ConfigureRepositories.Inputs>, ScriptStep {
+    /**
+     * What it must know.
+     *
+     * @param presentLists files of the host's own that have one of the repositories already
+     */
+    public record Inputs(
+            String family,
+            String osId,
+            String kubernetesRepository,
+            String containerdRepository,
+            String kubernetesList,
+            String containerdList,
+            Optional<List<String>> presentLists) {}
+
+    @Override
+    public String title() {
+        return "configure package repositories";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var family = host.family();
+        if (family.packages().isEmpty() || !view.manifest().systemPackages().configureRepositories()) {
+            return Optional.empty();
+        }
+        var files = family.packages().orElseThrow().repositories();
+        var repositories = new Repositories(view.manifest(), host);
+        var differences = Stream.of(
+                        ManagedFiles.differing(host, files.kubernetes().path(), repositories.kubernetesList()),
+                        ManagedFiles.differing(host, files.containerd().path(), repositories.containerdList()),
+                        presentIsUsed(host, repositories))
+                .flatMap(Optional::stream)
+                .toList();
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .inputs(new Inputs(
+                                family.name(),
+                                host.facts().os().id(),
+                                repositories.kubernetes(),
+                                repositories.containerd(),
+                                repositories.kubernetesList(),
+                                repositories.containerdList(),
+                                Optional.of(repositories.present())))
+                        .policy(600, 4, false)
+                        .planned();
+    }
+
+    /** Its lists may never have been fetched. */
+    private static Optional<Difference> presentIsUsed(HostView host, Repositories repositories) {
+        return host.facts().software().kubelet().isEmpty()
+                        && !repositories.present().isEmpty()
+                ? Optional.of(Difference.because("the host's own " + String.join(", ", repositories.present())
+                        + " is used, no second source of the same address is written"))
+                : Optional.empty();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass(), variant);
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(inputs.family()), inputs);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.kubeone.steps.packages;
+
+import static dev.kubeone.steps.kubelet.KubeletCheck.KUBELET;
+
+import dev.kubeone.model.manifest.PackageSources;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * kubelet, kubeadm, kubectl and the CNI plugins. On a member of a cluster the programs are never moved by an install:
+ * that is an upgrade's job.
+ */
+public final class InstallKubernetes implements HostStep<InstallKubernetes.Inputs>, ScriptStep {
+    private static final List<String> HELD = List.of("kubelet", "kubeadm", "kubectl", "kubernetes-cni");
+
+    /** What it must know. */
+    public record Inputs(KubernetesPrograms programs) {}
+
+    @Override
+    public String title() {
+        return "install kubelet, kubeadm and kubectl";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var method = host.method(view.manifest().packageSources());
+        var version = host.member() ? host.facts().software().kubelet() : view.version();
+        var differences = differences(view, host, method);
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .inputs(new Inputs(KubernetesPrograms.of(view, host, version, "kubelet kubeadm kubectl")))
+                        .policy(900, 4, false)
+                        .planned();
+    }
+
+    /** The script that installs programs, for all steps that do. */
+    static Script installing(String variant) {
+        return Script.of(InstallKubernetes.class, variant).with("kubelet/kubelet-runs.sh");
+    }
+
+    @Override
+    public Script script(String variant) {
+        return installing(variant);
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(inputs.programs().variant()), inputs);
+    }
+
+    private static List<Difference> differences(ClusterView view, HostView host, PackageSources.Method method) {
+        var software = host.facts().software();
+        var found = new ArrayList<Difference>();
+        if (!host.member()) {
+            found.addAll(NodeVersion.programs(software, view.version()));
+        }
+        if (!software.cniPlugins()) {
+            found.add(Difference.because("the CNI plugins are not installed"));
+        }
+        if (software.kubelet().isEmpty()) {
+            return found;
+        }
+        if (!software.enabledUnits().contains("kubelet")) {
+            found.add(Difference.because("the kubelet does not start with the host"));
+        } else if (host.member() && !host.facts().cluster().expired()) {
+            // With a certificate that has ended it does not start; the step that renews that starts it.
+            KUBELET.of(host).failure().stream()
+                    .map(error -> error.isEmpty() ? "" : ": " + error)
+                    .forEach(why -> found.add(Difference.because("the kubelet does not run" + why)));
+        }
+        var loose =
+                HELD.stream().filter(name -> !software.held().contains(name)).toList();
+        if (method == PackageSources.Method.packages && !loose.isEmpty()) {
+            found.add(Difference.because("packages not held at their version: " + String.join(", ", loose)));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,48 @@
+package dev.kubeone.steps.packages;
+
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.OnHost;
+import dev.kubeone.steps.feature.Phase;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The programs of Kubernetes on a host. */
+public final class KubernetesPackages extends Feature {
+    public KubernetesPackages() {
+        super(
+                "kubernetes-programs",
+                DriftKind.packages,
+                "kubelet, kubeadm and kubectl at their version, and the images that a node starts with");
+    }
+
+    @Override
+    public List<OnHost> onHosts() {
+        return List.of(
+                new OnHost(Phase.PREPARE, new InstallKubernetes()),
+                new OnHost(Phase.PREPARE, new PullImages()),
+                new OnHost(Phase.RESTORE, new RestorePackages()));
+    }
+
+    @Override
+    public Stream<String> sources(KubeOneCluster manifest) {
+        var overwrite = manifest.registryConfiguration();
+        var registries = manifest.containerRuntime().containerd().registries();
+        if (!overwrite.overwriteRegistry().isEmpty()) {
+            return Stream.of(image(
+                    overwrite.insecureRegistry() ? "http://" : "https://", overwrite.overwriteRegistry(), manifest));
+        }
+        return registries.containsKey("registry.k8s.io") || registries.containsKey("*")
+                ? Stream.of()
+                : Stream.of(image("https://", KubernetesReleases.REGISTRY, manifest));
+    }
+
+    /** The API server's: where it is there, the version is one that somebody published. */
+    private static String image(String scheme, String registry, KubeOneCluster manifest) {
+        var parts = registry.split("/", 2);
+        return scheme + parts[0] + "/v2/" + (parts.length == 1 ? "" : parts[1] + "/") + "kube-apiserver/manifests/v"
+                + manifest.versions().kubernetes();
+    }
+}

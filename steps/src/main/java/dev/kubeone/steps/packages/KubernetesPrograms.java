@@ -1,0 +1,63 @@
+package dev.kubeone.steps.packages;
+
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.model.manifest.PackageSources;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.ScriptFiles;
+
+/**
+ * How kubelet, kubeadm and kubectl come to a host: inputs of the scripts that install them.
+ *
+ * @param variant the host's OS family where packages are installed, or binaries
+ * @param packages which of the three, separated by spaces
+ * @param binariesUrl this and what follows for binaries, else ""
+ */
+public record KubernetesPrograms(
+        String variant,
+        String kubernetesVersion,
+        String packages,
+        String binariesUrl,
+        String cniUrl,
+        String cniVersion,
+        String architecture,
+        String binDir,
+        String kubeletUnit,
+        String kubeletDropin) {
+    /** What packages bring. */
+    private static final String BY_PACKAGE = "";
+
+    /** @param programs which of the three, separated by spaces */
+    public static KubernetesPrograms of(ClusterView view, HostView host, String version, String programs) {
+        var sources = view.manifest().packageSources();
+        if (host.method(sources) != PackageSources.Method.binaries) {
+            return new KubernetesPrograms(
+                    host.family().name(),
+                    version,
+                    programs,
+                    BY_PACKAGE,
+                    BY_PACKAGE,
+                    BY_PACKAGE,
+                    BY_PACKAGE,
+                    BY_PACKAGE,
+                    BY_PACKAGE,
+                    BY_PACKAGE);
+        }
+        return new KubernetesPrograms(
+                "binaries",
+                version,
+                programs,
+                sources.kubernetes().binariesURL(),
+                sources.cniPlugins().baseURL(),
+                KubernetesReleases.bundled().programs().cniPlugins(),
+                host.facts().machine().architecture(),
+                host.family().binDir(),
+                unit("kubelet.service", host),
+                unit("10-kubeadm.conf", host));
+    }
+
+    private static String unit(String file, HostView host) {
+        return ScriptFiles.text("packages/" + file)
+                .replace("@BIN_DIR@", host.family().binDir());
+    }
+}

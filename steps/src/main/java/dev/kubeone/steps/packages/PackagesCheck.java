@@ -1,0 +1,139 @@
+package dev.kubeone.steps.packages;
+
+import dev.kubeone.model.manifest.HostPolicy;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.PackageSources;
+import dev.kubeone.steps.check.HostCheck;
+import dev.kubeone.steps.check.Scope;
+import dev.kubeone.steps.plan.BareHostGuard;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostGuard;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.scripts.Script;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What affects the installation of packages. Most facts come from the OS family's {@code observe.sh}. */
+public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
+    public static final PackagesCheck PACKAGES = new PackagesCheck();
+
+    private static final Set<String> MANAGED = Set.of("containerd.io", "kubelet", "kubeadm", "kubectl");
+
+    /**
+     * @param sources pre-existing entries for the repositories that kubeone needs
+     * @param conflicts packages that installing containerd removes, and the paths of a running containerd from an archive
+     * @param shadowing binaries and units that take precedence over the packaged ones
+     */
+    public record Facts(
+            List<Source> sources,
+            Optional<String> sourcesError,
+            List<String> conflicts,
+            List<String> shadowing,
+            List<Pin> pins,
+            Optional<String> unmetDependency) {}
+
+    /** @param entry "URL suite" */
+    public record Source(String file, String entry) {}
+
+    /** A preference that forbids packages which a node needs. */
+    public record Pin(String packages, String file) {}
+
+    private PackagesCheck() {
+        super("packages", "packages", Facts.class, 60);
+        guard(
+                Scope.INSTALL,
+                HostGuard.of("SourcesReachable", this::unreachable),
+                HostGuard.of("PackageSourcesReadable", this::unreadable),
+                HostGuard.of("OtherContainerRuntimes", this::conflicts));
+        guard(
+                Scope.JOIN,
+                new BareHostGuard("PackagesPinned", this::pins),
+                new BareHostGuard("DependenciesMet", this::unmet));
+    }
+
+    @Override
+    public Script collector() {
+        return super.collector().knowing("observe").with("kubelet/record.sh");
+    }
+
+    /** The files that are moved aside until a reset because they would hide packaged ones. */
+    public List<String> movedAside(KubeOneCluster manifest, HostView host) {
+        // Without packages, kubeone installs its own binaries into the same directories.
+        var packages = host.method(manifest.packageSources()) == PackageSources.Method.packages;
+        return Stream.concat(
+                        of(host).shadowing().stream().filter(path -> packages || path.contains("containerd")),
+                        of(host).conflicts().stream().filter(path -> path.startsWith("/")))
+                .filter(path -> host.facts().cluster().owner().isEmpty())
+                .toList();
+    }
+
+    private Optional<Problem> unreachable(ClusterView view, HostView host) {
+        var missing = host.facts().unreachableSources();
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Problem.of(
+                        "the host cannot reach " + String.join(", ", missing),
+                        missing.stream().anyMatch(source -> source.contains("certificate"))
+                                ? "check the host's clock and its package ca-certificates; where a proxy or a mirror has an authority of its own, name that in certificateAuthority.file"
+                                : "check versions.kubernetes, DNS and firewall; name a proxy in the manifest (proxy), or mirrors in packageSources and containerRuntime");
+    }
+
+    private Optional<Problem> unreadable(ClusterView view, HostView host) {
+        return of(host).sourcesError()
+                .map(error -> new Problem(
+                        "apt cannot read its package sources: " + error,
+                        "correct or remove that entry, until apt-get update on the host no longer names it"));
+    }
+
+    private Optional<Problem> conflicts(ClusterView view, HostView host) {
+        return of(host).conflicts().isEmpty() || replaces(view.manifest())
+                ? Optional.empty()
+                : Problem.of(
+                        "the package of containerd would remove " + String.join(", ", of(host).conflicts())
+                                + ", and with it what runs there",
+                        "remove them from the host, or set hostPolicy.containerRuntimes: replace in the manifest");
+    }
+
+    private Stream<Problem> pins(ClusterView view, HostView host) {
+        return of(host).pins().stream()
+                .map(pin -> new Problem(
+                        pin.file() + " tells the package manager never to install " + pin.packages(),
+                        "take that pin out, or raise its priority"));
+    }
+
+    private Stream<Problem> unmet(ClusterView view, HostView host) {
+        return of(host).unmetDependency().stream()
+                .map(dependency -> new Problem(
+                        "the package manager installs nothing while dependencies are unmet: " + dependency,
+                        "run apt-get --fix-broken install on the host, or remove that package"));
+    }
+
+    @Override
+    public Stream<String> takeover(KubeOneCluster manifest, HostView host) {
+        var lines = Stream.<String>builder();
+        of(host).conflicts().stream()
+                .filter(name -> !name.startsWith("/") && replaces(manifest))
+                .forEach(name -> lines.add(name + " is removed: containerd's package conflicts with it"));
+        if (host.supported()) {
+            movedAside(manifest, host)
+                    .forEach(path ->
+                            lines.add(path + " comes before the package's own: it is moved aside until a reset"));
+        }
+        var held = host.facts().software().held().stream()
+                .filter(MANAGED::contains)
+                .toList();
+        // On a host with an owner, a previous run has set the holds.
+        if (!held.isEmpty() && host.facts().cluster().owner().isEmpty()) {
+            lines.add("held packages are brought to the versions of the manifest, and held there: "
+                    + String.join(", ", held));
+        }
+        return lines.build();
+    }
+
+    private static boolean replaces(KubeOneCluster manifest) {
+        return manifest.hostPolicy().containerRuntimes() == HostPolicy.ContainerRuntimes.replace;
+    }
+}

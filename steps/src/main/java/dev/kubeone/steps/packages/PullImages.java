@@ -1,0 +1,87 @@
+package dev.kubeone.steps.packages;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.kubeadm.ProgramFlags;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/** The images that a node starts with, fetched before anything waits for them. */
+public final class PullImages implements HostStep<PullImages.Inputs>, ScriptStep {
+    /**
+     * What it must know.
+     *
+     * @param addonImages one a line
+     */
+    public record Inputs(Images images, String addonImages) {}
+
+    /**
+     * Which images a node starts with.
+     *
+     * @param imageRepository where those of Kubernetes come from, "" for where they are published
+     */
+    public record Images(
+            String kubernetesVersion,
+            String imageRepository,
+            String role,
+            String sandboxImage,
+            ProgramFlags.Inputs flags) {}
+
+    @Override
+    public String title() {
+        return "pull images";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        if (host.member()) {
+            return Optional.empty();
+        }
+        return Need.of(this, host, "the host is about to become a node")
+                .inputs(new Inputs(images(view, host), onEveryNode(view)))
+                .policy(900, 4, true)
+                .planned();
+    }
+
+    /** Images of pods that run on every node. */
+    private static String onEveryNode(ClusterView view) {
+        var pods = view.components().stream()
+                .flatMap(set -> set.objects().stream())
+                .filter(object -> object.kind().equals("DaemonSet"))
+                .toList();
+        return String.join(
+                "\n",
+                dev.kubeone.catalog.objects.Images.of(pods).stream().sorted().toList());
+    }
+
+    /** What the script must know of the images that a node of this role starts with. */
+    public static Images images(ClusterView view, HostView host) {
+        return new Images(
+                view.version(),
+                view.manifest().registryConfiguration().overwriteRegistry(),
+                host.role().word(),
+                view.manifest().containerRuntime().containerd().sandboxImage(),
+                host.controlPlane() ? ProgramFlags.of(view.manifest()) : ProgramFlags.Inputs.NONE);
+    }
+
+    /** Also for others who need the images. */
+    public static Script script() {
+        return Script.of(PullImages.class).with("packages/pull.sh", "kubeadm/program-flags.sh");
+    }
+
+    @Override
+    public Script script(String variant) {
+        return script();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

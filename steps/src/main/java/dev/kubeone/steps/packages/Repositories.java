@@ -1,0 +1,106 @@
+package dev.kubeone.steps.packages;
+
+import dev.kubeone.catalog.os.FileTemplate;
+import dev.kubeone.catalog.os.PackageManager;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.PackageSources;
+import dev.kubeone.steps.plan.HostView;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Package repositories of a host, and the URLs a host must reach. */
+public final class Repositories {
+    private final KubeOneCluster manifest;
+    private final HostView host;
+
+    public Repositories(KubeOneCluster manifest, HostView host) {
+        this.manifest = manifest;
+        this.host = host;
+    }
+
+    /** The flat repository of the wanted minor release, or "" where no packages are used. */
+    public String kubernetes() {
+        if (host.method(manifest.packageSources()) == PackageSources.Method.binaries) {
+            return "";
+        }
+        return packages()
+                .map(packages -> stripped(manifest.packageSources().kubernetes().repositoryURL()) + "/v" + minor() + "/"
+                        + packages.format())
+                .orElse("");
+    }
+
+    /** Base of containerd's repositories. */
+    public String containerd() {
+        return stripped(manifest.packageSources().containerd().repositoryURL());
+    }
+
+    /** "" where the host has a source of its own for it. */
+    public String kubernetesList() {
+        if (kubernetes().isEmpty() || present(kubernetes() + "/", "").isPresent()) {
+            return "";
+        }
+        return packages()
+                .map(packages -> filled(packages.repositories().kubernetes(), kubernetes()))
+                .orElse("");
+    }
+
+    /** "" where the host has a source of its own for it. */
+    public String containerdList() {
+        if (presentContainerd().isPresent()) {
+            return "";
+        }
+        return packages()
+                .map(packages -> filled(packages.repositories().containerd(), containerd()))
+                .orElse("");
+    }
+
+    /**
+     * Files of the host's own that name the same repositories. They are used: two sources of the same address under
+     * different keys would stop apt.
+     */
+    public List<String> present() {
+        return Stream.of(present(kubernetes() + "/", ""), presentContainerd())
+                .flatMap(Optional::stream)
+                .distinct()
+                .toList();
+    }
+
+    private Optional<String> presentContainerd() {
+        var os = host.facts().os();
+        return present(containerd() + "/" + os.id() + "/", os.codename());
+    }
+
+    private Optional<String> present(String address, String suite) {
+        return PackagesCheck.PACKAGES.of(host).sources().stream()
+                .filter(source -> source.entry().strip().equals((address + " " + suite).strip()))
+                .map(PackagesCheck.Source::file)
+                .findFirst();
+    }
+
+    /** "1.34" of "1.34.4". */
+    public String minor() {
+        var parts = manifest.versions().kubernetes().split("\\.");
+        return parts[0] + "." + parts[1];
+    }
+
+    private Optional<PackageManager> packages() {
+        return host.family().packages();
+    }
+
+    /** @see dev.kubeone.catalog.os.RepositoryFiles#PLACEHOLDERS */
+    private String filled(FileTemplate file, String repository) {
+        var os = host.facts().os();
+        return file.filled(Map.of(
+                "REPOSITORY", repository,
+                "ARCHITECTURE", host.facts().machine().architecture(),
+                "OS_ID", os.id(),
+                "OS_CODENAME", os.codename(),
+                "OS_MAJOR", os.versionId().split("\\.", 2)[0]));
+    }
+
+    private static String stripped(String url) {
+        return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.kubeone.steps.packages;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeReadiness;
+import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Brings kubelet, kubeadm and kubectl of a node back to the cluster's version, where somebody moved them. Pods go on: a
+ * kubelet that is restarted takes them over.
+ */
+public final class RestorePackages implements HostStep<RestorePackages.Inputs>, ScriptStep {
+    private static final String KUBELET = "kubelet";
+
+    /** What it must know. */
+    public record Inputs(KubernetesPrograms programs, String node) {}
+
+    @Override
+    public String title() {
+        return "bring Kubernetes' programs back to their version";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var moved = NodeVersion.programs(host.facts().software(), view.version());
+        if (moved.isEmpty()) {
+            return Optional.empty();
+        }
+        var programs = moved.stream().map(Difference::path).toList();
+        return Need.of(this, host, moved)
+                .inputs(new Inputs(
+                        KubernetesPrograms.of(view, host, view.version(), String.join(" ", programs)), host.nodeName()))
+                .policy(900, 4, true)
+                .mayInterrupt(programs.contains(KUBELET))
+                .planned();
+    }
+
+    /** With what moves a kubelet that runs. */
+    @Override
+    public Script script(String variant) {
+        return InstallKubernetes.installing(variant).then(Script.of(UpgradeKubelet.class));
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var programs = inputs.programs();
+        var kubelet = List.of(programs.packages().split(" ")).contains(KUBELET);
+        var script = kubelet ? script(programs.variant()) : InstallKubernetes.installing(programs.variant());
+        var result = context.runJob(script, inputs);
+        NodeReadiness.await(context, inputs.node());
+        return result;
+    }
+}

@@ -1,0 +1,43 @@
+package dev.kubeone.steps.packages;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/** kubeadm of the new version, which alone knows what belongs to it. Nothing that runs is touched. */
+public final class UpgradeKubeadm implements HostStep<UpgradeKubeadm.Inputs>, ScriptStep {
+    /** What it must know. */
+    public record Inputs(KubernetesPrograms programs) {}
+
+    @Override
+    public String title() {
+        return "upgrade kubeadm";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        return NodeVersion.program("kubeadm", host.facts().software().kubeadm(), view.version())
+                .flatMap(differs -> Need.of(this, host, differs)
+                        .inputs(new Inputs(KubernetesPrograms.of(view, host, view.version(), "kubeadm")))
+                        .policy(900, 4, false)
+                        .planned());
+    }
+
+    @Override
+    public Script script(String variant) {
+        return InstallKubernetes.installing(variant);
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(inputs.programs().variant()), inputs);
+    }
+}

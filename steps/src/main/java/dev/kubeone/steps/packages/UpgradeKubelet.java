@@ -1,0 +1,92 @@
+package dev.kubeone.steps.packages;
+
+import dev.kubeone.catalog.releases.KubernetesVersion;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.util.Optional;
+
+/** kubelet and kubectl of the new version, until the node itself says that it is Ready with it. */
+public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, ScriptStep {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    /**
+     * What it must know.
+     *
+     * @param endsStaticPods whether the new kubelet restarts the control plane's pods
+     */
+    public record Inputs(KubernetesPrograms programs, String node, boolean endsStaticPods) {}
+
+    @Override
+    public String title() {
+        return "upgrade the kubelet";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var differences = NodeVersion.kubelet(view, host);
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .inputs(new Inputs(
+                                KubernetesPrograms.of(view, host, view.version(), "kubelet kubectl"),
+                                host.nodeName(),
+                                endsStaticPods(view, host)))
+                        .policy(1200, 4, false)
+                        .mayInterrupt()
+                        .planned();
+    }
+
+    /**
+     * Whether kubelets of the two versions see different pods in the same manifests: the identity of a static pod is a
+     * hash over the type of pod that the kubelet was built with (applyDefaults in Kubernetes' pkg/kubelet/config), and
+     * that gains fields with every minor release.
+     */
+    private static boolean endsStaticPods(ClusterView view, HostView host) {
+        var runs = host.node() == null
+                ? host.facts().software().kubelet()
+                : host.node().kubeletVersion();
+        return host.controlPlane() && !minor(runs).equals(minor(view.version()));
+    }
+
+    private static Optional<Integer> minor(String version) {
+        return KubernetesVersion.parse(version).map(KubernetesVersion::minor);
+    }
+
+    @Override
+    public Script script(String variant) {
+        return InstallKubernetes.installing(variant).then(Script.of(getClass()).with("etcd/own-member.sh"));
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var result = context.runJob(script(inputs.programs().variant()), inputs);
+        var node = inputs.node();
+        var version = inputs.programs().kubernetesVersion();
+        context.progress().await("node " + node + " to be Ready with " + version, LIMIT, () -> {
+            try (var api = context.api()) {
+                return notReady(api, node, version);
+            }
+        });
+        return new StepResult(result.changed(), "Ready with " + version, result.hostMs());
+    }
+
+    private static Optional<String> notReady(ClusterApi api, String name, String version) {
+        return api.facts().nodes().stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .map(node -> !node.kubeletVersion().equals(version)
+                        ? Optional.of("it reports " + node.kubeletVersion())
+                        : node.ready() ? Optional.<String>empty() : Optional.of("it is not Ready"))
+                .orElse(Optional.of("there is no such node"));
+    }
+}

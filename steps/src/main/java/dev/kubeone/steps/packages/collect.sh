@@ -1,0 +1,62 @@
+#!/usr/bin/env bash
+# Purpose: collects what affects package installation, and probes the sources of software that is not installed yet.
+# Inputs:  SOURCES    URLs that the host needs, one per line
+#          WANTED     the Kubernetes version, without a leading v
+#          BRINGS_CA  true if the manifest has CAs that the host may not trust yet
+#          HTTP_PROXY, HTTPS_PROXY, NO_PROXY   from the manifest; may be empty
+# Family:  held_packages   prints the packages that are held at their version, one per line
+#          package_facts   optional: reports sources, sourcesError, conflicts, pins and unmetDependency, see PackagesCheck
+# Effect:  none
+
+# ask_sources: by the way that jobs will take. They have the manifest's proxy or systemd's, not that of a login.
+ask_sources() {
+  local url variable
+  unset http_proxy https_proxy no_proxy all_proxy ALL_PROXY
+  # shellcheck disable=SC2153 # one proxy for each
+  if [[ -n $HTTP_PROXY$HTTPS_PROXY ]]; then
+    export HTTPS_PROXY NO_PROXY http_proxy=$HTTP_PROXY
+  else
+    while read -r variable; do export "${variable?}"; done < <(systemctl show-environment | grep -iE '^[a-z]+_proxy=[^$]' || true)
+  fi
+  while read -r url; do
+    if [[ -n $url ]]; then ask_source "$url" & fi
+  done <<<"$SOURCES"
+  wait
+}
+
+# ask_source <url>: any HTTP answer counts, but for images: one that is not there is a version that nobody published. Whom
+# containerd trusts is for its own configuration to say.
+ask_source() {
+  local said trust=--no-insecure kinds=application/vnd.oci.image.index.v1+json,application/vnd.oci.image.manifest.v1+json
+  kinds+=,application/vnd.docker.distribution.manifest.list.v2+json,application/vnd.docker.distribution.manifest.v2+json
+  if [[ $BRINGS_CA == true || $1 == */v2/* ]]; then trust=--insecure; fi
+  if ! said=$(curl "$trust" -sSL -o /dev/null -w '%{http_code}' --max-time 8 -H "Accept: $kinds" "$1" 2>&1); then
+    say unreachable "$1 ($(sed -nE 's/ after [0-9]+ m[a-z]*//; s,//[^/]*@,//,; s/.*curl: \([0-9]+\) //p' <<<"$said"))"
+  elif [[ $said == 404 && $1 == */manifests/* ]]; then
+    say unreachable "$1 (there is no such version)"
+  fi
+}
+
+# shadowing: files of an installation from archives that take precedence over those of packages. A running containerd is in use.
+shadowing() {
+  local path name=shadowing units=(/etc/systemd/system /usr/local/lib/systemd/system)
+  for path in /usr/local/{sbin,bin}/{kubelet,kubeadm,kubectl,crictl} "${units[@]/%//kubelet.service}" \
+    "${units[@]/%//kubelet.service.d/10-kubeadm.conf}"; do
+    if [[ -e $path && ! $path -ef /usr/bin/${path##*/} ]]; then fact shadowing "$path"; fi
+  done
+  if unit_active containerd; then name=conflicts; fi
+  for path in /usr/local/{sbin,bin}/{containerd,containerd-shim-runc-v2,ctr} "${units[@]/%//containerd.service}"; do
+    if [[ -e $path && ! $path -ef /usr/bin/${path##*/} ]]; then fact "$name" "$path"; fi
+  done
+}
+
+if [[ $(kubelet_version) != "$WANTED" ]] && has curl; then ask_sources & fi
+if declare -F held_packages >/dev/null; then
+  held=$(held_packages)
+  for package in $held; do say software.held "$package"; done
+fi
+if declare -F package_facts >/dev/null; then
+  package_facts
+  if ! is_node; then shadowing; fi
+fi
+wait

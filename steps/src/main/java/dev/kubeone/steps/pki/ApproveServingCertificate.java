@@ -1,0 +1,117 @@
+package dev.kubeone.steps.pki;
+
+import dev.kubeone.hosts.Command;
+import dev.kubeone.hosts.HostException;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.cloud.CloudAddresses;
+import dev.kubeone.steps.hosts.HostFailures;
+import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.kubernetes.ServingCertificate;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The certificate that a kubelet serves logs, shells and metrics with. Kubernetes lets nobody sign it by itself: whoever
+ * may act as a node could ask for any name.
+ */
+public final class ApproveServingCertificate implements HostStep<ApproveServingCertificate.Inputs> {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LOOK = Duration.ofSeconds(20);
+
+    /**
+     * What it must know.
+     *
+     * @param names and addresses that the certificate may be for
+     * @param reserved which of those that a cloud controller manager gives the node it may not be for; empty where no such
+     *     manager is
+     */
+    public record Inputs(String node, List<String> names, Optional<List<String>> reserved) {}
+
+    @Override
+    public String title() {
+        return "approve the kubelet's certificate";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        if (host.member() && !host.facts().cluster().awaitsCertificate()) {
+            return Optional.empty();
+        }
+        return Need.of(this, host, "the kubelet has no certificate of the cluster that it can go on serving with")
+                .inputs(new Inputs(
+                        host.nodeName(),
+                        names(host),
+                        view.manifest().cloudProvider().external()
+                                ? Optional.of(CloudAddresses.of(view, host).reserved())
+                                : Optional.empty()))
+                .policy(180, 5, true)
+                .planned();
+    }
+
+    private static List<String> names(HostView host) {
+        var names = new TreeSet<>(host.config().ipv6Addresses());
+        names.addAll(List.of(
+                host.nodeName(), host.config().publicAddress(), host.config().privateAddress()));
+        return List.copyOf(names);
+    }
+
+    private static boolean servesOn(StepContext context) {
+        try {
+            var script =
+                    Script.file("pki/serves-on.sh").with("pki/certificates.sh").withoutPrelude();
+            var answer = context.session().run(new Command("serves-on", script, Map.of(), LOOK));
+            return answer.stdout().strip().equals("yes");
+        } catch (HostException e) {
+            throw new OperatorException(HostFailures.of("look at the kubelet's certificate", e));
+        }
+    }
+
+    private static Set<String> names(ClusterApi api, Inputs inputs) {
+        var names = new TreeSet<>(inputs.names());
+        inputs.reserved()
+                .map(CloudAddresses::new)
+                .ifPresent(cloud ->
+                        names.addAll(cloud.on(inputs.node(), api.facts().nodes())));
+        return names;
+    }
+
+    /**
+     * Waits until the kubelet has its certificate. A kubelet that is restarted before that, as by kubeadm at the end of
+     * "init", makes another key and another request.
+     */
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var changed = new AtomicBoolean();
+        // A connection of its own for each look: one to the API of an earlier cluster on the same host never trusts
+        // this one.
+        context.progress().await("the kubelet on " + inputs.node() + " to get its certificate", LIMIT, () -> {
+            try (var api = context.api()) {
+                var answer = api.nodes().approveServing(inputs.node(), names(api, inputs));
+                if (answer == ServingCertificate.APPROVED) {
+                    changed.set(true);
+                }
+                if (servesOn(context)) {
+                    return Optional.empty();
+                }
+                return Optional.of(
+                        answer == ServingCertificate.NOT_ASKED
+                                ? "it has not asked yet"
+                                : "it is approved, and not there yet");
+            }
+        });
+        return new StepResult(changed.get(), changed.get() ? "its names are those of the host" : "was approved", 0);
+    }
+}

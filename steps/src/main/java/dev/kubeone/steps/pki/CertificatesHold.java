@@ -1,0 +1,33 @@
+package dev.kubeone.steps.pki;
+
+import static dev.kubeone.steps.pki.PkiCheck.PKI;
+
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostGuard;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** No certificate ends while the upgrade runs, and each is of the cluster's authority; the upgrade itself renews them. */
+public final class CertificatesHold extends HostGuard {
+    private static final String NEXT = "renew it first: kubeone-client reconcile --fix certificates -m FILE";
+    private static final long NEEDED_SECONDS = 6 * 3600;
+
+    @Override
+    protected Optional<Problem> check(ClusterView view, HostView host) {
+        var invalid = Stream.concat(PKI.untrusted(host), PKI.otherUser(host)).findFirst();
+        if (invalid.isPresent()) {
+            return Problem.of(invalid.get(), NEXT);
+        }
+        var seconds = host.facts().components().certificatesHoldSeconds();
+        if (seconds > NEEDED_SECONDS) {
+            return Optional.empty();
+        }
+        return Problem.of(
+                seconds <= 0
+                        ? "a certificate of the control plane has expired"
+                        : "a certificate of the control plane expires in " + seconds / 60 + " min",
+                NEXT);
+    }
+}

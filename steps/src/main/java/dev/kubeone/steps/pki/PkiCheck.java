@@ -1,0 +1,88 @@
+package dev.kubeone.steps.pki;
+
+import dev.kubeone.steps.check.HostCheck;
+import dev.kubeone.steps.check.Scope;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostGuard;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.scripts.Script;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** The host's keys and certificates, read from their files. */
+public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
+    public static final PkiCheck PKI = new PkiCheck();
+
+    /**
+     * @param untrusted control plane certificates that are not signed by the cluster's CAs
+     * @param kubeletUser the user in kubelet.conf, if that is not the node
+     * @param replacedTokenKey the API server's service account key, if the tokens of pods were signed with another one
+     */
+    public record Facts(
+            List<MissingKey> missingKeys,
+            List<String> untrusted,
+            Optional<String> kubeletUser,
+            Optional<String> replacedTokenKey) {}
+
+    /** A CA or service account file that a static pod refers to. */
+    public record MissingKey(String path, String pod) {}
+
+    private PkiCheck() {
+        super("pki", "certificates", Facts.class, 30);
+        guard(Scope.CONFIGURE, new AdminCredentials(), HostGuard.of("AuthorityKeys", this::missingKey));
+    }
+
+    @Override
+    public Script collector() {
+        return super.collector().with("pki/certificates.sh");
+    }
+
+    /** A running component does not notice that its key is gone, but cannot restart. */
+    private Optional<Problem> missingKey(ClusterView view, HostView host) {
+        return of(host).missingKeys().stream()
+                .findFirst()
+                .map(key -> new Problem(
+                        key.path() + " is missing, and " + key.pod() + " cannot start again without it",
+                        view.controlPlanes().size() == 1
+                                ? "put it back from where it is kept"
+                                : "put it back, from another control plane or from where it is kept"));
+    }
+
+    Stream<String> untrusted(HostView host) {
+        return of(host).untrusted().stream().map(path -> path + " is not of the cluster's authority");
+    }
+
+    Stream<String> otherUser(HostView host) {
+        return of(host).kubeletUser().stream()
+                .map(user -> "/etc/kubernetes/kubelet.conf is of " + user
+                        + " and not the node's own, and an upgrade would not find its node");
+    }
+
+    @Override
+    public void findings(ClusterView view, HostView host, BiConsumer<String, Problem> report) {
+        of(host).replacedTokenKey()
+                .ifPresent(key -> report.accept(
+                        "tokens",
+                        new Problem(
+                                "the API server refuses the tokens of pods: they were signed with another key than "
+                                        + key,
+                                "put the earlier sa.key and sa.pub back on every control plane and restart its kube-apiserver and"
+                                        + " kube-controller-manager; if they are lost, delete all pods that ask the API, those of"
+                                        + " kube-system first")));
+        var ca = host.facts().cluster().caHash();
+        if (host.member()
+                && view.firstControlPlane()
+                        .filter(first -> !first.facts().cluster().caHash().equals(ca))
+                        .isPresent()) {
+            report.accept(
+                    "authority",
+                    new Problem(
+                            "its /etc/kubernetes/pki/ca.crt is not the cluster's: the kubelet refuses the API servers, and logs,"
+                                    + " exec and metrics of its pods fail",
+                            "copy that file from a control plane, then systemctl restart kubelet"));
+        }
+    }
+}

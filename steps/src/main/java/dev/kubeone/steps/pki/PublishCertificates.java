@@ -1,0 +1,55 @@
+package dev.kubeone.steps.pki;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.Subject;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.render.ConfigMaps;
+import dev.kubeone.steps.step.Applied;
+import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.util.List;
+import java.util.Optional;
+
+/** The same certificates for pods, which mount them from a config map of kube-system. */
+public final class PublishCertificates implements ClusterStep<PublishCertificates.Inputs> {
+    /** Its name in the record of what was applied, and that of the config map. */
+    private static final String NAME = "ca-bundle";
+
+    private static final String KEY = "ca-bundle.pem";
+
+    /** What it must know. */
+    public record Inputs(String digest, String caBundle) {}
+
+    @Override
+    public String title() {
+        return "publish the manifest's certificates";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view) {
+        var certificates = TrustedCertificates.of(view.manifest(), view.files());
+        var applied = view.facts().api().applied().getOrDefault(NAME, "");
+        // Once they are published an empty text takes them back: those who mount it go on.
+        var digest = certificates.none() && !applied.isEmpty() ? "none" : certificates.digest();
+        if (digest.equals(applied)) {
+            return Optional.empty();
+        }
+        return Need.of(this, Applied.differences("the CA bundle", applied, digest, List.of()))
+                .about(Subject.component(NAME))
+                .inputs(new Inputs(digest, certificates.content()))
+                .policy(300, 6, true)
+                .planned();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        try (var api = context.api()) {
+            var changed = api.objects().apply(List.of(ConfigMaps.inKubeSystem(NAME, KEY, inputs.caBundle())));
+            api.applied().add(NAME, inputs.digest());
+            return new StepResult(changed > 0, Count.of(changed, "object") + " applied", 0);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package dev.kubeone.steps.pki;
+
+import dev.kubeone.model.facts.ComponentFacts;
+import dev.kubeone.model.manifest.ApiEndpoint;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.network.IpAddress;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Certificates of a running control plane that do not end, and that are good for all names of the manifest; {@link
+ * RenewExpiredCertificates} brings back one that has none.
+ */
+public final class RenewCertificates implements HostStep<RenewCertificates.Inputs>, ScriptStep {
+    private static final long SOON_SECONDS = Duration.ofDays(30).toSeconds();
+
+    /** Of short certificates this part of their life is left when they are renewed. */
+    private static final int PART = 3;
+
+    /** What it must know. */
+    public record Inputs(String kubeadmConfig, long soonSeconds, String names) {}
+
+    @Override
+    public String title() {
+        return "renew the control plane's certificates";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var components = host.facts().components();
+        if (!host.controlPlane()
+                || !host.member()
+                || components.version("kube-apiserver").isEmpty()) {
+            return Optional.empty();
+        }
+        var names = names(view.manifest().apiEndpoint());
+        var differences = new ArrayList<Difference>();
+        // An upgrade that is still to come renews them by itself, with the names that they have.
+        if (soon(components)
+                && components.certificatesHoldSeconds() > 0
+                && !NodeVersion.controlPlaneDiffers(view, host)) {
+            differences.add(Difference.because(ending(components.certificatesHoldSeconds())));
+        }
+        var missing = names.stream()
+                .filter(name -> components.apiServerNames().stream().noneMatch(held -> same(name, held)))
+                .toList();
+        if (!missing.isEmpty() && !components.apiServerNames().isEmpty()) {
+            differences.add(
+                    Difference.because("the API server's certificate is not good for " + String.join(", ", missing)));
+        }
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .inputs(new Inputs(
+                                new KubeadmConfig(view).upgrade(host),
+                                soonSeconds(components),
+                                String.join(" ", names)))
+                        .policy(900, 3, false)
+                        .mayInterrupt()
+                        .planned();
+    }
+
+    private static List<String> names(ApiEndpoint endpoint) {
+        return Stream.concat(Stream.of(endpoint.host()), endpoint.alternativeNames().stream())
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .distinct()
+                .toList();
+    }
+
+    /** Addresses are written in more than one way. */
+    private static boolean same(String wanted, String held) {
+        var address = IpAddress.parse(wanted);
+        return address.isPresent() ? address.equals(IpAddress.parse(held)) : wanted.equalsIgnoreCase(held);
+    }
+
+    private static boolean soon(ComponentFacts components) {
+        return components.certificatesHoldSeconds() < soonSeconds(components);
+    }
+
+    private static long soonSeconds(ComponentFacts components) {
+        var life = components.certificatesLifeSeconds();
+        return life == 0 ? SOON_SECONDS : Math.min(SOON_SECONDS, life / PART);
+    }
+
+    private static String ending(long seconds) {
+        var left = Duration.ofSeconds(seconds);
+        return "certificates end in " + (left.toDays() > 1 ? left.toDays() + " days" : left.toHours() + " hours");
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("controlplane/api-server.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

@@ -1,0 +1,72 @@
+package dev.kubeone.steps.pki;
+
+import static dev.kubeone.steps.pki.PkiCheck.PKI;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.join.Join;
+import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The certificate that a worker's kubelet shows the API. It renews that itself, but not with one that has ended or that a power
+ * cut has emptied: such a host is let in with a token, as on its first day.
+ */
+public final class RenewKubeletCertificate implements HostStep<RenewKubeletCertificate.Inputs>, ScriptStep {
+    /** What it must know. */
+    public record Inputs(String discovery) {}
+
+    @Override
+    public String title() {
+        return "renew the kubelet's certificate";
+    }
+
+    @Override
+    public boolean wanted(ClusterView view, HostView host) {
+        return host.member();
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        if (host.controlPlane() || !host.member()) {
+            return Optional.empty();
+        }
+        var ended = host.facts().cluster().expired()
+                ? Stream.of("the certificate that the kubelet shows the API has expired or is lost")
+                : Stream.<String>empty();
+        var why = Stream.concat(ended, PKI.otherUser(host))
+                .map(Difference::because)
+                .toList();
+        return why.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, why)
+                        .inputs(new Inputs(new KubeadmConfig(view).discovery()))
+                        .policy(300, 4, true)
+                        .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("kubelet/kubelet-says.sh", "pki/certificates.sh");
+    }
+
+    @Override
+    public Set<String> secrets() {
+        return Join.TOKEN;
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return new Join(context, false).run(script(""), inputs, Optional.empty());
+    }
+}

@@ -1,0 +1,47 @@
+package dev.kubeone.steps.pki;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.ManagedFiles;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/** Certificates of authorities that every host trusts beside those of its own system. */
+public final class TrustCertificates implements HostStep<TrustCertificates.Inputs>, ScriptStep {
+    /** What it must know. */
+    public record Inputs(String family, String caBundle) {}
+
+    @Override
+    public String title() {
+        return "trust the manifest's certificates";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var certificates = TrustedCertificates.of(view.manifest(), view.files());
+        var reason = certificates.none()
+                ? ManagedFiles.differing(host, TrustedCertificates.PATH, "")
+                : ManagedFiles.withDigest(host, TrustedCertificates.PATH, certificates.digest());
+        return reason.flatMap(differs -> Need.of(this, host, differs)
+                .inputs(new Inputs(host.family().name(), certificates.content()))
+                .policy(180, 4, false)
+                .mayInterrupt(host.facts().cluster().kubeletConf())
+                .planned());
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass(), variant);
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(inputs.family()), inputs);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.kubeone.steps.pki;
+
+import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.OnHost;
+import dev.kubeone.steps.feature.Phase;
+import dev.kubeone.steps.step.ClusterStep;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The certificate authorities of a manifest. */
+public final class TrustedAuthorities extends Feature {
+    public TrustedAuthorities() {
+        super(
+                "trusted-authorities",
+                DriftKind.os,
+                "certificate authorities that hosts and pods trust besides their own");
+    }
+
+    @Override
+    public List<OnHost> onHosts() {
+        return List.of(new OnHost(Phase.PREPARE, new TrustCertificates()));
+    }
+
+    @Override
+    public List<ClusterStep<?>> onCluster() {
+        return List.of(new PublishCertificates());
+    }
+
+    @Override
+    public Stream<String> files(KubeOneCluster manifest, OsCatalog catalog) {
+        return Stream.of(TrustedCertificates.PATH);
+    }
+}

@@ -1,0 +1,95 @@
+#!/usr/bin/env bash
+# Purpose: functions that read certificates on a host.
+# Inputs:  none
+# Effect:  none by itself
+
+# certificates FILE…: what they say. "openssl x509" takes several times as long: it first looks for what kind of file it has.
+certificates() {
+  local file named=()
+  for file in "$@"; do named+=(-certfile "$file"); done
+  openssl crl2pkcs7 -nocrl "${named[@]}" | openssl pkcs7 -print_certs -noout -text
+}
+
+# node_name: the name in the kubelet's client certificate; nothing on a host that is not a node
+node_name() {
+  if [[ ! -e /etc/kubernetes/kubelet.conf ]]; then return 0; fi
+  certificates /var/lib/kubelet/pki/kubelet-client-current.pem 2>/dev/null |
+    sed -nE 's/^ *Subject:.*CN ?= ?system:node:([^ ,]+).*/\1/p' || true
+}
+
+# serves_on: whether the kubelet has a certificate to serve with that it can keep. It asks for its next one when 36 days of a
+# year are left at the latest.
+serves_on() {
+  local serving=/var/lib/kubelet/pki/kubelet-server-current.pem until
+  if ! command -v openssl >/dev/null; then
+    [[ -e $serving ]]
+    return
+  fi
+  until=$(certificates "$serving" 2>/dev/null | sed -n 's/^ *Not After *: *//p' | date -f - +%s) || return
+  ((until - $(date +%s) > 36 * 86400))
+}
+
+# other_authorities: certificates of the control plane that another authority than the cluster's has signed, one a line. One that has
+# ended is none of them. Where an authority has signed not even one, it was itself replaced, and no new certificate would be trusted;
+# front-proxy-ca signs only one. Authorities that the host trusts for other purposes do not count.
+other_authorities() {
+  local pki=/etc/kubernetes/pki authority names name files options said
+  while read -r authority names; do
+    files=() options=()
+    for name in $names; do
+      if [[ $name != /* ]]; then name=$pki/$name; fi
+      if [[ -s $name ]]; then
+        files+=("$name")
+        options+=(-untrusted "$name") # it may bring an authority between
+      fi
+    done
+    if [[ ${#files[@]} == 0 || ! -s $pki/$authority ]]; then continue; fi
+    said=$(SSL_CERT_DIR=/nonexistent openssl verify -no_check_time -partial_chain "${options[@]}" \
+      -CAfile "$pki/$authority" "${files[@]}" 2>&1 || true)
+    if [[ $said != *': OK'* && $authority != front-proxy-ca.crt ]]; then continue; fi
+    # Numbers of X509_verify_cert for "nobody known has signed it" and "the signature is wrong".
+    awk '/^error [0-9]+ at / {other = $2 ~ /^(2|7|18|19|20|21)$/}
+      /^error .*[.]crt: verification failed$/ && other {sub(/^error /, ""); sub(/: verification failed$/, ""); print}' <<<"$said"
+  done <<'END'
+ca.crt apiserver.crt apiserver-kubelet-client.crt /var/lib/kubelet/pki/kubelet-client-current.pem
+etcd/ca.crt apiserver-etcd-client.crt etcd/server.crt etcd/peer.crt etcd/healthcheck-client.crt
+front-proxy-ca.crt front-proxy-client.crt
+END
+}
+
+# kubelet_user: who the kubelet is to the API, where that is not its node; nothing otherwise. People copy admin.conf over the file when its
+# certificate has ended: the node is Ready again, and no upgrade finds it.
+kubelet_user() {
+  local file=/etc/kubernetes/kubelet.conf subject
+  if [[ ! -s $file ]] || grep -qs 'client-certificate: ' "$file"; then return 0; fi
+  subject=$(sed -n 's/^ *client-certificate-data: //p' "$file" | base64 -d 2>/dev/null | openssl x509 -noout -subject 2>/dev/null || true)
+  if [[ $subject =~ CN\ ?=\ ?([^,/]+) && ${BASH_REMATCH[1]} != system:node:* ]]; then echo "${BASH_REMATCH[1]}"; fi
+}
+
+# give_back_kubelet_conf: with the kubelet's own certificate, as kubeadm leaves it
+give_back_kubelet_conf() {
+  local file=/etc/kubernetes/kubelet.conf own=/var/lib/kubelet/pki/kubelet-client-current.pem server
+  if [[ -z $(kubelet_user) ]]; then return 0; fi
+  server=$(sed -nE '/^ *server: *(.*)$/ {s//\1/p; q}' "$file")
+  write_file "$file" 0600 "apiVersion: v1
+kind: Config
+clusters:
+- cluster:
+    certificate-authority-data: $(base64 -w 0 /etc/kubernetes/pki/ca.crt)
+    server: $server
+  name: default-cluster
+contexts:
+- context:
+    cluster: default-cluster
+    namespace: default
+    user: default-auth
+  name: default-context
+current-context: default-context
+users:
+- name: default-auth
+  user:
+    client-certificate: $own
+    client-key: $own
+"
+  if openssl x509 -noout -checkend 0 -in "$own" >/dev/null 2>&1; then systemctl restart kubelet; fi
+}

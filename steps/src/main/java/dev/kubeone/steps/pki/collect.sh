@@ -1,0 +1,65 @@
+#!/usr/bin/env bash
+# Purpose: collects the state of keys and certificates from files, without the Kubernetes API.
+# Inputs:  none
+# Effect:  none
+
+# token_key: whether the API server still has the key that signed the tokens of pods. A token's key ID is the digest of the public key.
+token_key() {
+  local file key known='' header
+  while read -r file; do
+    if [[ ! -e $file ]]; then return 0; fi # reported in missingKeys
+    if ! key=$({ openssl pkey -pubin -in "$file" -outform DER || openssl pkey -pubout -in "$file" -outform DER; } 2>/dev/null |
+      openssl dgst -sha256 -binary | base64 -w 0 | tr '/+' '_-' | tr -d =); then
+      unknown "service account tokens" "openssl cannot read $file"
+      return 0
+    fi
+    known+=" $key"
+  done < <(sed -nE 's/^ *- --service-account-key-file=//p' "$manifest")
+  for file in /var/lib/kubelet/pods/*/volumes/kubernetes.io~projected/*/token; do
+    if [[ ! -s $file ]]; then continue; fi
+    header=$(cut -d. -f1 "$file" | tr '_-' '/+')
+    while ((${#header} % 4)); do header+='='; done
+    if [[ $(base64 -d <<<"$header" 2>/dev/null || true) =~ \"kid\":\"([^\"]+)\" && $known != *" ${BASH_REMATCH[1]}"* ]]; then
+      fact replacedTokenKey /etc/kubernetes/pki/sa.pub
+      return 0
+    fi
+  done
+}
+
+kubernetes=/etc/kubernetes
+manifest=$kubernetes/manifests/kube-apiserver.yaml
+
+# CA and service account keys cannot be generated again.
+while IFS=: read -r pod path; do
+  pod=${pod##*/}
+  if [[ ! -e $path ]]; then fact missingKeys "$path" "${pod%.yaml}"; fi
+done < <(grep -HsoE '/etc/kubernetes/pki/(etcd/)?(ca|front-proxy-ca|sa)\.(crt|key|pub)' $kubernetes/manifests/*.yaml | sort -ut: -k2)
+if grep -qs '^serverTLSBootstrap: true' /var/lib/kubelet/config.yaml && ! serves_on; then say cluster.awaitsCertificate true; fi
+if ! has openssl; then exit 0; fi
+
+certificate=/var/lib/kubelet/pki/kubelet-client-current.pem
+if grep -qs "$certificate" $kubernetes/kubelet.conf && ! openssl x509 -noout -checkend 0 -in "$certificate" >/dev/null 2>&1; then
+  say cluster.expired true
+fi
+user=$(kubelet_user)
+if [[ -n $user ]]; then fact kubeletUser "$user"; fi
+if [[ -e $manifest ]]; then
+  while read -r path; do fact untrusted "$path"; done < <(other_authorities)
+  token_key
+fi
+
+# CAs are valid for ten years and are not renewed. The other certificates expire together, after one year.
+ending=()
+for certificate in "$kubernetes"/pki/apiserver*.crt "$kubernetes"/pki/front-proxy-client.crt "$kubernetes"/pki/etcd/{server,peer,healthcheck-client}.crt; do
+  if [[ -s $certificate ]]; then ending+=("$certificate"); fi
+done
+if [[ ${#ending[@]} != 0 ]]; then
+  text=$(certificates "${ending[@]}")
+  paste -d ' ' <(sed -n 's/^ *Not After *: *//p' <<<"$text" | date -f - +%s) <(sed -n 's/^ *Not Before *: *//p' <<<"$text" | date -f - +%s) |
+    sort -n | head -1 | while read -r until from; do
+      say certificates.hold $((until - $(date +%s)))
+      say certificates.life $((until - from))
+    done
+  awk '/^ *Subject:/ {server = /CN ?= ?kube-apiserver$/} server && /(DNS|IP Address):/ {print}' <<<"$text" |
+    { grep -oE '(DNS|IP Address):[^, ]+' || true; } | while IFS= read -r name; do say apiserver.name "${name#*:}"; done
+fi

@@ -1,0 +1,126 @@
+package dev.kubeone.steps.runtime;
+
+import dev.kubeone.catalog.os.PackageManager;
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.secrets.RegistryCredentials;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.InputFamily;
+import dev.kubeone.steps.step.ManagedFiles;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** containerd and its configuration, the registries' included. */
+public final class InstallContainerd implements HostStep<InstallContainerd.Inputs>, ScriptStep {
+    /**
+     * What it must know.
+     *
+     * @param registries their names
+     * @param registry what each is configured with, in the order of their names
+     * @param registryAuth references to their credentials
+     */
+    public record Inputs(
+            String family,
+            String containerdVersion,
+            String containerdConfig,
+            List<String> registries,
+            InputFamily registry,
+            InputFamily registryAuth) {}
+
+    @Override
+    public String title() {
+        return "install and configure containerd";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var version = version(view, host);
+        var config = new ContainerdConfig(view.manifest(), version);
+        var differences = differences(host, version, config);
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .inputs(new Inputs(
+                                host.family().name(),
+                                version,
+                                leftAlone(host) ? "" : config.configToml(),
+                                List.copyOf(config.registries().keySet()),
+                                InputFamily.numbered(
+                                        List.copyOf(config.registries().values())),
+                                new InputFamily(RegistryCredentials.references(config.credentials()))))
+                        .mayInterrupt(host.facts().cluster().kubeletConf())
+                        .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass(), variant);
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(
+                script(inputs.family()),
+                inputs,
+                () -> RegistryCredentials.headers(inputs.registryAuth().values(), context.secrets()));
+    }
+
+    private static String version(ClusterView view, HostView host) {
+        if (host.family().packages().isEmpty()) {
+            return host.facts().software().containerd();
+        }
+        var version = view.manifest().packageSources().containerd().version();
+        return version.isEmpty() ? KubernetesReleases.bundled().programs().containerd() : version;
+    }
+
+    private static List<Difference> differences(HostView host, String version, ContainerdConfig config) {
+        var software = host.facts().software();
+        if (software.containerd().isEmpty()) {
+            return List.of(Difference.because("containerd is not installed"));
+        }
+        var found = new ArrayList<Difference>();
+        if (!software.containerd().startsWith(version)) {
+            found.add(Difference.of("containerd", software.containerd(), version));
+        }
+        if (!software.activeUnits().contains("containerd")) {
+            found.add(Difference.because("containerd does not run"));
+        }
+        if (!software.enabledUnits().contains("containerd")) {
+            found.add(Difference.because("containerd does not start with the host"));
+        }
+        if (mustBeHeld(host) && !software.held().contains("containerd.io")) {
+            found.add(Difference.because("containerd.io is not held at its version"));
+        }
+        if (!leftAlone(host)) {
+            ManagedFiles.differing(host, ContainerdConfig.PATH, config.configToml())
+                    .ifPresent(found::add);
+        }
+        config.registries()
+                .forEach((registry, content) -> ManagedFiles.differing(host, registryFile(registry), content)
+                        .ifPresent(found::add));
+        return found;
+    }
+
+    /** On a node, a file with runtimes of somebody else's: pods use them. */
+    private static boolean leftAlone(HostView host) {
+        return host.member() && !RuntimeCheck.RUNTIME.of(host).customSettings().isEmpty();
+    }
+
+    private static boolean mustBeHeld(HostView host) {
+        return host.family().packages().filter(PackageManager::holdsContainerd).isPresent();
+    }
+
+    /** Where a registry's configuration lies on the host. */
+    public static String registryFile(String registry) {
+        return "/etc/containerd/certs.d/" + registry + "/hosts.toml";
+    }
+}

@@ -1,0 +1,5 @@
+/** containerd. */
+@NullMarked
+package dev.kubeone.steps.runtime;
+
+import org.jspecify.annotations.NullMarked;

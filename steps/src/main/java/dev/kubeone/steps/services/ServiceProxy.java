@@ -1,0 +1,21 @@
+package dev.kubeone.steps.services;
+
+import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.step.ClusterStep;
+import java.util.List;
+
+/** kube-proxy. */
+public final class ServiceProxy extends Feature {
+    public ServiceProxy() {
+        super(
+                ConfigureKubeProxy.NAME,
+                DriftKind.addons,
+                "services that are reached in the mode that the manifest names");
+    }
+
+    @Override
+    public List<ClusterStep<?>> onCluster() {
+        return List.of(new ConfigureKubeProxy());
+    }
+}

@@ -1,0 +1,104 @@
+package dev.kubeone.steps.services;
+
+import dev.kubeone.model.manifest.ClusterSubnet;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.steps.check.HostCheck;
+import dev.kubeone.steps.check.Scope;
+import dev.kubeone.steps.plan.BareHostGuard;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.scripts.Script;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Whether a node reaches Services. */
+public final class ServicesCheck extends HostCheck<ServicesCheck.Facts> {
+    public static final ServicesCheck SERVICES = new ServicesCheck();
+
+    /**
+     * The three failures are those of the API's Service, by cause.
+     *
+     * @param unrouted Service subnets without a route, on a host that is not a node
+     * @param rulesMissing kube-proxy runs, but its rules lack the Service
+     * @param refusedToPods the host reaches it, but the pod network does not
+     * @param noProxy neither kube-proxy nor a replacement runs
+     * @param dnsPacketsLost the address of CoreDNS's metrics, if responses from some of its pods time out
+     */
+    public record Facts(
+            List<String> unrouted,
+            Optional<FailedProbe> rulesMissing,
+            Optional<FailedProbe> refusedToPods,
+            Optional<FailedProbe> noProxy,
+            Optional<String> dnsPacketsLost) {}
+
+    public record FailedProbe(String url, String reason) {}
+
+    private ServicesCheck() {
+        super("services", "Services", Facts.class, 45);
+        guard(Scope.JOIN, new BareHostGuard("ServicesRouted", this::unrouted));
+    }
+
+    @Override
+    public Script collector() {
+        return super.collector().with("check/curl.sh", "network/pod-range.sh", "services/service-probe.sh");
+    }
+
+    @Override
+    public Map<String, String> environment(KubeOneCluster manifest, HostConfig host) {
+        return Map.of(
+                "SERVICES",
+                ClusterSubnet.of(manifest.clusterNetwork()).stream()
+                        .filter(ClusterSubnet::ofServices)
+                        .map(ClusterSubnet::text)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    /** The kernel selects a route before kube-proxy's rules rewrite the destination. */
+    private Stream<Problem> unrouted(ClusterView view, HostView host) {
+        return of(host).unrouted().stream()
+                .filter(subnet -> !view.manifest().clusterNetwork().kubeProxy().skipInstallation())
+                .map(
+                        subnet -> new Problem(
+                                "the host has no default route, and pods on it would not reach Services, the API among them",
+                                "give the host a default route over the interface of its address; one that leads to nobody will do"));
+    }
+
+    @Override
+    public void findings(ClusterView view, HostView host, BiConsumer<String, Problem> report) {
+        if (!host.ready()) {
+            return;
+        }
+        var facts = of(host);
+        facts.refusedToPods()
+                .ifPresent(
+                        probe -> report.accept(
+                                "services",
+                                new Problem(
+                                        "its pods do not reach the API at " + probe.url() + ", the host itself does: "
+                                                + probe.reason(),
+                                        "let the pod network connect to TCP 6443 of the control planes: a firewall there refuses it (iptables -S INPUT, nft list ruleset)")));
+        facts.noProxy()
+                .ifPresent(
+                        probe -> report.accept(
+                                "services",
+                                new Problem(
+                                        "Services are not reached: " + probe.url() + ": " + probe.reason(),
+                                        "kube-proxy does not run there: kubectl -n kube-system get pods -l k8s-app=kube-proxy -o wide; where the pod network does its work, see the log of its pod on that node")));
+        // A changed address explains the loss and has its own finding.
+        facts.dnsPacketsLost()
+                .filter(address -> host.previousAddresses().isEmpty())
+                .ifPresent(
+                        address -> report.accept(
+                                "packets",
+                                new Problem(
+                                        "answers of CoreDNS at " + address
+                                                + " do not arrive, or only from some of its pods",
+                                        "see that the hosts' network lets through the pod network's packets, UDP 8472 with flannel and Cilium, and those of full size: ping -M do -s 1472 HOST")));
+    }
+}

@@ -1,0 +1,42 @@
+package dev.kubeone.steps.step;
+
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.steps.plan.HostView;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** Compares files on a host with what they should hold. */
+public final class ManagedFiles {
+    private ManagedFiles() {}
+
+    /** How the file is not right, or empty if it is. Empty content means that there should be no file. */
+    public static Optional<Difference> differing(HostView host, String path, String content) {
+        var seen = host.facts().files().get(path);
+        if (content.isEmpty()) {
+            return seen == null ? Optional.empty() : Optional.of(Difference.unwanted(path));
+        }
+        return withDigest(host, path, digest(content));
+    }
+
+    /** How the file is not the one with this SHA-256, or empty if it is. */
+    public static Optional<Difference> withDigest(HostView host, String path, String digest) {
+        var seen = host.facts().files().get(path);
+        if (seen == null) {
+            return Optional.of(Difference.missing(path));
+        }
+        return seen.equals(digest) ? Optional.empty() : Optional.of(Difference.content(path, seen, digest));
+    }
+
+    /** SHA-256 in hex, as observers report it. */
+    public static String digest(String content) {
+        try {
+            var digest = MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package dev.kubeone.steps.versions;
+
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.HostView;
+import java.util.List;
+
+/** A cluster is reconciled at its version; moving it to another is an upgrade. */
+public final class ControlPlaneAtVersion implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return view.controlPlanes().stream()
+                .filter(host -> host.facts().reachable() && host.member())
+                .filter(host -> !atVersion(host, view.version()))
+                .map(host -> blocker(
+                        host.name(),
+                        "the control plane is Kubernetes "
+                                + host.facts().components().version("kube-apiserver") + ", the manifest wants "
+                                + view.version(),
+                        SameVersion.cure(host.facts().components().version("kube-apiserver"), view.version())))
+                .toList();
+    }
+
+    /** A manifest on a host that somebody edited is drift, not another version. */
+    private static boolean atVersion(HostView host, String version) {
+        return host.facts().components().allAt(version)
+                || host.facts().record().version().equals(version);
+    }
+}

@@ -1,0 +1,23 @@
+package dev.kubeone.steps.versions;
+
+import dev.kubeone.catalog.releases.KubernetesVersion;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+
+/** Nothing that runs is newer than what is wanted: Kubernetes cannot go back. */
+public final class NoDowngrade implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        var target = KubernetesVersion.parse(view.version()).orElseThrow();
+        return Component.of(view).stream()
+                .filter(component -> component.version().compareTo(target) > 0)
+                .map(component -> blocker(
+                        component.where(),
+                        component.name() + " is " + component.version() + " already, the manifest wants " + target,
+                        "Kubernetes cannot be downgraded: set versions.kubernetes to " + component.version()
+                                + " or newer"))
+                .toList();
+    }
+}

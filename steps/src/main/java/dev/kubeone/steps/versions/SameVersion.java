@@ -1,0 +1,49 @@
+package dev.kubeone.steps.versions;
+
+import dev.kubeone.catalog.releases.KubernetesVersion;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.HostView;
+import java.util.List;
+
+/** An install finishes a cluster at its version; it does not move it to another. */
+public final class SameVersion implements Guard {
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return view.hosts().stream()
+                .filter(host -> host.facts().reachable() && host.member())
+                .filter(host -> !version(host).equals(view.version())
+                        // A kubelet that was replaced by hand on a node of this version is drift, and fixed.
+                        && !host.facts().record().version().equals(view.version()))
+                .map(host -> blocker(host, view.version()))
+                .toList();
+    }
+
+    private Blocker blocker(HostView host, String wanted) {
+        var version = version(host);
+        return version.isEmpty()
+                ? blocker(
+                        host.name(),
+                        "the host belongs to a cluster and its kubelet is missing, so its version is unknown",
+                        "install the kubelet at the version of the cluster, or reset the host: kubeadm reset")
+                : blocker(
+                        host.name(),
+                        "the node runs Kubernetes " + version + ", the manifest wants " + wanted,
+                        cure(version, wanted));
+    }
+
+    /** As the host says, or else its Node object; "" if neither does. */
+    private static String version(HostView host) {
+        var installed = host.facts().software().kubelet();
+        return installed.isEmpty() && host.node() != null ? host.node().kubeletVersion() : installed;
+    }
+
+    static String cure(String runs, String wanted) {
+        var newer = KubernetesVersion.parse(runs)
+                .flatMap(is -> KubernetesVersion.parse(wanted).filter(should -> is.compareTo(should) > 0));
+        return newer.isPresent()
+                ? "set versions.kubernetes to " + runs + ": Kubernetes has no downgrade"
+                : "upgrade with start-upgrade, or set versions.kubernetes to the version that runs";
+    }
+}

@@ -1,0 +1,93 @@
+package dev.kubeone.steps.workloads;
+
+import dev.kubeone.model.manifest.UpgradeGates;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.steps.kubernetes.ServiceUrl;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A URL of the manifest answers as it should, several times in a row. */
+public final class CheckHttp implements ClusterStep<CheckHttp.Inputs> {
+    /**
+     * What it must know.
+     *
+     * @param expect the status of a good answer
+     * @param domain what names of the cluster's services end in
+     * @param passes how many good answers in a row
+     */
+    public record Inputs(
+            String name, String url, int expect, String domain, int passes, long intervalSeconds, long limitSeconds) {}
+
+    @Override
+    public StepKind kind() {
+        return StepKind.GATE;
+    }
+
+    @Override
+    public String title() {
+        return "check over HTTP";
+    }
+
+    /** Not by what is seen: only behind a batch, or before the first. */
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view) {
+        return Optional.empty();
+    }
+
+    /** @param at where in the plan, one word: "batch" */
+    public Stream<PlannedStep> planned(ClusterView view, String at) {
+        var gates = view.manifest().upgrade().gates();
+        return gates.http().stream().flatMap(check -> planned(view, gates, check, at).stream());
+    }
+
+    private Optional<PlannedStep> planned(ClusterView view, UpgradeGates gates, UpgradeGates.Http check, String at) {
+        return Need.of(this, "the manifest asks for it")
+                .title("check that " + check.name() + " answers")
+                .inputs(new Inputs(
+                        check.name(),
+                        check.url(),
+                        check.expectStatus(),
+                        view.manifest().clusterNetwork().serviceDomainName(),
+                        gates.passes(),
+                        gates.intervalSeconds(),
+                        gates.timeoutSeconds()))
+                .policy(gates.timeoutSeconds() + 60, 1, true)
+                .after(check.name() + "/" + at)
+                .planned();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var rest = Duration.ofSeconds(inputs.intervalSeconds());
+        var row =
+                new ConsecutivePasses(inputs.passes(), rest, context.progress().time());
+        new Gate(inputs.name(), inputs.limitSeconds())
+                .await(
+                        context,
+                        "see why " + inputs.url() + " does not",
+                        () -> row.look(() -> obstacle(context, inputs)));
+        return new StepResult(
+                false, inputs.url() + " answered " + inputs.expect() + ", " + inputs.passes() + " times in a row", 0);
+    }
+
+    private static Optional<String> obstacle(StepContext context, Inputs inputs) {
+        var url = URI.create(inputs.url());
+        try {
+            var status = context.web().status(url, ServiceUrl.of(url, inputs.domain()), context::api);
+            return status == inputs.expect()
+                    ? Optional.empty()
+                    : Optional.of(url + " answers " + status + ", not " + inputs.expect());
+        } catch (IOException e) {
+            return Optional.of(url + " does not answer (" + e.getMessage() + ")");
+        }
+    }
+}

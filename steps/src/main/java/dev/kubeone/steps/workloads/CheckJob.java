@@ -1,0 +1,105 @@
+package dev.kubeone.steps.workloads;
+
+import dev.kubeone.model.manifest.UpgradeGates;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.kubernetes.pods.JobRun;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/** A Kubernetes Job of the manifest succeeds. One that has failed is recreated when a person says retry. */
+public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
+    /** Kubernetes allows 63 for names that become labels; a number comes behind. */
+    private static final int NAME_LENGTH = 55;
+
+    /**
+     * What it must know.
+     *
+     * @param cronJob whose Job is made
+     */
+    public record Inputs(String name, String namespace, String cronJob, long limitSeconds) {}
+
+    @Override
+    public StepKind kind() {
+        return StepKind.GATE;
+    }
+
+    @Override
+    public String title() {
+        return "run a Job";
+    }
+
+    /** Not by what is seen: only behind a batch, or before the first. */
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view) {
+        return Optional.empty();
+    }
+
+    /** @param at where in the plan, one word: "batch" */
+    public Stream<PlannedStep> planned(ClusterView view, String at) {
+        var gates = view.manifest().upgrade().gates();
+        return gates.jobs().stream().flatMap(job -> planned(gates, job, at).stream());
+    }
+
+    private Optional<PlannedStep> planned(UpgradeGates gates, UpgradeGates.Job job, String at) {
+        return Need.of(this, "the manifest asks for it")
+                .title("run Job " + job.name())
+                .inputs(new Inputs(job.name(), job.namespace(), job.fromCronJob(), gates.timeoutSeconds()))
+                .policy(gates.timeoutSeconds() + 60, 1, true)
+                .after(job.name() + "/" + at)
+                .planned();
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        var gate = new Gate(inputs.name(), inputs.limitSeconds());
+        // Known as soon as the API has answered once; until then there is nothing to look at.
+        var started = new AtomicReference<String>();
+        gate.await(context, "look at it: kubectl -n " + inputs.namespace() + " get jobs,pods", () -> {
+            try (var api = context.api()) {
+                var name = started.get();
+                if (name == null) {
+                    name = start(context, inputs, api);
+                    started.set(name);
+                }
+                return obstacle(gate, inputs, api.jobs().find(inputs.namespace(), name));
+            }
+        });
+        return new StepResult(true, "Job " + inputs.namespace() + "/" + started.get() + " succeeded", 0);
+    }
+
+    private static String start(StepContext context, Inputs inputs, ClusterApi api) {
+        return api.jobs()
+                .start(inputs.namespace(), inputs.cronJob(), name(context, inputs))
+                .name();
+    }
+
+    private static Optional<String> obstacle(Gate gate, Inputs inputs, JobRun job) {
+        var place = "Job " + inputs.namespace() + "/" + job.name();
+        return switch (job.state()) {
+            case SUCCEEDED -> Optional.empty();
+            case RUNNING -> Optional.of(place + " has not ended, " + job.says());
+            case FAILED ->
+                throw gate.shut(
+                        place + " has failed (" + job.says() + ")",
+                        "kubectl -n " + inputs.namespace() + " logs job/" + job.name());
+        };
+    }
+
+    /** The same for every attempt of this step in this run: a worker that comes back finds its Job again. */
+    private static String name(StepContext context, Inputs inputs) {
+        var place = context.input().step().id().replaceFirst("^[^/]+/CheckJob/?", "");
+        var whole = context.input().runId() + "-" + (place.isEmpty() ? inputs.name() : place);
+        var name = "gate-" + whole.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]", "-");
+        var hash = "-" + Integer.toHexString(whole.hashCode());
+        return name.length() <= NAME_LENGTH ? name : name.substring(0, NAME_LENGTH - hash.length()) + hash;
+    }
+}

@@ -1,0 +1,131 @@
+package dev.kubeone.steps.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.manifest.Features.AdmissionFile;
+import dev.kubeone.model.manifest.Features.EventRateLimit;
+import dev.kubeone.model.manifest.FeaturesBuilder;
+import dev.kubeone.model.manifest.beside.NamedFile;
+import dev.kubeone.model.messages.NamedFiles;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.steps.Example;
+import dev.kubeone.steps.UpgradeExample;
+import dev.kubeone.steps.apiserver.Featured;
+import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.ClusterStep;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What a feature says of itself is all that observers, drift and lists ask. */
+class FeaturesTest {
+    private static final Path TABLE = Path.of("../docs/features.md");
+    private static final OsCatalog CATALOG = OsCatalog.shipped();
+
+    @Test
+    void everyFileThatAStepComparesIsLookedAt() {
+        var compared = new TreeSet<String>();
+        for (var view : pictures()) {
+            for (var feature : Features.ALL) {
+                var looked = feature.files(view.manifest(), CATALOG).toList();
+                var files = files(feature, view);
+                assertThat(looked).as(feature.name()).containsAll(files);
+                compared.addAll(files);
+            }
+        }
+        // The test sees something: bare hosts, nodes without our files, and every feature of the API server.
+        assertThat(compared)
+                .contains(
+                        "/etc/containerd/config.toml",
+                        "/etc/apt/sources.list.d/kubeone-kubernetes.list",
+                        "/etc/yum.repos.d/kubeone-kubernetes.repo",
+                        "/etc/kubernetes/kubeone/admission/config.yaml",
+                        "/etc/sysctl.d/zzz-kubeone.conf");
+    }
+
+    /** A step that two features had would drift twice. */
+    @Test
+    void everyStepBelongsToOneFeature() {
+        // A component's step has its own title, and the name of all components'.
+        assertThat(Features.onCluster()).extracting(ClusterStep::title).doesNotHaveDuplicates();
+        assertThat(Features.ALL.stream()
+                        .flatMap(feature -> feature.onHosts().stream())
+                        .map(placed -> placed.step().name()))
+                .doesNotHaveDuplicates();
+        assertThat(Features.ALL).extracting(Feature::name).doesNotHaveDuplicates();
+        assertThat(Features.ALL)
+                .allSatisfy(feature ->
+                        assertThat(feature.drift().fixable()).as(feature.name()).isTrue());
+    }
+
+    @Test
+    void theTableOfTheDocumentationIsThatOfTheFeatures() throws IOException {
+        var text = table();
+        if (Boolean.getBoolean("golden.update")) {
+            Files.writeString(TABLE, text);
+        }
+        assertThat(TABLE)
+                .as("write it with -Dgolden.update=true, then read what it says")
+                .hasContent(text);
+    }
+
+    private static List<ClusterView> pictures() {
+        var limit = new EventRateLimit(true, new AdmissionFile("limits.yaml"));
+        var featured = Featured.manifest();
+        return List.of(
+                Example.wanted(Example.manifest(), Example.facts(Example.manifest(), facts -> facts)),
+                Example.wanted(
+                        Example.manifest(),
+                        Example.facts(Example.manifest(), facts -> Example.with(facts, Example.ROCKY))),
+                Example.wanted(featured, Example.facts(featured, facts -> facts)),
+                UpgradeExample.at("1.34.4")
+                        .to("1.34.4")
+                        .apiServer(Map.of("enable-admission-plugins", "NodeRestriction"), "")
+                        .wants(FeaturesBuilder.builder()
+                                .eventRateLimit(limit)
+                                .staticAuditLog(featured.features().staticAuditLog())
+                                .build())
+                        .brings(NamedFiles.pack(Map.of(NamedFile.EVENT_RATE_LIMIT, "limits")))
+                        .wanted());
+    }
+
+    private static List<String> files(Feature feature, ClusterView view) {
+        return feature.onHosts().stream()
+                .flatMap(placed -> view.hosts().stream().flatMap(host -> placed.step().needed(view, host).stream()))
+                .flatMap(step -> step.differences().stream())
+                .map(Difference::path)
+                .filter(path -> path.startsWith("/"))
+                .distinct()
+                .toList();
+    }
+
+    private static String table() {
+        return """
+                # Features
+
+                What a cluster has because its manifest says so, in the order in which it is made so. Written by
+                `FeaturesTest` from [the one list](../steps/src/main/java/dev/kubeone/steps/index/Features.java); see
+                [architecture](architecture.md#one-list) for what the phases mean.
+
+                | feature | gives | steps on hosts | steps on the cluster | drifts as |
+                |---|---|---|---|---|
+                """ + Features.ALL.stream().map(FeaturesTest::row).collect(Collectors.joining("\n")) + "\n";
+    }
+
+    private static String row(Feature feature) {
+        var onHosts = feature.onHosts().stream()
+                .map(placed -> placed.step().title() + " (`" + placed.phase() + "`)")
+                .collect(Collectors.joining(", "));
+        var onCluster = feature.onCluster().stream().map(step -> step.title()).collect(Collectors.joining(", "));
+        return Stream.of("**" + feature.name() + "**", feature.gives(), onHosts, onCluster, "`" + feature.drift() + "`")
+                .collect(Collectors.joining(" | ", "| ", " |"));
+    }
+}

@@ -1,0 +1,53 @@
+package dev.kubeone.steps.kubeadm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.model.manifest.ControlPlaneComponents;
+import dev.kubeone.model.manifest.ControlPlaneComponents.Component;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.steps.Example;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Flags that enter and leave the manifest of a cluster that runs. */
+class ComponentFlagsTest {
+    private static final String SCHEDULER = "kube-scheduler";
+
+    private static KubeOneCluster with(Map<String, String> schedulerFlags) {
+        var scheduler = new Component(schedulerFlags, Map.of());
+        var components = Example.manifest().controlPlaneComponents();
+        return Example.manifest().toBuilder()
+                .controlPlaneComponents(new ControlPlaneComponents(
+                        components.controllerManager(), scheduler, components.apiServer(), components.etcd()))
+                .build();
+    }
+
+    private static Map<String, String> flags(KubeOneCluster manifest) {
+        return ComponentFlags.wanted(manifest, SCHEDULER);
+    }
+
+    @Test
+    void aFlagThatComesAndOneThatGoesAreSeen() {
+        var before = flags(with(Map.of("v", "4", "bind-address", "0.0.0.0")));
+        var manifest = with(Map.of("kube-api-qps", "90"));
+
+        assertThat(ComponentFlags.differences(SCHEDULER, before, manifest))
+                .extracting(difference -> difference.sentence())
+                .containsExactly(
+                        "kube-scheduler's flag bind-address is 0.0.0.0, not 127.0.0.1",
+                        "kube-scheduler's flag kube-api-qps is unset, not 90",
+                        "kube-scheduler's flag v is 4, not unset");
+        assertThat(ComponentFlags.differences(SCHEDULER, flags(manifest), manifest))
+                .isEmpty();
+    }
+
+    @Test
+    void whatKubeadmLeavesOutNeedsNoRestart() {
+        var seen = new HashMap<>(flags(Example.manifest()));
+        seen.remove("leader-elect");
+
+        assertThat(ComponentFlags.differences(SCHEDULER, seen, Example.manifest()))
+                .isEmpty();
+    }
+}

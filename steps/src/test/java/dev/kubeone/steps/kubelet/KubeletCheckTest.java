@@ -1,0 +1,51 @@
+package dev.kubeone.steps.kubelet;
+
+import static dev.kubeone.steps.kubelet.KubeletCheck.KUBELET;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.steps.check.ScratchHost;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class KubeletCheckTest {
+    private ScratchHost host;
+
+    @BeforeEach
+    void host(@TempDir Path root) {
+        host = new ScratchHost(root);
+    }
+
+    @Test
+    void flagsAndDropInsAreReportedWithoutTheirSecrets() {
+        host.file("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=\"--network-plugin=cni --v=2\"")
+                .file(
+                        "/etc/systemd/system/containerd.service.d/proxy.conf",
+                        "[Service]\nEnvironment=\"HTTP_PROXY=http://u:secret@p\"\n");
+
+        var facts = host.observe(KUBELET);
+
+        assertThat(facts.flags()).extracting(KubeletCheck.Flag::text).containsExactly("--network-plugin=cni", "--v=2");
+        assertThat(facts.dropIns()).extracting(KubeletCheck.DropIn::settings).containsExactly("HTTP_PROXY");
+        assertThat(host.messages()).anyMatch(text -> text.startsWith("KubeletFlags: "));
+    }
+
+    @Test
+    void stoppedAndDuplicateStaticPodsAreFound() {
+        host.node()
+                .command("systemctl", "echo ActiveState=inactive")
+                .file("/etc/kubernetes/manifests/etcd.yaml", "  name: etcd\n")
+                .file("/etc/kubernetes/manifests/etcd.yaml.bak", "  name: etcd\n")
+                .file(
+                        "/var/log/pods/kube-system_etcd-cp-1_1/etcd/0.log",
+                        "2026-01-01T00:00:00Z stderr F panic: bad page\n");
+
+        var facts = host.observe(KUBELET);
+
+        assertThat(facts.failure()).contains("");
+        assertThat(facts.stoppedPods()).containsExactly(new KubeletCheck.StoppedPod("etcd", "panic: bad page"));
+        assertThat(host.messages())
+                .anyMatch(text -> text.startsWith("StaticPodsOnce: /etc/kubernetes/manifests/etcd.yaml.bak"));
+    }
+}

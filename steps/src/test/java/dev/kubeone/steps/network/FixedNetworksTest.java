@@ -1,0 +1,64 @@
+package dev.kubeone.steps.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.model.facts.HostFacts.ClusterState;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.Example;
+import dev.kubeone.steps.endpoint.SameEndpoint;
+import dev.kubeone.steps.plan.Guard;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What a cluster is made with and keeps: its endpoint, and the networks of its pods and Services. */
+class FixedNetworksTest {
+    private static final ClusterState MEMBER = ClusterState.NONE.toBuilder()
+            .kubeletConf(true)
+            .complete(true)
+            .server("https://192.0.2.10:6443")
+            .podSubnet("10.244.0.0/16")
+            .serviceSubnet("10.96.0.0/12")
+            .build();
+
+    @Test
+    void thoseOfTheManifestAreTheClusters() {
+        assertThat(told(new SameEndpoint(), MEMBER)).isEmpty();
+        assertThat(told(new SameSubnets(), MEMBER)).isEmpty();
+        assertThat(told(new SameSubnets(), ClusterState.NONE)).isEmpty();
+    }
+
+    @Test
+    void anotherEndpointWouldCutOffWhoeverUsesTheOldOne() {
+        var old = MEMBER.toBuilder().server("https://old.example.test:6443").build();
+
+        assertThat(told(new SameEndpoint(), old))
+                .contains("cp-1: the cluster's API endpoint is https://old.example.test:6443, the manifest wants"
+                        + " https://192.0.2.10:6443, and the endpoint of a running cluster cannot be changed → set"
+                        + " apiEndpoint back; a further name goes to apiEndpoint.alternativeNames");
+    }
+
+    @Test
+    void aControlPlaneMayAskItself() {
+        var own = MEMBER.toBuilder().server("https://127.0.0.1:6443").build();
+
+        assertThat(told(new SameEndpoint(), own)).singleElement().asString().startsWith("w-1: ");
+    }
+
+    @Test
+    void anotherPodNetworkWouldNotContainTheNodesOwn() {
+        var old = MEMBER.toBuilder().podSubnet("10.50.0.0/16").build();
+
+        assertThat(told(new SameSubnets(), old))
+                .first()
+                .asString()
+                .startsWith("cp-1: the cluster's podSubnet is 10.50.0.0/16, the manifest wants 10.244.0.0/16");
+    }
+
+    private static List<String> told(Guard guard, ClusterState state) {
+        var manifest = Example.manifest();
+        var facts = Example.facts(manifest, host -> Example.with(host, state));
+        return guard.blockers(Example.wanted(manifest, facts)).stream()
+                .map(Blocker::sentence)
+                .toList();
+    }
+}

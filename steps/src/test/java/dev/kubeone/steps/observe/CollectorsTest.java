@@ -1,0 +1,71 @@
+package dev.kubeone.steps.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.model.facts.CheckFact;
+import dev.kubeone.steps.check.ScratchHost;
+import dev.kubeone.steps.scripts.Script;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A collector that fails or hangs loses only its own facts. */
+class CollectorsTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void eachCollectorHasItsOwnResult() {
+        var facts = collect(
+                collector("a", 1, "fact first 1; sleep 600; fact second 2"),
+                collector("b", 60, "printf 'no such file' >&2; false; fact never"),
+                collector("c", 60, "printf noise >&2; fact pair $'x\\ty\\nz' ''"));
+
+        assertThat(facts)
+                .containsExactly(
+                        CheckFact.of("a.first", "1"),
+                        CheckFact.of("a.incomplete", "a", "timed out after 1 s"),
+                        CheckFact.of("b.incomplete", "b", "the script exited with code 1: no such file"),
+                        CheckFact.of("c.pair", "x y z", ""));
+    }
+
+    /** The child leaves the process group and keeps the pipe open, as a process that hangs in the kernel does. */
+    @Test
+    void aChildThatSurvivesTheKillIsNotAwaited() throws Exception {
+        var pid = directory.resolve("pid");
+        var facts = collect(collector("a", 1, "setsid bash -c 'echo $$ >" + pid + "; exec sleep 600'"));
+
+        var child = ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()));
+        assertThat(child.map(ProcessHandle::destroyForcibly)).contains(true);
+        assertThat(facts).containsExactly(CheckFact.of("a.incomplete", "a", "timed out after 1 s"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 2, true", "unknown etcd slow, 2, true", "true, 1, false"})
+    void anInconclusiveCollectorRunsOnceMore(String first, int runs, boolean second) throws Exception {
+        var count = directory.resolve("count");
+        var facts = collect(collector(
+                "a",
+                60,
+                "echo >>" + count + "; if (($(wc -l <" + count + ") == 1)); then " + first + "; else fact second; fi"));
+
+        assertThat(Files.readAllLines(count)).hasSize(runs);
+        assertThat(facts).isEqualTo(second ? List.of(CheckFact.of("a.second")) : List.of());
+    }
+
+    private static String collector(String name, int limit, String script) {
+        return "collect %s %s %d %s\"$(cat <<'END'\n%s\nEND\n)\""
+                .formatted(name, name, limit, Script.file("check/functions.sh").quoted(), script);
+    }
+
+    private List<CheckFact> collect(String... collectors) {
+        return new ScratchHost(directory)
+                .run(HostObserver.script(Stream.of(collectors)))
+                .checks();
+    }
+}

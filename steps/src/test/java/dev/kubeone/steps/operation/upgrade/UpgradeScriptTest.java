@@ -1,0 +1,75 @@
+package dev.kubeone.steps.operation.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.steps.scripts.ScriptFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the script that calls {@code kubeadm upgrade} makes of its answers. */
+class UpgradeScriptTest {
+    private static final String LATE =
+            "	[ERROR CreateJob]: Job \"upgrade-health-check-1\" in the namespace \"kube-system\" did not complete in 15s: no"
+                    + " condition of type Complete";
+
+    private static final String OTHER = "	[ERROR ControlPlaneNodesReady]: there are NotReady control-planes";
+
+    @TempDir
+    private Path folder;
+
+    /** @param answers what kubeadm says each time, the last one again and again; "" is success */
+    private String upgrade(String setting, String... answers) throws IOException {
+        for (var n = 0; n < answers.length; n++) {
+            Files.writeString(folder.resolve("answer-" + (n + 1)), answers[n]);
+        }
+        var script = ScriptFiles.text("scripts/prelude.sh")
+                + ScriptFiles.text("operation/upgrade/upgrade.sh")
+                + """
+
+                kubeadm() {
+                  echo "$*" >>calls
+                  local answer=answer-$(wc -l <calls)
+                  if [[ ! -e $answer ]]; then answer=$(ls answer-* | tail -1); fi
+                  cat "$answer"
+                  [[ ! -s $answer ]]
+                }
+                spared_checks() { echo Spared; }
+                SETTING
+                upgrade apply v1.34.4 --yes
+                echo upgraded
+                """.replace("SETTING", setting);
+        var bash = new ProcessBuilder("bash", "-c", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        return new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aBusyClusterIsAskedAgain() throws IOException {
+        assertThat(upgrade("", LATE, LATE, "")).endsWith("upgraded\n").doesNotContain("kubeone: failed");
+        assertThat(folder.resolve("calls"))
+                .hasContent("upgrade apply v1.34.4 --yes --ignore-preflight-errors=Spared\n".repeat(3));
+    }
+
+    @Test
+    void aClusterThatRunsNoJobsIsNotAskedForEver() throws IOException {
+        assertThat(upgrade("job_patience=0", LATE))
+                .doesNotContain("upgraded\n")
+                .contains("kubeone: failed the cluster runs no Job in time")
+                .contains("kubeone: next see what keeps pods from starting");
+    }
+
+    @Test
+    void otherChecksThatFailAreNamedAtOnce() throws IOException {
+        assertThat(upgrade("", OTHER + "\n" + LATE + "\nerror: preflight checks failed"))
+                .contains(
+                        "kubeone: failed kubeadm upgrade ended with: error: ControlPlaneNodesReady: there are NotReady"
+                                + " control-planes; CreateJob: Job");
+        assertThat(folder.resolve("calls")).hasContent("upgrade apply v1.34.4 --yes --ignore-preflight-errors=Spared");
+    }
+}

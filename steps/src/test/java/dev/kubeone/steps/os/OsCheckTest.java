@@ -1,0 +1,48 @@
+package dev.kubeone.steps.os;
+
+import static dev.kubeone.steps.os.OsCheck.OS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.steps.check.ScratchHost;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OsCheckTest {
+    private ScratchHost host;
+
+    @BeforeEach
+    void host(@TempDir Path root) {
+        host = new ScratchHost(root);
+    }
+
+    @Test
+    void swapSettingsAndSelinuxAreFound() {
+        host.command("getenforce", "echo Enforcing")
+                .command("modprobe", "true")
+                .file("/proc/swaps", "Filename Type\n/dev/zram0 partition\n")
+                .file("/etc/systemd/system/multi-user.target.wants/zramswap.service", "")
+                .file("/etc/sysctl.d/cis.conf", "net.ipv4.ip_forward = 0\n");
+
+        var facts = host.observe(OS);
+
+        assertThat(facts.swap()).containsExactly(new OsCheck.Swap("/dev/zram0", "zramswap.service"));
+        assertThat(facts.sysctls())
+                .containsExactly(new OsCheck.Sysctl("/etc/sysctl.d/cis.conf", "net.ipv4.ip_forward=0"));
+        assertThat(facts.selinuxEnforcing()).isTrue();
+        assertThat(facts.missingModules()).isEmpty();
+    }
+
+    @Test
+    void aMissingModuleAndTheJobOfAnotherRunBlock() {
+        host.file("/run/systemd/transient/kubeone-1.service", "")
+                .file("/var/lib/kubeone/jobs/1/name", "PrepareOs")
+                .file("/var/lib/kubeone/jobs/1/started", "60000");
+
+        assertThat(host.observe(OS).otherJobs()).containsExactly(new OsCheck.Job("PrepareOs", "00:01:00Z"));
+        assertThat(host.messages())
+                .anyMatch(text -> text.startsWith("NoOtherRun: "))
+                .anyMatch(text -> text.startsWith("KernelModules: "));
+    }
+}

@@ -1,0 +1,128 @@
+package dev.kubeone.steps.pki;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.model.facts.ApiFacts;
+import dev.kubeone.model.facts.CheckFact;
+import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.UpgradeExample;
+import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.operation.reconcile.ReconcileOperation;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Certificates of a cluster that runs, as a reconcile sees them. */
+class CertificatesTest {
+    private static final int DAY = 86_400;
+
+    private static UpgradeExample cluster() {
+        return UpgradeExample.at("1.34.4").to("1.34.4");
+    }
+
+    private static List<PlannedStep> renewals(UpgradeExample cluster) {
+        return steps(cluster).stream()
+                .filter(step -> step.name().equals("RenewCertificates"))
+                .toList();
+    }
+
+    private static List<PlannedStep> steps(UpgradeExample cluster) {
+        return new ReconcileOperation()
+                .sequence().outline(cluster.wanted().fixingAll()).stages().stream()
+                        .flatMap(stage -> stage.lanes().stream())
+                        .flatMap(lane -> lane.steps().stream())
+                        .toList();
+    }
+
+    @Test
+    void theyAreRenewedAMonthBeforeTheyEndOnEveryControlPlane() {
+        assertThat(renewals(cluster().certificatesHold(31 * DAY))).isEmpty();
+
+        var steps = renewals(cluster().certificatesHold(29 * DAY));
+
+        assertThat(steps).extracting(PlannedStep::host).containsExactly("cp-1", "cp-2", "cp-3");
+        assertThat(steps.get(0).reason()).contains("certificates end in 29 days");
+    }
+
+    /** Members of etcd that do not trust each other have no quorum: a gate behind the first would wait for ever. */
+    @Test
+    void thoseThatHaveExpiredAreRenewedOnAllControlPlanesBeforeTheFirstGate() {
+        assertThat(steps(cluster().certificatesHold(-5)))
+                .extracting(step -> step.name() + " " + step.host())
+                .startsWith(
+                        "RenewExpiredCertificates cp-1",
+                        "RenewExpiredCertificates cp-2",
+                        "RenewExpiredCertificates cp-3",
+                        "CheckControlPlane cp-3")
+                .noneMatch(step -> step.startsWith("RenewCertificates"));
+    }
+
+    /** Nobody who knows the cluster's authority can ask that API server: it is renewed although the API does not answer. */
+    @Test
+    void oneOfAnotherAuthorityIsRenewedWithoutTheApi() {
+        var seen = cluster().wanted();
+        var other = CheckFact.of("pki.untrusted", "/etc/kubernetes/pki/apiserver.crt");
+        var hosts = seen.facts().hosts().stream()
+                .map(host -> host.host().equals("cp-2")
+                        ? host.toBuilder().checks(List.of(other)).build()
+                        : host)
+                .toList();
+        var silent = ApiFacts.NONE.toBuilder()
+                .problem("the API server's certificate is not of the cluster's authority → renew it")
+                .build();
+        var view = seen.seeing(new ClusterFacts(hosts, silent));
+
+        var plan = Planner.plan(RunKind.APPLY, view.fixingAll());
+
+        assertThat(plan.blockers()).isEmpty();
+        var steps = plan.steps().toList();
+        assertThat(steps)
+                .extracting(PlannedStep::id)
+                .startsWith("cp-2/RenewExpiredCertificates", "cp-2/CheckControlPlane/RenewExpiredCertificates");
+        assertThat(steps.get(0).reason())
+                .isEqualTo("/etc/kubernetes/pki/apiserver.crt is not of the cluster's authority");
+        assertThat(new CertificatesHold().blockers(view))
+                .singleElement()
+                .satisfies(blocker -> assertThat(blocker.sentence())
+                        .startsWith(
+                                "cp-2: /etc/kubernetes/pki/apiserver.crt is not of the cluster's authority → renew"));
+    }
+
+    /** People copy admin.conf over kubelet.conf when its certificate has ended. */
+    @Test
+    void aKubeletThatIsAnAdminBecomesItsNodeAgainBeforeAnUpgrade() {
+        var seen = cluster().wanted();
+        var admin = CheckFact.of("pki.kubeletUser", "kubernetes-admin");
+        var hosts = seen.facts().hosts().stream()
+                .map(host -> host.host().equals("cp-2") || host.host().equals("w-1")
+                        ? host.toBuilder().checks(List.of(admin)).build()
+                        : host)
+                .toList();
+        var view = seen.seeing(new ClusterFacts(hosts, seen.facts().api()));
+
+        var steps = Planner.plan(RunKind.APPLY, view.fixingAll()).steps();
+
+        assertThat(steps.filter(step -> step.name().startsWith("Renew")))
+                .allSatisfy(step -> assertThat(step.reason()).contains("kubelet.conf is of kubernetes-admin"))
+                .extracting(PlannedStep::id)
+                .containsExactly("cp-2/RenewExpiredCertificates", "w-1/RenewKubeletCertificate");
+        assertThat(new CertificatesHold().blockers(view)).hasSize(2);
+    }
+
+    @Test
+    void anUpgradeThatIsToComeRenewsThemByItself() {
+        assertThat(renewals(UpgradeExample.at("1.33.13").to("1.34.4").certificatesHold(DAY)))
+                .isEmpty();
+    }
+
+    @Test
+    void aNameThatTheManifestGainedIsAdded() {
+        var endpoint = cluster().wanted().manifest().apiEndpoint().host();
+
+        assertThat(renewals(cluster().serverNames(endpoint, "demo.example.com", "localhost")))
+                .isEmpty();
+        assertThat(renewals(cluster().serverNames("localhost")).get(0).reason())
+                .contains("the API server's certificate is not good for " + endpoint);
+    }
+}

@@ -31,11 +31,6 @@ public record YamlPlace(List<Object> steps) {
         return new YamlPlace(steps.subList(0, steps.size() - 1));
     }
 
-    /** The same with another last key. */
-    YamlPlace sibling(String key) {
-        return parent().child(key);
-    }
-
     Object last() {
         return steps.get(steps.size() - 1);
     }

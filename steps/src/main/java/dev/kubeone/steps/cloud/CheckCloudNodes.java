@@ -26,8 +26,6 @@ public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs
     private static final String EXTERNAL = "cloudProvider.external";
 
     /**
-     * What it must know.
-     *
      * @param hosts display names, in the order of the nodes
      * @param controllers what initialises them: namespace, kind and name; empty where the operator brings it
      */

@@ -22,8 +22,6 @@ public final class CheckComponents implements ClusterStep<CheckComponents.Inputs
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
     /**
-     * What it must know.
-     *
      * @param hosts display names, in the order of the nodes
      * @param nodes names of all nodes
      * @param controlPlanes names of the nodes of control planes

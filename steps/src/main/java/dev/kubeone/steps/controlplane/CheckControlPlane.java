@@ -28,8 +28,6 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
     private static final List<String> LED = List.of("kube-controller-manager", "kube-scheduler");
 
     /**
-     * What it must know.
-     *
      * @param members how many etcd members there must be; without it as many as the manifest has control planes
      * @param waiting control planes of the manifest that are none yet, separated by commas: nobody asks them
      */

@@ -28,7 +28,6 @@ import java.util.stream.Stream;
 public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inputs>, ScriptStep {
     private static final String MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 
-    /** What it must know. */
     public record Inputs(
             String kubeadmConfig,
             Optional<String> kubernetesVersion,

@@ -21,8 +21,6 @@ import java.util.TreeMap;
 /** etcd, controller manager and scheduler of a running control plane, with the flags that follow from the manifest. */
 public final class ConfigureComponents implements HostStep<ConfigureComponents.Inputs>, ScriptStep {
     /**
-     * What it must know.
-     *
      * @param components those that differ, separated by spaces
      */
     public record Inputs(

@@ -21,8 +21,6 @@ public final class RestoreAddons implements HostStep<RestoreAddons.Inputs>, Scri
     public static final String NAME = "kubeadm-addons";
 
     /**
-     * What it must know.
-     *
      * @param addons names of the objects, separated by blanks
      */
     public record Inputs(String kubeadmConfig, String addons) {}

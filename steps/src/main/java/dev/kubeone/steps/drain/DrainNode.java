@@ -26,8 +26,6 @@ public final class DrainNode implements HostStep<DrainNode.Inputs> {
     private static final int PODS_MOVED = 420;
 
     /**
-     * What it must know.
-     *
      * @param othersSeconds how long other nodes may be silent and are waited for: pods must not go to one that is gone
      */
     public record Inputs(String node, DrainPolicy policy, Optional<Integer> othersSeconds) {}

@@ -16,7 +16,6 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final DrainNode DRAIN = new DrainNode();
 
-    /** What it must know. */
     public record Inputs(String node) {}
 
     @Override

@@ -18,8 +18,6 @@ import java.util.Optional;
  */
 public final class DecryptSecrets implements HostStep<DecryptSecrets.Inputs>, ScriptStep {
     /**
-     * What it must know.
-     *
      * @param last whether no other control plane is still to be switched
      */
     public record Inputs(boolean last) {}

@@ -18,8 +18,6 @@ import java.util.Optional;
  */
 public final class EncryptSecrets implements HostStep<EncryptSecrets.Inputs>, ScriptStep {
     /**
-     * What it must know.
-     *
      * @param last whether no other control plane is still to be switched
      */
     public record Inputs(Encryption.Inputs encryption, boolean last) {}

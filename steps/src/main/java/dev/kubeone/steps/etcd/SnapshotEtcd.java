@@ -34,8 +34,6 @@ public final class SnapshotEtcd implements ClusterStep<SnapshotEtcd.Inputs> {
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
     /**
-     * What it must know.
-     *
      * @param keep how many snapshots of the cluster are kept
      * @param version the API server's
      */

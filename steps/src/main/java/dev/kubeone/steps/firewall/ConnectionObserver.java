@@ -28,7 +28,6 @@ public final class ConnectionObserver {
     private static final int API_SERVER = 6443;
     private static final List<Integer> ETCD = List.of(2379, 2380);
     private static final int KUBELET = 10250;
-    private static final List<Integer> CONTROL_PLANE = List.of(API_SERVER, 2379, 2380, KUBELET);
     private static final int MOST_AT_ONCE = 50;
 
     private static final Duration LIMIT = Duration.ofSeconds(50);
@@ -97,13 +96,19 @@ public final class ConnectionObserver {
         }
     }
 
+    /** The ports of a host that other hosts connect to. */
+    static List<String> ports(boolean controlPlane) {
+        return (controlPlane ? Stream.of(API_SERVER, 2379, 2380, KUBELET) : Stream.of(KUBELET))
+                .map(String::valueOf)
+                .toList();
+    }
+
     /** A connection that did not come about. */
     private record Failed(String from, End to, int port, String how) {}
 
     /** @param unknown gets why a host cannot listen, by its name */
     private Said listen(End end, Map<String, String> unknown) {
-        var own = end.controlPlane() ? CONTROL_PLANE : List.of(KUBELET);
-        var ports = own.stream().map(String::valueOf).collect(Collectors.joining(" "));
+        var ports = String.join(" ", ports(end.controlPlane()));
         return command(end, "listen", LISTEN, Map.of("PORTS", ports)).orWhy(end, unknown);
     }
 

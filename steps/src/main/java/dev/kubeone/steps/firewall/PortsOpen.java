@@ -14,16 +14,13 @@ import java.util.stream.Collectors;
 
 /** Nothing between the cluster's hosts, and no rule of iptables on one of them, closes the ports of a node to the others. */
 public final class PortsOpen extends HostGuard {
-    private static final List<String> WORKER = List.of("10250");
-    private static final List<String> CONTROL_PLANE = List.of("6443", "2379", "2380", "10250");
-
     @Override
     protected Optional<Problem> check(ClusterView view, HostView host) {
         // On a node the rules of pods are among the others.
         if (host.member() || willBeOpened(view, host)) {
             return Optional.empty();
         }
-        var needed = host.controlPlane() ? CONTROL_PLANE : WORKER;
+        var needed = ConnectionObserver.ports(host.controlPlane());
         var refused = FIREWALL.of(host).filtered().stream()
                 .filter(port -> needed.contains(port.number()))
                 .toList();

@@ -31,8 +31,6 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     private static final int DIGITS = 40;
 
     /**
-     * What it must know.
-     *
      * @param values by their place: YAML, or what stands for a file
      * @param username reference to it, or ""
      * @param adoptable see {@link Transfers}, also for the following two

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class Guards {
     private Guards() {}
 
-    /** For a run that configures a cluster and skips the hosts that it cannot observe. */
+    /** For a run that configures a cluster. Unreachable hosts do not block it. */
     public static List<Guard> toConfigure(Guard... own) {
         return Stream.of(of(Scope.CONFIGURE), Stream.of(own))
                 .flatMap(guards -> guards)

@@ -18,7 +18,6 @@ import java.util.Set;
 
 /** The first control plane. */
 public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptStep {
-    /** What it must know. */
     public record Inputs(
             String kubeadmConfig,
             ControlPlaneFiles.Inputs files,

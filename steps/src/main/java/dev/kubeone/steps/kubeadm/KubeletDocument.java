@@ -1,6 +1,7 @@
 package dev.kubeone.steps.kubeadm;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.KubeletConfig;
 import dev.kubeone.model.network.Cidr;
 import dev.kubeone.steps.render.Yaml;
 import java.util.LinkedHashMap;
@@ -18,7 +19,6 @@ final class KubeletDocument {
     private KubeletDocument() {}
 
     static Map<String, Object> of(KubeOneCluster manifest) {
-        var kubelet = manifest.kubeletConfig();
         var document = Yaml.fields()
                 .put("apiVersion", API)
                 .put("kind", KIND)
@@ -28,8 +28,22 @@ final class KubeletDocument {
                 .put("serverTLSBootstrap", true)
                 .put(
                         "authentication",
-                        Yaml.fields().put("anonymous", Yaml.fields().put("enabled", false)))
-                .put("containerLogMaxSize", manifest.loggingConfig().containerLogMaxSize())
+                        Yaml.fields().put("anonymous", Yaml.fields().put("enabled", false)));
+        putSettings(document, manifest, manifest.kubeletConfig());
+        // Else the cache answers at the address of CoreDNS too, and pods need no other.
+        if (manifest.features().nodeLocalDNS().deploy()
+                && manifest.clusterNetwork().kubeProxy().ipvs() != null) {
+            document.put("clusterDNS", List.of(LOCAL_DNS));
+        }
+        // From 1.35 on a kubelet does not start on cgroup v1 without it. All nodes share this, also those that join
+        // later.
+        document.put("failCgroupV1", false);
+        return document.map();
+    }
+
+    /** The fields that the manifest controls. */
+    static void putSettings(Yaml.Fields document, KubeOneCluster manifest, KubeletConfig kubelet) {
+        document.put("containerLogMaxSize", manifest.loggingConfig().containerLogMaxSize())
                 .put("containerLogMaxFiles", manifest.loggingConfig().containerLogMaxFiles())
                 .put("tlsCipherSuites", manifest.tlsCipherSuites().kubelet())
                 .put("systemReserved", kubelet.systemReserved())
@@ -41,15 +55,6 @@ final class KubeletDocument {
                 .put("imageMinimumGCAge", kubelet.imageMinimumGCAge())
                 .put("imageMaximumGCAge", kubelet.imageMaximumGCAge())
                 .put("podPidsLimit", kubelet.podPidsLimit());
-        // Else the cache answers at the address of CoreDNS too, and pods need no other.
-        if (manifest.features().nodeLocalDNS().deploy()
-                && manifest.clusterNetwork().kubeProxy().ipvs() != null) {
-            document.put("clusterDNS", List.of(LOCAL_DNS));
-        }
-        // From 1.35 on a kubelet does not start on cgroup v1 without it. All nodes share this, also those that join
-        // later.
-        document.put("failCgroupV1", false);
-        return document.map();
     }
 
     /** With what kubeadm derives from the cluster's network: its domain, and the tenth address of its Services. */

@@ -19,22 +19,8 @@ public final class KubeletSettings {
 
     /** Content of the file. */
     public static String of(KubeOneCluster manifest, HostConfig host) {
-        var kubelet = host.kubelet().orElse(manifest.kubeletConfig());
-        return Yaml.documents(List.of(Yaml.fields()
-                .put("apiVersion", KubeletDocument.API)
-                .put("kind", KubeletDocument.KIND)
-                .put("containerLogMaxSize", manifest.loggingConfig().containerLogMaxSize())
-                .put("containerLogMaxFiles", manifest.loggingConfig().containerLogMaxFiles())
-                .put("tlsCipherSuites", manifest.tlsCipherSuites().kubelet())
-                .put("systemReserved", kubelet.systemReserved())
-                .put("kubeReserved", kubelet.kubeReserved())
-                .put("evictionHard", kubelet.evictionHard())
-                .put("maxPods", kubelet.maxPods())
-                .put("imageGCHighThresholdPercent", kubelet.imageGCHighThresholdPercent())
-                .put("imageGCLowThresholdPercent", kubelet.imageGCLowThresholdPercent())
-                .put("imageMinimumGCAge", kubelet.imageMinimumGCAge())
-                .put("imageMaximumGCAge", kubelet.imageMaximumGCAge())
-                .put("podPidsLimit", kubelet.podPidsLimit())
-                .map()));
+        var document = Yaml.fields().put("apiVersion", KubeletDocument.API).put("kind", KubeletDocument.KIND);
+        KubeletDocument.putSettings(document, manifest, host.kubelet().orElse(manifest.kubeletConfig()));
+        return Yaml.documents(List.of(document.map()));
     }
 }

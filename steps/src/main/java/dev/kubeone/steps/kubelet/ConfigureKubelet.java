@@ -21,8 +21,6 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
     private static final String EXTERNAL = "external";
 
     /**
-     * What it must know.
-     *
      * @param cloudProvider flag that the kubelet of a node lacks; kubeadm gives it to those that are none yet
      * @param node that is to wait for a cloud controller manager then, as those do that register with the flag
      */

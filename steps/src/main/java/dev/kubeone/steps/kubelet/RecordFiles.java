@@ -18,7 +18,6 @@ import java.util.Optional;
  * later is found and can be put back. Whatever changes them on purpose takes the record away first.
  */
 public final class RecordFiles implements HostStep<RecordFiles.Inputs>, ScriptStep {
-    /** What it must know. */
     public record Inputs(String kubernetesVersion) {}
 
     @Override

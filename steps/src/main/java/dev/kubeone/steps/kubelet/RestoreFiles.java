@@ -15,7 +15,6 @@ import java.util.Optional;
 
 /** Puts files of Kubernetes back that somebody changed; what runs from them restarts. */
 public final class RestoreFiles implements HostStep<RestoreFiles.Inputs>, ScriptStep {
-    /** What it must know. */
     public record Inputs(String kubernetesVersion, String node) {}
 
     @Override

@@ -26,8 +26,6 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
     private static final Duration CONTROLLERS_READY = Duration.ofMinutes(10);
 
     /**
-     * What it must know.
-     *
      * @param digest of the object with its references
      * @param objects its key
      */

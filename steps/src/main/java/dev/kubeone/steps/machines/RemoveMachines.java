@@ -23,8 +23,6 @@ public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> 
     private static final Duration AT_ONCE = Duration.ofMinutes(15);
 
     /**
-     * What it must know.
-     *
      * @param drains whether pods are evicted first, within their budgets
      */
     public record Inputs(String machineDeployment, boolean drains, long limitSeconds) {}

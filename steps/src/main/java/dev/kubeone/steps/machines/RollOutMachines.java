@@ -25,7 +25,6 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
     /** A hundred machines, one after another. What stands still is found much earlier. */
     private static final Duration LONGEST = Duration.ofHours(24);
 
-    /** What it must know. */
     public record Inputs(String machineDeployment) {}
 
     @Override

@@ -19,8 +19,6 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     /**
-     * What it must know.
-     *
      * @param image of the pod that tries it
      */
     public record Inputs(String node, String image, String dnsName) {}

@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, ScriptStep {
     /**
-     * What it must know.
-     *
      * @param alone whether the cluster has no other node
      * @param services their network; older histories have none
      */

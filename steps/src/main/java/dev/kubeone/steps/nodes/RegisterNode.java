@@ -12,7 +12,6 @@ import java.util.Optional;
 
 /** The Node object of a member, where somebody deleted it. A host that was renamed meanwhile cannot register. */
 public final class RegisterNode implements HostStep<RegisterNode.Inputs>, ScriptStep {
-    /** What it must know. */
     public record Inputs(String node) {}
 
     @Override

@@ -11,7 +11,6 @@ import java.util.Optional;
 
 /** Takes the Node object of a host that was reset out of the cluster that goes on without it. */
 public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
-    /** What it must know. */
     public record Inputs(String node) {}
 
     @Override

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 
 /** Labels, annotations and taints of a node, as the manifest gives them. */
 public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
-    /** What it must know. */
     public record Inputs(
             String node, Map<String, String> labels, Map<String, String> annotations, List<Taint> taints) {}
 

@@ -25,8 +25,6 @@ import java.util.stream.Stream;
 /** Swap, kernel modules, kernel settings, the journal's limit and proxies. */
 public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
     /**
-     * What it must know.
-     *
      * @param firewall, selinux as the manifest's host policy says
      * @param firewallRules see {@link FirewallRules}
      * @param podNetworks files of others that configure a pod network

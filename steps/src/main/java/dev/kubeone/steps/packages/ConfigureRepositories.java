@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 /** Package repositories of Kubernetes and containerd. */
 public final class ConfigureRepositories implements HostStep<ConfigureRepositories.Inputs>, ScriptStep {
     /**
-     * What it must know.
-     *
      * @param presentLists files of the host's own that have one of the repositories already
      */
     public record Inputs(

@@ -25,7 +25,6 @@ import java.util.Optional;
 public final class InstallKubernetes implements HostStep<InstallKubernetes.Inputs>, ScriptStep {
     private static final List<String> HELD = List.of("kubelet", "kubeadm", "kubectl", "kubernetes-cni");
 
-    /** What it must know. */
     public record Inputs(KubernetesPrograms programs) {}
 
     @Override

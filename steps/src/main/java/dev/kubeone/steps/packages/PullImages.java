@@ -15,8 +15,6 @@ import java.util.Optional;
 /** The images that a node starts with, fetched before anything waits for them. */
 public final class PullImages implements HostStep<PullImages.Inputs>, ScriptStep {
     /**
-     * What it must know.
-     *
      * @param addonImages one a line
      */
     public record Inputs(Images images, String addonImages) {}

@@ -22,7 +22,6 @@ import java.util.Optional;
 public final class RestorePackages implements HostStep<RestorePackages.Inputs>, ScriptStep {
     private static final String KUBELET = "kubelet";
 
-    /** What it must know. */
     public record Inputs(KubernetesPrograms programs, String node) {}
 
     @Override

@@ -14,7 +14,6 @@ import java.util.Optional;
 
 /** kubeadm of the new version, which alone knows what belongs to it. Nothing that runs is touched. */
 public final class UpgradeKubeadm implements HostStep<UpgradeKubeadm.Inputs>, ScriptStep {
-    /** What it must know. */
     public record Inputs(KubernetesPrograms programs) {}
 
     @Override

@@ -20,8 +20,6 @@ public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, Sc
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     /**
-     * What it must know.
-     *
      * @param endsStaticPods whether the new kubelet restarts the control plane's pods
      */
     public record Inputs(KubernetesPrograms programs, String node, boolean endsStaticPods) {}

@@ -32,8 +32,6 @@ public final class ApproveServingCertificate implements HostStep<ApproveServingC
     private static final Duration LOOK = Duration.ofSeconds(20);
 
     /**
-     * What it must know.
-     *
      * @param names and addresses that the certificate may be for
      * @param reserved which of those that a cloud controller manager gives the node it may not be for; empty where no such
      *     manager is

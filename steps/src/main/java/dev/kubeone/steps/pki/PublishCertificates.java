@@ -20,7 +20,6 @@ public final class PublishCertificates implements ClusterStep<PublishCertificate
 
     private static final String KEY = "ca-bundle.pem";
 
-    /** What it must know. */
     public record Inputs(String digest, String caBundle) {}
 
     @Override

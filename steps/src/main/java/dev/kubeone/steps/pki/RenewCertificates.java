@@ -32,7 +32,6 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
     /** Of short certificates this part of their life is left when they are renewed. */
     private static final int PART = 3;
 
-    /** What it must know. */
     public record Inputs(String kubeadmConfig, long soonSeconds, String names) {}
 
     @Override

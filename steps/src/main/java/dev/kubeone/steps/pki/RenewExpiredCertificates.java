@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  * to wait for until enough control planes have theirs.
  */
 public final class RenewExpiredCertificates implements HostStep<RenewExpiredCertificates.Inputs>, ScriptStep {
-    /** What it must know. */
     public record Inputs(String kubeadmConfig, String node) {}
 
     @Override

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
  * cut has emptied: such a host is let in with a token, as on its first day.
  */
 public final class RenewKubeletCertificate implements HostStep<RenewKubeletCertificate.Inputs>, ScriptStep {
-    /** What it must know. */
     public record Inputs(String discovery) {}
 
     @Override

@@ -14,7 +14,6 @@ import java.util.Optional;
 
 /** Certificates of authorities that every host trusts beside those of its own system. */
 public final class TrustCertificates implements HostStep<TrustCertificates.Inputs>, ScriptStep {
-    /** What it must know. */
     public record Inputs(String family, String caBundle) {}
 
     @Override

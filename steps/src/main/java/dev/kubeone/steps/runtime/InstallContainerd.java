@@ -22,8 +22,6 @@ import java.util.Optional;
 /** containerd and its configuration, the registries' included. */
 public final class InstallContainerd implements HostStep<InstallContainerd.Inputs>, ScriptStep {
     /**
-     * What it must know.
-     *
      * @param registries their names
      * @param registry what each is configured with, in the order of their names
      * @param registryAuth references to their credentials

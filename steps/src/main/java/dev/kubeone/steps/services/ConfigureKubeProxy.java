@@ -16,7 +16,6 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
     /** What its differences go by. */
     public static final String NAME = "kube-proxy";
 
-    /** What it must know. */
     public record Inputs(Map<String, Object> configuration) {}
 
     @Override

@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 /** A URL of the manifest answers as it should, several times in a row. */
 public final class CheckHttp implements ClusterStep<CheckHttp.Inputs> {
     /**
-     * What it must know.
-     *
      * @param expect the status of a good answer
      * @param domain what names of the cluster's services end in
      * @param passes how many good answers in a row

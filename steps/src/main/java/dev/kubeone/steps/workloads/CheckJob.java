@@ -21,8 +21,6 @@ public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
     private static final int NAME_LENGTH = 55;
 
     /**
-     * What it must know.
-     *
      * @param cronJob whose Job is made
      */
     public record Inputs(String name, String namespace, String cronJob, long limitSeconds) {}

@@ -27,8 +27,6 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
     private static final int NAMED = 5;
 
     /**
-     * What it must know.
-     *
      * @param except those that were not available before the run, separated by commas
      */
     public record Inputs(String except, int passes, long limitSeconds) {}

@@ -31,8 +31,6 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
     private static final Duration JOB_ENDS = Duration.ofSeconds(30);
 
     /**
-     * What it must know.
-     *
      * @param etcdMember remove or leave
      * @param apiGoesOn whether other control planes serve the cluster afterwards
      * @param binaries remove or keep

@@ -26,8 +26,6 @@ public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptSt
     private static final List<String> WORKER = List.of("kube-proxy");
 
     /**
-     * What it must know.
-     *
      * @param images one a line
      */
     public record Inputs(KubernetesPrograms programs, String kubernetesRepository, String images) {}

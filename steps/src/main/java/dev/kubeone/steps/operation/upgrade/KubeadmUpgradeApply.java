@@ -23,8 +23,6 @@ import java.util.Set;
  */
 public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.Inputs>, ScriptStep {
     /**
-     * What it must know.
-     *
      * @param controlPlanes how many
      */
     public record Inputs(

@@ -19,7 +19,6 @@ import java.util.Set;
 
 /** Every node after the first control plane: its part of the control plane if it has one, and the kubelet's configuration. */
 public final class KubeadmUpgradeNode implements HostStep<KubeadmUpgradeNode.Inputs>, ScriptStep {
-    /** What it must know. */
     public record Inputs(
             String kubernetesVersion, String role, ControlPlaneFiles.Inputs files, Encryption.Inputs encryption) {}
 

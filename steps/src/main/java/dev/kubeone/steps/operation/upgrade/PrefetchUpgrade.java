@@ -23,8 +23,6 @@ public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, 
     private static final int AT_ONCE = 1;
 
     /**
-     * What it must know.
-     *
      * @param atOnce how many images at a time
      * @param featureGates of the control plane: "A=true,B=false"; older histories have none
      */

@@ -36,8 +36,13 @@ service_rules_missing() {
     iptables | ipvs)
       rules=$(timeout 5 nsenter -t "$process" -m "$save" -t nat 2>/dev/null) || return 1
       if [[ ! $rules =~ -A\ OUTPUT\ [^$'\n']*-j\ KUBE-SERVICES ]]; then return 0; fi
-      if [[ $mode == ipvs ]]; then rules=$(ip -o address show) || return 1; fi
-      [[ $rules != *" $address/"* ]]
+      if [[ $mode == ipvs ]]; then
+        rules=$(ip -o address show) || return 1
+        [[ $rules != *" $address/"* ]]
+      else
+        # The Service's own chain names the address too, but only this rule leads to that chain.
+        [[ $rules != *"-A KUBE-SERVICES -d $address/"* ]]
+      fi
       ;;
     nftables)
       rules=$(timeout 5 nsenter -t "$process" -m nft list tables 2>/dev/null) || return 1

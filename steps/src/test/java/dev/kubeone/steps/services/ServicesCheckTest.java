@@ -29,6 +29,7 @@ class ServicesCheckTest {
                 "28 | 0.001 | true | false",
                 "28 | 0.000 | echo -A OUTPUT -j KUBE-SERVICES; echo -A KUBE-SERVICES -d 10.96.0.1/32 -j X | false",
                 "28 | 0.000 | echo -A OUTPUT -j KUBE-SERVICES; echo -A KUBE-SERVICES -d 10.96.0.10/32 -j X | true",
+                "7  | 0.000 | echo -A OUTPUT -j KUBE-SERVICES; echo -A KUBE-SVC-X -d 10.96.0.1/32 -j KUBE-MARK-MASQ | true",
                 "7  | 0.000 | echo -A KUBE-SERVICES -d 10.96.0.1/32 -j X | true"
             })
     void rulesAreMissingOnlyIfTheyWereRead(int curl, String connected, String save, boolean missing) {

@@ -13,8 +13,11 @@ import java.util.stream.Stream;
 
 /** The operation of each kind of run, and every step by its name. */
 public final class Operations {
-    private static final Map<String, Step<?>> STEPS =
-            known().collect(Collectors.toUnmodifiableMap(Step::name, Function.identity(), (one, same) -> one));
+    /** Initialised on first use, so that {@link #of} can report a missing operation. */
+    private static final class Steps {
+        static final Map<String, Step<?>> BY_NAME =
+                known().collect(Collectors.toUnmodifiableMap(Step::name, Function.identity(), (one, same) -> one));
+    }
 
     private Operations() {}
 
@@ -44,7 +47,7 @@ public final class Operations {
 
     /** @throws OperatorException of kind USAGE for a name of no step: the plan was made by another version */
     public static Step<?> step(String name) {
-        var step = STEPS.get(name);
+        var step = Steps.BY_NAME.get(name);
         if (step == null) {
             throw new OperatorException(
                     FailureKind.USAGE,

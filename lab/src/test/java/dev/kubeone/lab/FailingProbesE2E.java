@@ -102,6 +102,9 @@ class FailingProbesE2E {
                 assertThat(hung.components().apiServerNames())
                         .isNotEmpty()
                         .isEqualTo(healthy.components().apiServerNames());
+                assertThat(cluster.client("plan", "--upgrade", "-m", upgrade.toString())
+                                .output())
+                        .contains("could not check etcd", "[EtcdHealthy]");
             } finally {
                 cluster.hosts().onHost(host, "pkill -CONT -x 'etcd|kube-apiserver'");
             }

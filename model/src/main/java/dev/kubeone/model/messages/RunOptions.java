@@ -33,7 +33,7 @@ public record RunOptions(
         long reportUntilMs,
         boolean allDifferences,
         @JsonAnyGetter @JsonAnySetter Map<String, Object> own) {
-    public static final RunOptions NONE = new RunOptions(Set.of(), List.of(), false, 0, false, Map.of());
+    public static final RunOptions NONE = new RunOptions(new TreeSet<>(), List.of(), false, 0, false, new TreeMap<>());
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -42,7 +42,7 @@ public record RunOptions(
     public RunOptions {
         approveEach = approveEach == null ? List.of() : List.copyOf(approveEach);
         fix = Collections.unmodifiableSet(fix == null ? new TreeSet<>() : new TreeSet<>(fix));
-        var set = new TreeMap<String, Object>(own == null ? Map.of() : own);
+        var set = own == null ? new TreeMap<String, Object>() : new TreeMap<>(own);
         set.values().removeIf(Boolean.FALSE::equals);
         own = Collections.unmodifiableMap(set);
     }
@@ -68,7 +68,7 @@ public record RunOptions(
     /** Repairs nothing until a maintenance window opens. */
     public RunOptions reportingUntil(long opensAtMs) {
         return RunOptionsBuilder.builder(this)
-                .fix(Set.of())
+                .fix(new TreeSet<>())
                 .reportUntilMs(opensAtMs)
                 .build();
     }

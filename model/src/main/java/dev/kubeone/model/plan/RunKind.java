@@ -127,8 +127,8 @@ public enum RunKind {
     private final Confirmation confirmation;
     private final Unreachable unreachable;
 
-    @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
-    private final Set<Facts> facts;
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+    private final List<Facts> facts;
 
     RunKind(Names names, Effect effect, Role role, Confirmation confirmation, Unreachable unreachable, Facts... facts) {
         this.names = names;
@@ -136,7 +136,7 @@ public enum RunKind {
         this.role = role;
         this.confirmation = confirmation;
         this.unreachable = unreachable;
-        this.facts = Set.of(facts);
+        this.facts = List.of(facts);
     }
 
     public Names names() {

@@ -1,15 +1,15 @@
 package dev.kubeone.client;
 
 import dev.kubeone.client.command.Program;
-import dev.kubeone.client.console.Surroundings;
-import dev.kubeone.client.local.FirstServer;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.local.ServerDiscovery;
 
 /** The program {@code kubeone-client}. */
 public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
-        var around = Surroundings.ofProcess();
-        System.exit(Program.run(arguments, around, new FirstServer(around)));
+        var around = ConsoleContext.ofProcess();
+        System.exit(Program.run(arguments, around, new ServerDiscovery(around)));
     }
 }

@@ -72,7 +72,7 @@ public final class HelmClient {
     }
 
     private static void prepared(HelmRelease release, Deployment deployment) {
-        try (var folder = new ScratchFolder("kubeone-helm")) {
+        try (var folder = new TemporaryDirectory("kubeone-helm")) {
             var repositories = folder.write("repositories.yaml", "apiVersion: v1\nrepositories: []\n");
             var files = new ArrayList<Path>();
             for (var text : release.values()) {
@@ -157,7 +157,7 @@ public final class HelmClient {
         } catch (Exception e) {
             throw new IllegalStateException("Helm's library declares more than it throws", e);
         } finally {
-            EndingSignals.giveBack();
+            TerminationSignals.giveBack();
         }
     }
 }

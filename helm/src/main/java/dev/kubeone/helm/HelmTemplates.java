@@ -35,7 +35,7 @@ public final class HelmTemplates implements TemplateEngine {
     private static Map<String, String> engine(SortedMap<String, String> files, Map<String, ?> data) {
         var paths = List.copyOf(files.keySet());
         var texts = List.copyOf(files.values());
-        try (var chart = new ScratchFolder("kubeone-templates")) {
+        try (var chart = new TemporaryDirectory("kubeone-templates")) {
             chart.write("Chart.yaml", CHART);
             // JSON is YAML. The folder is the worker's alone: parameters may be secrets.
             var values = chart.write("values.json", JSON.writeValueAsString(Map.of("data", data)));
@@ -64,7 +64,7 @@ public final class HelmTemplates implements TemplateEngine {
         } catch (IllegalStateException e) {
             throw TemplateFault.of(String.valueOf(e.getMessage()), files);
         } finally {
-            EndingSignals.giveBack();
+            TerminationSignals.giveBack();
         }
     }
 

@@ -21,9 +21,9 @@ public final class NativeHelm {
             // The library would else download what it does not find on the class path.
             System.setProperty("com.marcnuri.jkube-helm.skipRemoteJar", "true");
             try {
-                EndingSignals.giveBack();
+                TerminationSignals.giveBack();
                 Helm.version().call();
-                EndingSignals.giveBack();
+                TerminationSignals.giveBack();
                 UnpackedLibrary.remove();
                 return null;
             } catch (RuntimeException | LinkageError e) {

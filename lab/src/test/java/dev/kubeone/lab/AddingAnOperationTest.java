@@ -102,7 +102,7 @@ class AddingAnOperationTest {
         }
 
         // The version that a rehearsed upgrade starts from, and the heading of an install's plan.
-        assertThat(branching).containsExactlyInAnyOrder("Beginning.java", "PlanText.java");
+        assertThat(branching).containsExactlyInAnyOrder("InitialState.java", "PlanText.java");
     }
 
     private Map<String, String> build(Page page) throws Exception {

@@ -2,7 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -47,7 +47,8 @@ class FailedUpgradeE2E {
                         .as("nothing went on on " + hosts.controlPlane(n))
                         .contains(FROM);
             }
-            var snapshots = new SnapshotFolder(cluster.folder().resolve("state").resolve("snapshots"));
+            var snapshots =
+                    new SnapshotDirectory(cluster.folder().resolve("state").resolve("snapshots"));
             var snapshot = snapshots.list("failing").get(0);
             var etcd = new ScratchEtcd(hosts);
             assertThat(etcd.restoredKeys(snapshots, "failing", snapshot)).isEqualTo(etcd.liveKeysAt(snapshot));

@@ -1,9 +1,9 @@
 package dev.kubeone.lab;
 
 import dev.kubeone.activities.kubernetes.TunnelledApis;
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
@@ -53,7 +53,7 @@ final class InProcess implements AutoCloseable {
         services = new StepServices(
                 hosts,
                 new TunnelledApis(hosts),
-                new SnapshotFolder(folder.resolve("snapshots")),
+                new SnapshotDirectory(folder.resolve("snapshots")),
                 Secrets.WITHOUT_KEY,
                 new DirectWeb(),
                 new Components(new HelmTemplates()));
@@ -72,7 +72,7 @@ final class InProcess implements AutoCloseable {
     }
 
     Plan plan(RunKind kind, KubeOneCluster manifest, RunOptions options) {
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(false, "test", ""),
                 new HostObserver(hosts, OsCatalog.shipped()),
                 services,

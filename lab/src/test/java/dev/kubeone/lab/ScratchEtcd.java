@@ -1,6 +1,6 @@
 package dev.kubeone.lab;
 
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.steps.snapshots.Snapshot;
 import java.util.Map;
 
@@ -13,7 +13,7 @@ final class ScratchEtcd {
     }
 
     /** Restores it with etcd's own tool on the first control plane into an etcd that nothing uses, and counts. */
-    long restoredKeys(SnapshotFolder snapshots, String cluster, Snapshot snapshot) {
+    long restoredKeys(SnapshotDirectory snapshots, String cluster, Snapshot snapshot) {
         var file = snapshots.place(cluster, snapshot.name());
         Program.run(Map.of(), "docker", "cp", file, hosts.controlPlane(1) + ":/var/tmp/restore.db")
                 .mustSucceed();

@@ -86,18 +86,18 @@ record ClusterRecord(
                 applied, objects, deployments, podNetworkSinceMs, nodes, tokens, probes, sets, changed);
     }
 
-    static ClusterRecord read(StateFolder folder, String cluster) {
-        return StateFolder.read(folder.cluster(cluster).resolve("cluster.json"), ClusterRecord.class)
+    static ClusterRecord read(StateDirectory folder, String cluster) {
+        return StateDirectory.read(folder.cluster(cluster).resolve("cluster.json"), ClusterRecord.class)
                 .orElse(EMPTY);
     }
 
-    static void change(StateFolder folder, String cluster, UnaryOperator<ClusterRecord> change) {
+    static void change(StateDirectory folder, String cluster, UnaryOperator<ClusterRecord> change) {
         var home = folder.cluster(cluster);
-        new FolderLock(home).locked(() -> {
+        new DirectoryLock(home).locked(() -> {
             var before = read(folder, cluster);
             var after = change.apply(before);
             if (!after.equals(before)) {
-                StateFolder.write(home.resolve("cluster.json"), after);
+                StateDirectory.write(home.resolve("cluster.json"), after);
             }
             return after;
         });

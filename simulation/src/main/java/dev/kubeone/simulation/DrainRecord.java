@@ -18,16 +18,16 @@ record DrainRecord(Map<String, Boolean> closed, Map<String, Long> gone) {
         gone = gone == null ? Map.of() : Map.copyOf(gone);
     }
 
-    static DrainRecord read(StateFolder folder, String cluster) {
-        return StateFolder.read(folder.cluster(cluster).resolve("drains.json"), DrainRecord.class)
+    static DrainRecord read(StateDirectory folder, String cluster) {
+        return StateDirectory.read(folder.cluster(cluster).resolve("drains.json"), DrainRecord.class)
                 .orElse(EMPTY);
     }
 
-    static void change(StateFolder folder, String cluster, UnaryOperator<DrainRecord> change) {
+    static void change(StateDirectory folder, String cluster, UnaryOperator<DrainRecord> change) {
         var home = folder.cluster(cluster);
-        new FolderLock(home).locked(() -> {
+        new DirectoryLock(home).locked(() -> {
             var after = change.apply(read(folder, cluster));
-            StateFolder.write(home.resolve("drains.json"), after);
+            StateDirectory.write(home.resolve("drains.json"), after);
             return after;
         });
     }

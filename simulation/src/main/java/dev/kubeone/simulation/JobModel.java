@@ -20,7 +20,7 @@ import java.util.function.Function;
  */
 record JobModel(
         Duration duration,
-        Function<Situation, Optional<String>> obstacle,
+        Function<JobPreconditions, Optional<String>> obstacle,
         Function<Map<String, String>, List<String>> output,
         BiConsumer<HostModel, LedgerEntry> effect) {
 
@@ -31,7 +31,7 @@ record JobModel(
             "PrepareOs",
             new JobModel(
                     Duration.ofMillis(1500),
-                    Situation::noObstacle,
+                    JobPreconditions::noObstacle,
                     environment -> List.of(
                             "kubeone: changed host belongs to cluster " + environment.get("CLUSTER"),
                             "kubeone: changed swap off",
@@ -40,13 +40,13 @@ record JobModel(
             "ConfigureRepositories",
             new JobModel(
                     Duration.ofSeconds(4),
-                    Situation::noObstacle,
+                    JobPreconditions::noObstacle,
                     environment -> List.of("fetching signing keys", "kubeone: changed package lists refreshed"),
                     HostModel::configureRepositories),
             "InstallContainerd",
             new JobModel(
                     Duration.ofSeconds(8),
-                    Situation::noObstacle,
+                    JobPreconditions::noObstacle,
                     environment -> List.of(
                             "Unpacking containerd.io ...",
                             "Setting up containerd.io ...",
@@ -56,7 +56,7 @@ record JobModel(
             "InstallKubernetes",
             new JobModel(
                     Duration.ofSeconds(10),
-                    Situation::noObstacle,
+                    JobPreconditions::noObstacle,
                     environment -> List.of(
                             "Unpacking kubelet, kubeadm, kubectl, kubernetes-cni ...",
                             "kubeone: changed kubelet, kubeadm, kubectl " + environment.get("KUBERNETES_VERSION"),
@@ -65,7 +65,7 @@ record JobModel(
             "PullImages",
             new JobModel(
                     Duration.ofSeconds(12),
-                    Situation::cannotPull,
+                    JobPreconditions::cannotPull,
                     environment -> List.of(
                             "kubeone: changed " + environment.get("SANDBOX_IMAGE"),
                             "kubeone: changed images of Kubernetes " + environment.get("KUBERNETES_VERSION")),
@@ -73,7 +73,7 @@ record JobModel(
             "KubeadmInit",
             new JobModel(
                     Duration.ofSeconds(22),
-                    Situation::cannotInitialise,
+                    JobPreconditions::cannotInitialise,
                     environment -> List.of(
                             "[preflight] Running pre-flight checks",
                             "[certs] Generating certificates and keys",
@@ -85,7 +85,7 @@ record JobModel(
             "JoinControlPlane",
             new JobModel(
                     Duration.ofSeconds(16),
-                    Situation::cannotJoin,
+                    JobPreconditions::cannotJoin,
                     environment -> List.of(
                             "[preflight] Reading configuration from the cluster",
                             "[etcd] Announced new etcd member joining to the existing etcd cluster",
@@ -95,7 +95,7 @@ record JobModel(
             "JoinWorker",
             new JobModel(
                     Duration.ofSeconds(8),
-                    Situation::cannotJoin,
+                    JobPreconditions::cannotJoin,
                     environment -> List.of(
                             "[preflight] Reading configuration from the cluster",
                             "[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap",
@@ -104,13 +104,13 @@ record JobModel(
             "CheckPodNetwork",
             new JobModel(
                     Duration.ofSeconds(1),
-                    Situation::podCannotAnswer,
+                    JobPreconditions::podCannotAnswer,
                     environment -> List.of("kubeone: pods on this node reach services and DNS"),
                     NOTHING),
             "ResetHost",
             new JobModel(
                     Duration.ofSeconds(15),
-                    Situation::noObstacle,
+                    JobPreconditions::noObstacle,
                     environment -> List.of(
                             "[reset] Stopping the kubelet service",
                             "kubeone: changed kubeadm reset",
@@ -122,14 +122,14 @@ record JobModel(
                 "ConfigureKubelet",
                 new JobModel(
                         Duration.ofMillis(500),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed " + KubeletSettings.PATH),
                         HostModel::configureKubelet));
         BY_NAME.put(
                 "UpgradeKubeadm",
                 new JobModel(
                         Duration.ofSeconds(6),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of(
                                 "Unpacking kubeadm ...",
                                 "kubeone: changed kubeadm=" + environment.get("KUBERNETES_VERSION")),
@@ -138,91 +138,91 @@ record JobModel(
                 "PrefetchUpgrade",
                 new JobModel(
                         Duration.ofSeconds(15),
-                        Situation::cannotPull,
+                        JobPreconditions::cannotPull,
                         environment -> List.of("kubeone: changed images of " + environment.get("KUBERNETES_VERSION")),
                         NOTHING));
         BY_NAME.put(
                 "RecordFiles",
                 new JobModel(
                         Duration.ofSeconds(1),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed 8 files on record"),
                         HostModel::recordFiles));
         BY_NAME.put(
                 "RecordCompletion",
                 new JobModel(
                         Duration.ofSeconds(1),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed " + environment.get("FILE")),
                         HostModel::recordCompletion));
         BY_NAME.put(
                 "RegisterNode",
                 new JobModel(
                         Duration.ofSeconds(3),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed kubelet restarted"),
                         NOTHING));
         BY_NAME.put(
                 "RenewCertificates",
                 new JobModel(
                         Duration.ofSeconds(40),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed certificates of the control plane"),
                         NOTHING));
         BY_NAME.put(
                 "RestoreFiles",
                 new JobModel(
                         Duration.ofSeconds(20),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed files put back"),
                         NOTHING));
         BY_NAME.put(
                 "TrustCertificates",
                 new JobModel(
                         Duration.ofSeconds(3),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed " + TrustedCertificates.PATH),
                         HostModel::trustCertificates));
         BY_NAME.put(
                 "ConfigureApiServer",
                 new JobModel(
                         Duration.ofSeconds(35),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed API server configured"),
                         NOTHING));
         BY_NAME.put(
                 "ConfigureComponents",
                 new JobModel(
                         Duration.ofSeconds(25),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed kube-scheduler configured"),
                         NOTHING));
         BY_NAME.put(
                 "DecryptSecrets",
                 new JobModel(
                         Duration.ofSeconds(30),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed secrets are written plain"),
                         NOTHING));
         BY_NAME.put(
                 "EncryptSecrets",
                 new JobModel(
                         Duration.ofSeconds(30),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed secrets are written encrypted"),
                         NOTHING));
         BY_NAME.put(
                 "RestorePackages",
                 new JobModel(
                         Duration.ofSeconds(8),
-                        Situation::noObstacle,
+                        JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed " + environment.get("PACKAGES")),
                         HostModel::restorePackages));
         BY_NAME.put(
                 "FindVersion",
                 new JobModel(
                         Duration.ofSeconds(9),
-                        Situation::cannotPull,
+                        JobPreconditions::cannotPull,
                         environment -> List.of(
                                 "kubeone: packages of " + environment.get("KUBERNETES_VERSION") + " can be had"),
                         NOTHING));
@@ -232,7 +232,7 @@ record JobModel(
                 "UpgradeKubelet",
                 new JobModel(
                         Duration.ofSeconds(8),
-                        Situation::kubeletTooNew,
+                        JobPreconditions::kubeletTooNew,
                         environment -> List.of("Unpacking kubelet, kubectl ...", "kubeone: changed kubelet restarted"),
                         HostModel::upgradeKubelet));
     }
@@ -240,7 +240,7 @@ record JobModel(
     private static JobModel kubeadmUpgrade(Duration duration) {
         return new JobModel(
                 duration,
-                Situation::cannotUpgrade,
+                JobPreconditions::cannotUpgrade,
                 environment -> List.of(
                         "[upgrade/preflight] Running preflight checks",
                         "[upgrade/staticpods] Component \"etcd\" upgraded successfully!",

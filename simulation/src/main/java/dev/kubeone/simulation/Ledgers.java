@@ -79,8 +79,8 @@ final class Ledgers {
     }
 
     private static List<LedgerEntry> read(Path folder) {
-        return StateFolder.names(folder).stream()
-                .map(name -> StateFolder.read(folder.resolve(name), LedgerEntry.class))
+        return StateDirectory.names(folder).stream()
+                .map(name -> StateDirectory.read(folder.resolve(name), LedgerEntry.class))
                 .flatMap(Optional::stream)
                 .sorted(inOrder())
                 .toList();

@@ -10,19 +10,19 @@ record MachineRecord(Map<String, MachinePool> pools) {
         pools = pools == null ? Map.of() : Map.copyOf(pools);
     }
 
-    static MachineRecord read(StateFolder folder, String cluster) {
-        return StateFolder.read(folder.cluster(cluster).resolve("machines.json"), MachineRecord.class)
+    static MachineRecord read(StateDirectory folder, String cluster) {
+        return StateDirectory.read(folder.cluster(cluster).resolve("machines.json"), MachineRecord.class)
                 .orElse(new MachineRecord(Map.of()));
     }
 
     /** @return what it became */
-    static MachineRecord change(StateFolder folder, String cluster, UnaryOperator<MachineRecord> change) {
+    static MachineRecord change(StateDirectory folder, String cluster, UnaryOperator<MachineRecord> change) {
         var home = folder.cluster(cluster);
-        return new FolderLock(home).locked(() -> {
+        return new DirectoryLock(home).locked(() -> {
             var before = read(folder, cluster);
             var after = change.apply(before);
             if (!after.equals(before)) {
-                StateFolder.write(home.resolve("machines.json"), after);
+                StateDirectory.write(home.resolve("machines.json"), after);
             }
             return after;
         });

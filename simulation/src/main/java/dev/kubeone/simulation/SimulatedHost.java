@@ -14,12 +14,12 @@ final class SimulatedHost {
     /** Its display name and the address that was dialled. */
     record Identity(String name, String address) {}
 
-    private final StateFolder root;
+    private final StateDirectory root;
     private final Path folder;
     private final String key;
     private final SimulatedClock clock;
 
-    SimulatedHost(StateFolder root, String key, SimulatedClock clock) {
+    SimulatedHost(StateDirectory root, String key, SimulatedClock clock) {
         this.root = root;
         this.folder = root.host(key);
         this.key = key;
@@ -27,7 +27,7 @@ final class SimulatedHost {
     }
 
     static String key(String name, String address) {
-        return StateFolder.safe(name) + "_" + StateFolder.safe(address);
+        return StateDirectory.safe(name) + "_" + StateDirectory.safe(address);
     }
 
     String key() {
@@ -36,9 +36,9 @@ final class SimulatedHost {
 
     /** Writes down who the host is when somebody first talks to it. */
     void meet(String name, String address) {
-        if (StateFolder.read(identityFile(), Identity.class).isEmpty()) {
+        if (StateDirectory.read(identityFile(), Identity.class).isEmpty()) {
             locked(() -> {
-                StateFolder.write(identityFile(), new Identity(name, address));
+                StateDirectory.write(identityFile(), new Identity(name, address));
                 return key;
             });
         }
@@ -49,7 +49,7 @@ final class SimulatedHost {
         return root.identities()
                 .computeIfAbsent(
                         key,
-                        any -> StateFolder.read(identityFile(), Identity.class)
+                        any -> StateDirectory.read(identityFile(), Identity.class)
                                 .orElseThrow(() -> new IllegalStateException("nobody has met the host " + key)));
     }
 
@@ -72,11 +72,11 @@ final class SimulatedHost {
     }
 
     <T> T locked(Supplier<T> work) {
-        return new FolderLock(folder).locked(work);
+        return new DirectoryLock(folder).locked(work);
     }
 
     Optional<LedgerEntry> job(String id) {
-        return StateFolder.read(jobFile(id), LedgerEntry.class).map(entry -> asCut(entry, faults()));
+        return StateDirectory.read(jobFile(id), LedgerEntry.class).map(entry -> asCut(entry, faults()));
     }
 
     /** The last attempt of every job, in the order in which they end. */
@@ -93,7 +93,7 @@ final class SimulatedHost {
 
     /** Writes down a new attempt. Only under the lock. */
     void write(LedgerEntry entry) {
-        StateFolder.write(jobFile(entry.id()), entry);
+        StateDirectory.write(jobFile(entry.id()), entry);
         new Journal(folder).catchUp(entry, clock.nowMs());
     }
 
@@ -101,7 +101,7 @@ final class SimulatedHost {
     void settle() {
         for (var entry : jobs()) {
             if (entry.isCut()) {
-                StateFolder.write(jobFile(entry.id()), entry);
+                StateDirectory.write(jobFile(entry.id()), entry);
             }
             new Journal(folder).catchUp(entry, clock.nowMs());
         }
@@ -109,19 +109,19 @@ final class SimulatedHost {
 
     /** The greatest fence seen in a scope. */
     long fence(String scope) {
-        return StateFolder.read(fenceFile(scope), Long.class).orElse(0L);
+        return StateDirectory.read(fenceFile(scope), Long.class).orElse(0L);
     }
 
     /** Only under the lock. */
     void raiseFence(String scope, long fence) {
-        StateFolder.write(fenceFile(scope), fence);
+        StateDirectory.write(fenceFile(scope), fence);
     }
 
     /** As after the removal of a real ledger: no job and no fence is known. The journal stays, for tests to read. */
     void forgetJobs() {
         locked(() -> {
-            StateFolder.empty(folder.resolve("jobs"));
-            StateFolder.empty(folder.resolve("fences"));
+            StateDirectory.empty(folder.resolve("jobs"));
+            StateDirectory.empty(folder.resolve("fences"));
             return key;
         });
     }
@@ -152,10 +152,10 @@ final class SimulatedHost {
     }
 
     private Path jobFile(String id) {
-        return folder.resolve("jobs").resolve(StateFolder.safe(id) + ".json");
+        return folder.resolve("jobs").resolve(StateDirectory.safe(id) + ".json");
     }
 
     private Path fenceFile(String scope) {
-        return folder.resolve("fences").resolve(StateFolder.safe(scope) + ".json");
+        return folder.resolve("fences").resolve(StateDirectory.safe(scope) + ".json");
     }
 }

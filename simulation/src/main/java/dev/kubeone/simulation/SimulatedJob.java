@@ -124,7 +124,8 @@ final class SimulatedJob {
         if (fault != null && attempt <= fault.attempts()) {
             return Optional.of(fault);
         }
-        var situation = new Situation(host, host.model(), world.cluster(job.scope()), job.environment(), secrets);
+        var situation =
+                new JobPreconditions(host, host.model(), world.cluster(job.scope()), job.environment(), secrets);
         return model.obstacle().apply(situation).map(text -> new Faults.Failing(0, 1, text));
     }
 

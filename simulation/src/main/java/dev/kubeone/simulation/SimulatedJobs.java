@@ -63,14 +63,14 @@ record SimulatedJobs(ClusterStore store) implements GateJobs {
     private void make(String key, Faults.@Nullable Failing fault) {
         var home = home();
         var job = new Started(store.nowMs(), fault == null ? "" : fault.text());
-        new FolderLock(home).locked(() -> {
-            StateFolder.write(home.resolve("jobs.json"), read().with(key, job));
+        new DirectoryLock(home).locked(() -> {
+            StateDirectory.write(home.resolve("jobs.json"), read().with(key, job));
             return key;
         });
     }
 
     private Jobs read() {
-        return StateFolder.read(home().resolve("jobs.json"), Jobs.class).orElse(Jobs.NONE);
+        return StateDirectory.read(home().resolve("jobs.json"), Jobs.class).orElse(Jobs.NONE);
     }
 
     private Path home() {

@@ -9,7 +9,7 @@ import dev.kubeone.simulation.MachinePool.Spec;
 import dev.kubeone.steps.kubernetes.machines.Machine;
 import dev.kubeone.steps.kubernetes.machines.Machine.MachineNode;
 import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
-import dev.kubeone.steps.kubernetes.machines.MachineMaker;
+import dev.kubeone.steps.kubernetes.machines.MachineProvisioner;
 import dev.kubeone.steps.kubernetes.machines.Machines;
 import dev.kubeone.steps.step.ManagedFiles;
 import java.time.Instant;
@@ -63,7 +63,7 @@ record SimulatedMachines(ClusterStore store) implements Machines {
         return new MachineDeployment(
                 spec.name(),
                 "kube-system",
-                MachineMaker.MACHINE_CONTROLLER,
+                MachineProvisioner.MACHINE_CONTROLLER,
                 spec.ours(),
                 spec.autoscaled(),
                 new MachineDeployment.Wanted(spec.generation(), spec.replicas(), spec.kubelet(), spec.paused()),

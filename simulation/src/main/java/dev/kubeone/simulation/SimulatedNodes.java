@@ -3,8 +3,8 @@ package dev.kubeone.simulation;
 import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.simulation.ClusterRecord.NodeSettings;
 import dev.kubeone.steps.kubernetes.Cordon;
+import dev.kubeone.steps.kubernetes.ManagedTaints;
 import dev.kubeone.steps.kubernetes.Nodes;
-import dev.kubeone.steps.kubernetes.OwnTaints;
 import dev.kubeone.steps.kubernetes.ServingCertificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +28,9 @@ record SimulatedNodes(ClusterStore store) implements Nodes {
         var after = new NodeSettings(
                 merged(before.labels(), labels),
                 merged(before.annotations(), annotations),
-                taints == null ? before.taints() : new OwnTaints(before.annotations()).merged(before.taints(), taints));
+                taints == null
+                        ? before.taints()
+                        : new ManagedTaints(before.annotations()).merged(before.taints(), taints));
         store.change(record -> record.withNodes(ClusterStore.with(record.nodes(), node, after)));
         return !after.equals(before);
     }

@@ -20,7 +20,7 @@ public final class SimulatedWorld {
     /** Where nothing comes from elsewhere there is little to look for. */
     private static final Duration LONGEST_LOOK = Duration.ofSeconds(30);
 
-    private final StateFolder folder;
+    private final StateDirectory folder;
     private final SimulatedClock clock;
     private final JobTimes usual;
 
@@ -50,7 +50,7 @@ public final class SimulatedWorld {
     }
 
     private SimulatedWorld(Path folder, SimulatedClock clock, JobTimes usual) {
-        this.folder = new StateFolder(folder);
+        this.folder = new StateDirectory(folder);
         this.clock = clock;
         this.usual = usual;
     }
@@ -70,7 +70,7 @@ public final class SimulatedWorld {
         return new WorldChanges(this);
     }
 
-    StateFolder folder() {
+    StateDirectory folder() {
         return folder;
     }
 

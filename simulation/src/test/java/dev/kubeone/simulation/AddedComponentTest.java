@@ -3,8 +3,8 @@ package dev.kubeone.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.catalog.objects.Manifests;
 import dev.kubeone.catalog.os.OsCatalog;
@@ -64,12 +64,12 @@ class AddedComponentTest {
     Path folder;
 
     private SimulatedWorld world;
-    private LookActivitiesImpl look;
+    private ObservationActivitiesImpl look;
 
     @BeforeEach
     void makeWorld() {
         world = new SimulatedWorld(folder, 2000);
-        look = new LookActivitiesImpl(
+        look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),
                 SimulatedServices.of(world),

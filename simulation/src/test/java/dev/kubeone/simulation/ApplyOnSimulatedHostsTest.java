@@ -2,9 +2,9 @@ package dev.kubeone.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.Features;
@@ -141,7 +141,7 @@ class ApplyOnSimulatedHostsTest {
     }
 
     private Plan plan(RunKind kind, KubeOneCluster manifest) {
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),
                 SimulatedServices.of(world),
@@ -173,7 +173,7 @@ class ApplyOnSimulatedHostsTest {
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         List<String> output = new ArrayList<>();
-        var services = SimulatedServices.of(world, new SnapshotFolder(folder.resolve("snapshots")));
+        var services = SimulatedServices.of(world, new SnapshotDirectory(folder.resolve("snapshots")));
         Operations.step(step.name()).run(new StepContext(input, services, output::add));
     }
 }

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.HostConfig;
@@ -61,12 +61,12 @@ class ChangedManifestTest {
     static Path folder;
 
     private static SimulatedWorld world;
-    private static LookActivitiesImpl look;
+    private static ObservationActivitiesImpl look;
 
     @BeforeAll
     static void install() throws IOException {
         world = new SimulatedWorld(folder, 2000);
-        look = new LookActivitiesImpl(
+        look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),
                 SimulatedServices.of(world),

@@ -3,8 +3,8 @@ package dev.kubeone.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.failure.OperatorException;
@@ -130,7 +130,7 @@ class ComponentChecksTest {
     }
 
     private List<PlannedStep> plan(RunKind kind) {
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),
                 SimulatedServices.of(world),

@@ -2,8 +2,8 @@ package dev.kubeone.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.CloudProvider;
@@ -127,7 +127,7 @@ class InstallOnSimulatedHostsTest {
     }
 
     private Plan plan() {
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),
                 SimulatedServices.of(world),

@@ -2,8 +2,8 @@ package dev.kubeone.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.HostConfig;
@@ -44,12 +44,12 @@ class ReconcileOnSimulatedHostsTest {
     Path folder;
 
     private SimulatedWorld world;
-    private LookActivitiesImpl look;
+    private ObservationActivitiesImpl look;
 
     @BeforeEach
     void makeWorld() {
         world = new SimulatedWorld(folder, 2000);
-        look = new LookActivitiesImpl(
+        look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),
                 SimulatedServices.of(world),

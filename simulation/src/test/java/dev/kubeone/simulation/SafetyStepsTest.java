@@ -3,9 +3,9 @@ package dev.kubeone.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
@@ -75,7 +75,7 @@ class SafetyStepsTest {
     @BeforeEach
     void install() {
         world = new SimulatedWorld(folder.resolve("world"), 2000);
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),
                 SimulatedServices.of(world),
@@ -218,7 +218,7 @@ class SafetyStepsTest {
 
     @Test
     void factsForAnUpgradeTellOfEtcdAndBudgets() {
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),
                 SimulatedServices.of(world),
@@ -307,8 +307,8 @@ class SafetyStepsTest {
         return step.run(new StepContext(input, SimulatedServices.of(world, store()), progress));
     }
 
-    private SnapshotFolder store() {
-        return new SnapshotFolder(folder.resolve("snapshots"));
+    private SnapshotDirectory store() {
+        return new SnapshotDirectory(folder.resolve("snapshots"));
     }
 
     private NodeFacts node() {

@@ -2,9 +2,9 @@ package dev.kubeone.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -82,7 +82,7 @@ class SizesTest {
     }
 
     private Look look(RunKind kind, KubeOneCluster manifest) {
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),
                 SimulatedServices.of(world),
@@ -113,7 +113,7 @@ class SizesTest {
         Operations.step(step.name())
                 .run(new StepContext(
                         input,
-                        SimulatedServices.of(world, new SnapshotFolder(folder.resolve("snapshots"))),
+                        SimulatedServices.of(world, new SnapshotDirectory(folder.resolve("snapshots"))),
                         any -> {}));
     }
 }

@@ -3,9 +3,9 @@ package dev.kubeone.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -128,7 +128,7 @@ final class StepHarness {
     }
 
     private Plan plan(RunKind kind, KubeOneCluster manifest) {
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time)),
                 SimulatedServices.of(world),
@@ -152,7 +152,7 @@ final class StepHarness {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
-        var services = SimulatedServices.of(world, new SnapshotFolder(folder.resolve("snapshots")));
+        var services = SimulatedServices.of(world, new SnapshotDirectory(folder.resolve("snapshots")));
         return Operations.step(step.name()).run(new StepContext(input, services, new Skipping(time)));
     }
 

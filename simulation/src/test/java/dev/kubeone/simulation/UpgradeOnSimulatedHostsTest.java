@@ -2,9 +2,9 @@ package dev.kubeone.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.HostConfig;
@@ -167,7 +167,7 @@ class UpgradeOnSimulatedHostsTest {
     }
 
     private Plan plan(RunKind kind, KubeOneCluster manifest) {
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),
                 SimulatedServices.of(world),
@@ -203,7 +203,7 @@ class UpgradeOnSimulatedHostsTest {
         return Operations.step(step.name())
                 .run(new StepContext(
                         input,
-                        SimulatedServices.of(world, new SnapshotFolder(folder.resolve("snapshots"))),
+                        SimulatedServices.of(world, new SnapshotDirectory(folder.resolve("snapshots"))),
                         output::add));
     }
 

@@ -1,6 +1,6 @@
 package dev.kubeone.worker;
 
-import dev.kubeone.workflows.connection.ActivitiesInHand;
+import dev.kubeone.workflows.connection.InFlightActivities;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.enums.v1.PendingActivityState;
@@ -37,9 +37,9 @@ final class LostActivities implements AutoCloseable {
     private static final Duration SETTLED = Duration.ofSeconds(10);
 
     private final WorkflowClient client;
-    private final ActivitiesInHand inHand;
+    private final InFlightActivities inHand;
     private final String queue;
-    private final Presence presence;
+    private final WorkerLiveness presence;
     private final Map<String, Long> sinceNanos = new HashMap<>();
     private final Set<String> missing = new HashSet<>();
     private volatile long brokenNanos = System.nanoTime() - SETTLED.toNanos();
@@ -49,7 +49,7 @@ final class LostActivities implements AutoCloseable {
         return thread;
     });
 
-    LostActivities(TemporalConnection connection, String queue, Presence presence) {
+    LostActivities(TemporalConnection connection, String queue, WorkerLiveness presence) {
         this.client = connection.client();
         this.inHand = connection.inHand();
         this.queue = queue;

@@ -2,10 +2,10 @@ package dev.kubeone.worker;
 
 import dev.kubeone.activities.snapshots.S3Snapshots;
 import dev.kubeone.activities.snapshots.SerializedSnapshots;
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.workflows.stores.S3Options;
-import dev.kubeone.workflows.stores.StorePlace;
+import dev.kubeone.workflows.stores.StoreLocation;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -19,18 +19,18 @@ import java.util.Optional;
 record SnapshotConfig(Optional<Path> folder, Optional<S3Options> s3) {
 
     /**
-     * KUBEONE_SNAPSHOTS names the place, see {@link StorePlace}; by default it is the state folder.
+     * KUBEONE_SNAPSHOTS names the place, see {@link StoreLocation}; by default it is the state folder.
      *
      * @throws IllegalArgumentException that names the variable whose value is not understood
      */
     static SnapshotConfig from(Map<String, String> environment, Path state) {
-        return StorePlace.named("KUBEONE_SNAPSHOTS", environment)
+        return StoreLocation.named("KUBEONE_SNAPSHOTS", environment)
                 .map(place -> new SnapshotConfig(place.folder(), place.s3()))
                 .orElseGet(() -> new SnapshotConfig(Optional.of(state.resolve("snapshots")), Optional.empty()));
     }
 
     SnapshotStore store() {
         return new SerializedSnapshots(
-                s3.<SnapshotStore>map(S3Snapshots::new).orElseGet(() -> new SnapshotFolder(folder.orElseThrow())));
+                s3.<SnapshotStore>map(S3Snapshots::new).orElseGet(() -> new SnapshotDirectory(folder.orElseThrow())));
     }
 }

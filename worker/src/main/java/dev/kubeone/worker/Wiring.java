@@ -1,9 +1,9 @@
 package dev.kubeone.worker;
 
 import dev.kubeone.activities.kubernetes.TunnelledApis;
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.notices.Webhook;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.activities.run.ObservationHeartbeats;
 import dev.kubeone.activities.run.RunLogs;
 import dev.kubeone.activities.run.StepActivity;
@@ -104,7 +104,7 @@ final class Wiring implements AutoCloseable {
                 secrets,
                 new DirectWeb(),
                 components);
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 new WorkerFacts(
                         config.simulated(), Version.current(), key.publicKeyset(), notices.listened(), "", "", true),
                 new HostObserver(world.hosts(), catalog),
@@ -118,7 +118,7 @@ final class Wiring implements AutoCloseable {
         var connection = TemporalConnection.open(
                 monitoring.map(all -> all.measured(server)).orElse(server), RpcDeadlines.WORKER);
         connection.registerRunAttributes();
-        var presence = Presence.in(config.state().resolve("workers"));
+        var presence = WorkerLiveness.in(config.state().resolve("workers"));
         var lost = new LostActivities(connection, Names.taskQueue(config.simulated()), presence);
         if (!connection.isTestServer()) {
             lost.start();

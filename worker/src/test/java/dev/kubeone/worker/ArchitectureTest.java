@@ -222,7 +222,7 @@ class ArchitectureTest {
         assertThat(waiting)
                 .containsExactlyInAnyOrder(
                         "ClusterObservation",
-                        "Concurrent",
+                        "ConflictRetry",
                         "ObjectApply",
                         "SimulatedClock",
                         "SshConnection",

@@ -30,7 +30,7 @@ import dev.kubeone.model.plan.Rollout;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.workflows.contract.FailureCodec;
-import dev.kubeone.workflows.contract.LookActivities;
+import dev.kubeone.workflows.contract.ObservationActivities;
 import io.temporal.activity.Activity;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.client.ActivityWorkerShutdownException;
@@ -54,7 +54,7 @@ import java.util.stream.Stream;
  * Hosts made of memory: wants the steps it is given, remembers those that ran, and plans what is left. Steps fail or
  * block as a test tells them.
  */
-public final class FakeWorld implements LookActivities {
+public final class FakeWorld implements ObservationActivities {
     private final List<Stage> wanted = new CopyOnWriteArrayList<>();
     private final Map<String, Failure> quarantined = new ConcurrentHashMap<>();
     private volatile Rollout rollout = Rollout.NONE;

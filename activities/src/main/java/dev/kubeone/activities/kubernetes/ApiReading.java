@@ -118,7 +118,7 @@ final class ApiReading {
                 labels,
                 nonNull(node.getMetadata().getAnnotations()),
                 taints(node),
-                PodTrouble.brief(problem));
+                PodDiagnosis.brief(problem));
     }
 
     private static List<Taint> taints(Node node) {

@@ -139,8 +139,8 @@ final class ApplySet {
     /** The same of several sets, from the cluster. */
     static List<HasMetadata> prunable(KubernetesClient client, List<ApplySet> sets) {
         var kinds = new TreeSet<String>();
-        Questions.map(sets, ApplySet::kinds).forEach(kinds::addAll);
-        var there = Members.of(client, kinds);
+        ParallelQueries.map(sets, ApplySet::kinds).forEach(kinds::addAll);
+        var there = SetMembers.of(client, kinds);
         return sets.stream().flatMap(set -> set.prunable(there).stream()).toList();
     }
 

@@ -46,7 +46,7 @@ final class ContainerLogs {
             return Optional.ofNullable(client.raw(path))
                     .map(log -> redactor(client, pod).redact(log).strip())
                     .map(log -> log.replaceAll("\\R+", " | ").replaceAll("\\p{Cntrl}", " "))
-                    .map(lines -> lines.isEmpty() ? "its log is empty" : "log: " + PodTrouble.brief(lines));
+                    .map(lines -> lines.isEmpty() ? "its log is empty" : "log: " + PodDiagnosis.brief(lines));
         } catch (KubernetesClientException e) {
             // The kubelet is unreachable, or has removed the container.
             return Optional.empty();

@@ -33,7 +33,7 @@ record ControlPlaneSymptoms(KubernetesClient client) {
         var selector = new LabelSelectorBuilder()
                 .addToMatchLabels("tier", "control-plane")
                 .build();
-        return new PodTrouble(client, STARTS)
+        return new PodDiagnosis(client, STARTS)
                 .of(Fabric8ClusterApi.SYSTEM, selector)
                 .map(why -> new Symptom(
                         "control-plane",

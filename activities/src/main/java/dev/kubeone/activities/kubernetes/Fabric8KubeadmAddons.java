@@ -90,7 +90,7 @@ record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
                         .get()
             }) {
                 if (object != null) {
-                    FieldsOfOthers.of(object, serialization.convertValue(object, ObjectNode.class))
+                    UnmanagedFields.of(object, serialization.convertValue(object, ObjectNode.class))
                             .ifPresent(
                                     fields -> changed.put(object.getMetadata().getName(), fields.toString()));
                 }

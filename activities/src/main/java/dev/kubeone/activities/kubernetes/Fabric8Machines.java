@@ -3,7 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
-import dev.kubeone.steps.kubernetes.machines.MachineMaker;
+import dev.kubeone.steps.kubernetes.machines.MachineProvisioner;
 import dev.kubeone.steps.kubernetes.machines.Machines;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
@@ -100,7 +100,7 @@ record Fabric8Machines(ApiCalls api) implements Machines {
                 .deployments().stream().filter(each -> each.name().equals(name)).toList();
         for (var deployment : deployments) {
             for (var machine : deployment.machines()) {
-                if (deployment.maker() == MachineMaker.CLUSTER_API) {
+                if (deployment.maker() == MachineProvisioner.CLUSTER_API) {
                     MachineApi.CLUSTER_API
                             .machine(client, deployment.namespace(), machine.name())
                             .patch(PatchContext.of(PatchType.JSON_MERGE), MACHINE_WITHOUT_DRAIN);

@@ -31,7 +31,7 @@ record Fabric8Nodes(ApiCalls api) implements Nodes {
 
     @Override
     public Map<String, Instant> silentBeside(String node, Duration longest) {
-        return api.call("look whether the other nodes live", client -> new SilentNodes(client, longest).beside(node));
+        return api.call("look whether the other nodes live", client -> new StaleLeases(client, longest).beside(node));
     }
 
     @Override

@@ -22,9 +22,9 @@ record Fabric8Objects(ApiCalls api) implements ClusterObjects {
     public List<Difference> differences(List<KubeObject> objects) {
         return api.call(
                 "compare objects with their manifests",
-                client -> Questions.map(
+                client -> ParallelQueries.map(
                                 typed(client, objects),
-                                object -> new ObjectComparison(client, object, Listed.NONE).differences())
+                                object -> new ObjectComparison(client, object, ListedObjects.NONE).differences())
                         .stream()
                         .flatMap(List::stream)
                         .toList());

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 record Fabric8Services(ApiCalls api) implements ServiceQueries {
     @Override
     public int status(ServiceUrl service) {
-        return api.call("ask service " + service.key(), client -> new ServiceAnswers(client).status(service));
+        return api.call("ask service " + service.key(), client -> new ServiceProxyClient(client).status(service));
     }
 
     @Override

@@ -71,7 +71,7 @@ record Fabric8Sets(ApiCalls api) implements ObjectSets {
         // The kinds first, so that the next attempt finds every object after a crash.
         set.write(all);
         var applied = new ObjectApply(client).all(objects);
-        var there = Members.of(client, all);
+        var there = SetMembers.of(client, all);
         there.stream()
                 .filter(object -> set.has(object) && Pruner.isKept(object))
                 .forEach(object ->
@@ -104,11 +104,11 @@ record Fabric8Sets(ApiCalls api) implements ObjectSets {
             var wanted = new TreeMap<String, List<HasMetadata>>();
             sets.forEach((name, objects) -> wanted.put(name, members(client, new ApplySet(client, name), objects)));
             var kinds = new TreeSet<String>();
-            Questions.map(sets.keySet(), name -> new ApplySet(client, name).kinds())
+            ParallelQueries.map(sets.keySet(), name -> new ApplySet(client, name).kinds())
                     .forEach(kinds::addAll);
             wanted.values().forEach(objects -> kinds.addAll(kinds(objects)));
-            var there = Members.of(client, kinds);
-            var compared = compared(client, wanted, new Listed(there));
+            var there = SetMembers.of(client, kinds);
+            var compared = compared(client, wanted, new ListedObjects(there));
             var differences = new TreeMap<String, List<Difference>>();
             compared.forEach((name, objects) -> differences.put(
                     name,
@@ -128,14 +128,14 @@ record Fabric8Sets(ApiCalls api) implements ObjectSets {
     }
 
     private static Map<String, List<ObjectComparison>> compared(
-            KubernetesClient client, Map<String, List<HasMetadata>> wanted, Listed listed) {
+            KubernetesClient client, Map<String, List<HasMetadata>> wanted, ListedObjects listed) {
         var compared = new TreeMap<String, List<ObjectComparison>>();
         wanted.forEach((name, objects) -> compared.put(
                 name,
                 objects.stream()
                         .map(object -> new ObjectComparison(client, object, listed))
                         .toList()));
-        Questions.map(compared.values().stream().flatMap(List::stream).toList(), ObjectComparison::differences);
+        ParallelQueries.map(compared.values().stream().flatMap(List::stream).toList(), ObjectComparison::differences);
         return compared;
     }
 

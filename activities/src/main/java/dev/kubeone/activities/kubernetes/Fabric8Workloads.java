@@ -38,7 +38,7 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
                                 new WorkloadReading(client).symptoms("kube-flannel"),
                                 new WebhookReading(client).symptoms(),
                                 new StuckObjects(client).all(),
-                                new KubeletAnswers(client).missing(nodes))
+                                new KubeletConnectivity(client).missing(nodes))
                         .flatMap(List::stream)
                         .toList());
     }

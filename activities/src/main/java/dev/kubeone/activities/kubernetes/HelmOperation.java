@@ -50,7 +50,7 @@ final class HelmOperation implements Releases.Operation {
     private final String release;
     private final Caller caller;
     private final Work work;
-    private final ReleaseTrouble trouble;
+    private final ReleaseDiagnosis trouble;
     private final HelmCall call;
     private long inspected = System.nanoTime() - INSPECTION_NANOS;
     private String obstacle = STARTING;
@@ -64,7 +64,7 @@ final class HelmOperation implements Releases.Operation {
         this.release = release;
         this.caller = caller;
         this.work = work;
-        this.trouble = new ReleaseTrouble(work.waits());
+        this.trouble = new ReleaseDiagnosis(work.waits());
         this.call = HelmCall.start(api.call(what, KubernetesClient::getConfiguration), work::call);
     }
 
@@ -93,7 +93,7 @@ final class HelmOperation implements Releases.Operation {
         var found = trouble.find(client, revision.get());
         obstacle = found.map(each -> caller.redactor().redact(each.text()))
                 .orElse("revision " + work.revision() + " is " + revision.get().status());
-        if (found.filter(ReleaseTrouble.Reason::permanent).isPresent()) {
+        if (found.filter(ReleaseDiagnosis.Reason::permanent).isPresent()) {
             throw failure(FailureKind.MANIFEST, obstacle, ADVICE);
         }
     }
@@ -138,7 +138,7 @@ final class HelmOperation implements Releases.Operation {
         // A timeout is worth retrying while nothing is known to be wrong, as when a large image is still being pulled.
         var retry = HelmErrors.isTransient(message)
                 || (HelmErrors.isTimeout(message)
-                        && reason.filter(ReleaseTrouble.Reason::diagnosed).isEmpty());
+                        && reason.filter(ReleaseDiagnosis.Reason::diagnosed).isEmpty());
         throw retry
                 ? failure(FailureKind.KUBERNETES_API, why, "check the cluster and the chart's repository, then retry")
                 : failure(FailureKind.MANIFEST, why, ADVICE);

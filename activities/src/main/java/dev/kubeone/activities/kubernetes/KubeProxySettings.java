@@ -39,7 +39,7 @@ final class KubeProxySettings {
     }
 
     boolean bring(Map<String, Object> wanted) {
-        return Concurrent.change(() -> bringOnce(wanted));
+        return ConflictRetry.change(() -> bringOnce(wanted));
     }
 
     private boolean bringOnce(Map<String, Object> wanted) {
@@ -109,7 +109,10 @@ final class KubeProxySettings {
         if (should.isObject()) {
             should.properties()
                     .forEach(field -> compare(
-                            LeftFields.below(path, field.getKey()), is.path(field.getKey()), field.getValue(), found));
+                            IgnoredFields.below(path, field.getKey()),
+                            is.path(field.getKey()),
+                            field.getValue(),
+                            found));
         } else if (!same(path, is, should)) {
             found.add(Difference.of(
                     "kube-proxy's " + path,

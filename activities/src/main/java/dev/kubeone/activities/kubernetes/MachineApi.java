@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
-import dev.kubeone.steps.kubernetes.machines.MachineMaker;
+import dev.kubeone.steps.kubernetes.machines.MachineProvisioner;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 
 /** The two APIs that have MachineDeployments. A cluster may know both, one, or none. */
 enum MachineApi {
-    MACHINE_CONTROLLER(MachineMaker.MACHINE_CONTROLLER, "cluster.k8s.io", "v1alpha1"),
-    CLUSTER_API(MachineMaker.CLUSTER_API, "cluster.x-k8s.io", "v1beta2");
+    MACHINE_CONTROLLER(MachineProvisioner.MACHINE_CONTROLLER, "cluster.k8s.io", "v1alpha1"),
+    CLUSTER_API(MachineProvisioner.CLUSTER_API, "cluster.x-k8s.io", "v1beta2");
 
-    private final MachineMaker maker;
+    private final MachineProvisioner maker;
     private final String group;
     private final String version;
 
-    MachineApi(MachineMaker maker, String group, String version) {
+    MachineApi(MachineProvisioner maker, String group, String version) {
         this.maker = maker;
         this.group = group;
         this.version = version;
@@ -39,7 +39,7 @@ enum MachineApi {
                 .build();
     }
 
-    MachineMaker maker() {
+    MachineProvisioner maker() {
         return maker;
     }
 

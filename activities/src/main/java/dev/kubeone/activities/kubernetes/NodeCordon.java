@@ -24,7 +24,7 @@ final class NodeCordon {
     }
 
     Cordon close(String drain) {
-        return Concurrent.change(() -> {
+        return ConflictRetry.change(() -> {
             var node = client.nodes().withName(name).require();
             var ours = !closed(node) || annotations(node).containsKey(Cordon.CORDONED);
             var began = began(node, drain);
@@ -40,7 +40,7 @@ final class NodeCordon {
     }
 
     boolean open() {
-        return Concurrent.change(() -> {
+        return ConflictRetry.change(() -> {
             var node = client.nodes().withName(name).get();
             if (node == null) {
                 return false;

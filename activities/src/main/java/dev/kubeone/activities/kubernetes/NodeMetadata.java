@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.model.manifest.Taint;
-import dev.kubeone.steps.kubernetes.OwnTaints;
+import dev.kubeone.steps.kubernetes.ManagedTaints;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.TaintBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -22,7 +22,7 @@ final class NodeMetadata {
     }
 
     boolean set(Map<String, String> labels, Map<String, String> annotations, @Nullable List<Taint> taints) {
-        return Concurrent.change(() -> {
+        return ConflictRetry.change(() -> {
             var node = client.nodes().withName(name).require();
             var before = node.getMetadata().getResourceVersion();
             var after = client.resource(node).edit(is -> changed(is, labels, annotations, taints));
@@ -34,8 +34,8 @@ final class NodeMetadata {
             Node node, Map<String, String> labels, Map<String, String> annotations, @Nullable List<Taint> taints) {
         // The annotations tell which taints are ours, until they are changed.
         if (taints != null) {
-            var own =
-                    new OwnTaints(Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.of()));
+            var own = new ManagedTaints(
+                    Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.of()));
             node.getSpec().setTaints(merged(node.getSpec().getTaints(), taints, own));
         }
         node.getMetadata().setLabels(merged(node.getMetadata().getLabels(), labels));
@@ -57,7 +57,7 @@ final class NodeMetadata {
 
     /** A taint that stays keeps what else it says, such as since when it is there. */
     private static List<io.fabric8.kubernetes.api.model.Taint> merged(
-            List<io.fabric8.kubernetes.api.model.Taint> seen, List<Taint> wanted, OwnTaints own) {
+            List<io.fabric8.kubernetes.api.model.Taint> seen, List<Taint> wanted, ManagedTaints own) {
         var byTaint = new HashMap<Taint, io.fabric8.kubernetes.api.model.Taint>();
         seen.forEach(taint -> byTaint.put(ApiReading.taint(taint), taint));
         return own.merged(seen.stream().map(ApiReading::taint).toList(), wanted).stream()

@@ -56,7 +56,7 @@ final class ObjectApply {
         }
         try {
             var before = client.resource(object).get();
-            var after = admitted(LeftFields.without(client, object, before));
+            var after = admitted(IgnoredFields.without(client, object, before));
             uids.add(after.getMetadata().getUid());
             // The server leaves the version alone where an apply changes nothing.
             changed += version(before).equals(version(after)) ? 0 : 1;

@@ -30,12 +30,12 @@ final class ObjectComparison {
 
     private final KubernetesClient client;
     private final HasMetadata wanted;
-    private final Listed listed;
+    private final ListedObjects listed;
     private final List<Difference> found = new ArrayList<>();
     private @Nullable HasMetadata live;
 
     /** @param listed objects of the cluster; the server is asked for one that is not among them */
-    ObjectComparison(KubernetesClient client, HasMetadata wanted, Listed listed) {
+    ObjectComparison(KubernetesClient client, HasMetadata wanted, ListedObjects listed) {
         this.client = client;
         this.wanted = wanted;
         this.listed = listed;
@@ -61,7 +61,7 @@ final class ObjectComparison {
         live = is;
         var serialization = client.getKubernetesSerialization();
         var tree = content(serialization, is);
-        var given = LeftFields.without(client, wanted, is);
+        var given = IgnoredFields.without(client, wanted, is);
         if (AppliedFields.same(is, tree, content(serialization, given))) {
             return found();
         }
@@ -129,7 +129,7 @@ final class ObjectComparison {
 
     private static String text(List<Object> path) {
         return path.stream()
-                .reduce("", (above, next) -> LeftFields.below(above.toString(), next))
+                .reduce("", (above, next) -> IgnoredFields.below(above.toString(), next))
                 .toString();
     }
 

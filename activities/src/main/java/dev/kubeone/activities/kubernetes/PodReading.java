@@ -49,7 +49,7 @@ final class PodReading {
                         .withName(budget.name())
                         .get())
                 .map(found -> found.getSpec().getSelector())
-                .flatMap(selector -> new PodTrouble(client).of(budget.namespace(), selector));
+                .flatMap(selector -> new PodDiagnosis(client).of(budget.namespace(), selector));
     }
 
     static NodePod pod(Pod pod) {

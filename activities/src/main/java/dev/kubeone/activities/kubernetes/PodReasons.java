@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.activities.kubernetes.ReleaseDiagnosis.Reason;
 import dev.kubeone.activities.kubernetes.ReleaseObjects.Live;
-import dev.kubeone.activities.kubernetes.ReleaseTrouble.Reason;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -38,15 +38,16 @@ final class PodReasons {
         }
         var reason = condition(pod, "PodScheduled", "False")
                 .map(each ->
-                        Reason.failing(each.getReason() + ": " + PodTrouble.brief(String.valueOf(each.getMessage()))))
+                        Reason.failing(each.getReason() + ": " + PodDiagnosis.brief(String.valueOf(each.getMessage()))))
                 .or(() -> Stream.concat(
                                 pod.getStatus().getInitContainerStatuses().stream(),
                                 pod.getStatus().getContainerStatuses().stream())
                         .flatMap(status -> ofContainer(client, pod, status, owner).stream())
                         .min(Reason.GRAVEST_FIRST))
-                .or(() -> new PodTrouble(client)
+                .or(() -> new PodDiagnosis(client)
                         .lastWarning(pod, "")
-                        .map(event -> Reason.failing(PodTrouble.brief(event.getReason() + ": " + event.getMessage()))))
+                        .map(event ->
+                                Reason.failing(PodDiagnosis.brief(event.getReason() + ": " + event.getMessage()))))
                 .orElseGet(() -> Reason.starting("not ready"));
         return Optional.of(reason.of("pod " + pod.getMetadata().getNamespace() + "/"
                 + pod.getMetadata().getName()));
@@ -58,7 +59,7 @@ final class PodReasons {
                 .filter(each -> each.getReason() != null && !STARTING.contains(each.getReason()));
         if (waiting.isPresent() && !waiting.get().getReason().equals("CrashLoopBackOff")) {
             var message = Objects.requireNonNullElse(waiting.get().getMessage(), "");
-            var text = waiting.get().getReason() + (message.isEmpty() ? "" : ": " + PodTrouble.brief(message));
+            var text = waiting.get().getReason() + (message.isEmpty() ? "" : ": " + PodDiagnosis.brief(message));
             return Optional.of(new Reason(text, true, isPermanent(pod, status, waiting.get(), owner)));
         }
         var exited = state.map(ContainerState::getTerminated);

@@ -37,7 +37,7 @@ record ProbeObjects(KubernetesClient client, String name) {
         String service;
         try {
             service = createService();
-            Questions.map(nodes, node -> client.resource(pod(node, image)).create());
+            ParallelQueries.map(nodes, node -> client.resource(pod(node, image)).create());
         } catch (KubernetesClientException e) {
             return new ProbeSet(Map.of(), Map.of(), withoutNames(PodDryRun.refusal(e)), "", remove);
         }

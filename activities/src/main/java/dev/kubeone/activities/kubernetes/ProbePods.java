@@ -82,18 +82,18 @@ final class ProbePods {
                 .collect(Collectors.joining(": "));
         var why = Optional.of(said)
                 .filter(text -> !text.isEmpty())
-                .or(() -> new PodTrouble(client).lastWarning(pod, "").map(warning -> cause(pod, warning)))
+                .or(() -> new PodDiagnosis(client).lastWarning(pod, "").map(warning -> cause(pod, warning)))
                 .or(() -> status.getContainerStatuses().stream()
                         .filter(each -> each.getState().getWaiting() != null)
                         .map(each -> each.getState().getWaiting().getReason())
                         .findFirst());
         return "the pod is " + status.getPhase()
-                + why.map(reason -> " (" + PodTrouble.brief(reason) + ")").orElse("");
+                + why.map(reason -> " (" + PodDiagnosis.brief(reason) + ")").orElse("");
     }
 
     private String cause(Pod pod, Event warning) {
         return "NetworkNotReady".equals(warning.getReason())
-                ? new PodTrouble(client)
+                ? new PodDiagnosis(client)
                         .inHostNetwork(pod.getSpec().getNodeName())
                         .map(why -> "no pod network yet; " + why)
                         .orElse(warning.getMessage())

@@ -37,7 +37,7 @@ final class Pruner {
 
     /** The objects that earlier runs kept, and that no set contains again. */
     static List<HasMetadata> kept(KubernetesClient client) {
-        return Members.labelled(client, UserData.KINDS, List.of(KEPT_LABEL)).stream()
+        return SetMembers.labelled(client, UserData.KINDS, List.of(KEPT_LABEL)).stream()
                 .filter(object ->
                         !ApplySet.isMember(object) && object.getMetadata().getDeletionTimestamp() == null)
                 .toList();

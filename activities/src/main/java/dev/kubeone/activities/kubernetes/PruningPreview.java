@@ -28,7 +28,7 @@ final class PruningPreview {
         this.pruner = new Pruner(client, deleteData);
     }
 
-    /** @param members of any set, as {@link Members} lists them */
+    /** @param members of any set, as {@link SetMembers} lists them */
     List<Leftover> leftovers(Set<String> sets, List<HasMetadata> members, List<String> uninstalled) {
         var named = namedInDeleteData();
         var ownership = new HelmOwnership(client);
@@ -78,7 +78,7 @@ final class PruningPreview {
     }
 
     private List<HasMetadata> namedInDeleteData() {
-        return Questions.map(new TreeSet<>(deleteData), this::find).stream()
+        return ParallelQueries.map(new TreeSet<>(deleteData), this::find).stream()
                 .flatMap(Optional::stream)
                 .filter(object -> isUnwanted(object) && object.getMetadata().getDeletionTimestamp() == null)
                 .toList();

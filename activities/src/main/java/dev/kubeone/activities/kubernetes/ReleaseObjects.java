@@ -44,7 +44,7 @@ final class ReleaseObjects {
 
     /** Those of the given objects that exist. */
     static List<Live> live(KubernetesClient client, Revision revision, List<KubeObject> objects) {
-        return Questions.map(
+        return ParallelQueries.map(
                         objects,
                         stored -> find(client, revision, stored).map(object -> new Live(revision, stored, object)))
                 .stream()

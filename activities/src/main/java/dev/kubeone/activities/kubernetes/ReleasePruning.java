@@ -38,7 +38,7 @@ final class ReleasePruning {
 
     /** Before an upgrade. The chart may no longer contain these objects, and Helm would delete them. */
     void protect(String release, List<Revision> current, Set<String> wantedByAddons) {
-        Members.labelled(client, UserData.KINDS, List.of(HelmOwnership.SELECTOR)).stream()
+        SetMembers.labelled(client, UserData.KINDS, List.of(HelmOwnership.SELECTOR)).stream()
                 .filter(object -> HelmOwnership.owner(object).equals(release))
                 .forEach(object -> ReleaseObjects.protect(client, object));
         for (var revision : current) {

@@ -97,12 +97,12 @@ record RolloutReading(KubernetesClient client) {
         var silent = silentNodes();
         var all = pods(found, found.getSpec().getSelector());
         var live = all.stream()
-                .filter(pod -> PodTrouble.nodeOf(pod).filter(silent::contains).isEmpty())
+                .filter(pod -> PodDiagnosis.nodeOf(pod).filter(silent::contains).isEmpty())
                 .toList();
         // A pod on a silent node also blocks the rolling update, so the other pods are accepted at any revision.
         var onlySilentAreMissing = live.size() < all.size()
                 && all.size() >= wanted
-                && live.stream().allMatch(PodTrouble::ready);
+                && live.stream().allMatch(PodDiagnosis::ready);
         return onlySilentAreMissing ? Readiness.READY : notReady(found, counts, live, lastWarning(found));
     }
 
@@ -116,11 +116,11 @@ record RolloutReading(KubernetesClient client) {
     private Readiness notReady(HasMetadata workload, Counts counts, List<Pod> pods, String refused) {
         var state = Math.min(counts.updated(), counts.available()) + " of " + counts.wanted() + " pods of "
                 + workload.getKind() + " " + workload.getMetadata().getName() + " are updated and available";
-        var why = new PodTrouble(client)
+        var why = new PodDiagnosis(client)
                 .first(pods.stream())
                 .or(() -> pods.stream()
-                        .filter(pod -> !PodTrouble.ready(pod))
-                        .map(pod -> PodTrouble.titled(pod) + " is "
+                        .filter(pod -> !PodDiagnosis.ready(pod))
+                        .map(pod -> PodDiagnosis.titled(pod) + " is "
                                 + pod.getStatus().getPhase() + " and not ready")
                         .findFirst())
                 .map(reason -> "pod " + reason)
@@ -147,10 +147,10 @@ record RolloutReading(KubernetesClient client) {
     }
 
     private String lastWarning(HasMetadata workload) {
-        return new PodTrouble(client)
+        return new PodDiagnosis(client)
                 .lastWarning(workload, "")
                 .map(Event::getMessage)
-                .map(PodTrouble::brief)
+                .map(PodDiagnosis::brief)
                 .orElse("");
     }
 

@@ -77,7 +77,7 @@ final class UserData {
     }
 
     private static String unknown(@Nullable String reason) {
-        return "contents that could not be checked (" + PodTrouble.brief(String.valueOf(reason)) + ")";
+        return "contents that could not be checked (" + PodDiagnosis.brief(String.valueOf(reason)) + ")";
     }
 
     private String volume(HasMetadata object) {
@@ -114,10 +114,11 @@ final class UserData {
                 .forEach(group -> group.getVersions().forEach(version -> versions.add(version.getGroupVersion())));
         // A group may serve some kinds in only one of its versions.
         var paths = new TreeMap<String, String>();
-        Questions.map(versions, version -> paths(version, namespace))
+        ParallelQueries.map(versions, version -> paths(version, namespace))
                 .forEach(found -> found.forEach(paths::putIfAbsent));
         paths.keySet().removeAll(TRANSIENT_KINDS);
-        var pages = Questions.map(paths.entrySet(), each -> list(each.getKey().split("\\.", 2)[0], each.getValue()));
+        var pages =
+                ParallelQueries.map(paths.entrySet(), each -> list(each.getKey().split("\\.", 2)[0], each.getValue()));
         var counts = count(pages, deleted);
         var total = counts.values().stream().mapToLong(Long::longValue).sum();
         return total == 0

@@ -104,7 +104,7 @@ final class WebhookReading {
                 ? new PodDryRun(client)
                                 .failingWebhook()
                                 .map(why -> new Symptom(
-                                        "webhook", "the API refuses new pods: " + PodTrouble.brief(why), cure))
+                                        "webhook", "the API refuses new pods: " + PodDiagnosis.brief(why), cure))
                                 .stream()
                                 .toList()
                 : silent;

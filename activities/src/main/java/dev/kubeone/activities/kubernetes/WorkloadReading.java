@@ -60,7 +60,7 @@ final class WorkloadReading {
         var name = workload.getMetadata().getName();
         return available
                 .why(name)
-                .flatMap(why -> new PodTrouble(client, COMES_BACK)
+                .flatMap(why -> new PodDiagnosis(client, COMES_BACK)
                         .of(namespace, available.pods())
                         .or(refused)
                         .map(trouble -> new Symptom(
@@ -83,7 +83,7 @@ final class WorkloadReading {
                 ? Optional.of(workload + " does not exist in " + namespace)
                 : available
                         .why(name)
-                        .map(why -> new PodTrouble(client)
+                        .map(why -> new PodDiagnosis(client)
                                 .of(namespace, available.pods())
                                 .map(trouble -> why + ": " + trouble)
                                 .orElse(why));
@@ -160,10 +160,10 @@ final class WorkloadReading {
         var status = set.getStatus();
         return status.getCurrentNumberScheduled() >= status.getDesiredNumberScheduled()
                 ? Optional.empty()
-                : new PodTrouble(client)
+                : new PodDiagnosis(client)
                         .lastWarning(set, "")
                         .map(Event::getMessage)
-                        .map(PodTrouble::brief);
+                        .map(PodDiagnosis::brief);
     }
 
     private static Workload workload(

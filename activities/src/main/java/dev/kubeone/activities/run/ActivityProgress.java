@@ -1,6 +1,6 @@
 package dev.kubeone.activities.run;
 
-import dev.kubeone.model.messages.StepSign;
+import dev.kubeone.model.messages.StepHeartbeat;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
@@ -66,10 +66,10 @@ final class ActivityProgress implements Progress {
     }
 
     /** What a heartbeat says of the step. */
-    StepSign sign(String step) {
+    StepHeartbeat sign(String step) {
         var script = SCRIPT_WAITS.matcher(last);
         return waitsFor.isEmpty() && script.matches()
-                ? new StepSign(step, script.group(1), script.group(2))
-                : new StepSign(step, last, waitsFor);
+                ? new StepHeartbeat(step, script.group(1), script.group(2))
+                : new StepHeartbeat(step, last, waitsFor);
     }
 }

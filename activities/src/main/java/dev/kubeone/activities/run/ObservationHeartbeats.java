@@ -1,6 +1,6 @@
 package dev.kubeone.activities.run;
 
-import dev.kubeone.workflows.contract.LookActivities;
+import dev.kubeone.workflows.contract.ObservationActivities;
 import io.temporal.activity.ActivityExecutionContext;
 import io.temporal.common.interceptors.ActivityInboundCallsInterceptor;
 import io.temporal.common.interceptors.ActivityInboundCallsInterceptorBase;
@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Heartbeats for every one of {@link LookActivities}, so that a worker that dies in one is noticed within seconds. Steps
+ * Heartbeats for every one of {@link ObservationActivities}, so that a worker that dies in one is noticed within seconds. Steps
  * send their own, with what they say.
  */
 public final class ObservationHeartbeats extends WorkerInterceptorBase {
     private static final Set<String> TYPES =
-            POJOActivityInterfaceMetadata.newInstance(LookActivities.class).getMethodsMetadata().stream()
+            POJOActivityInterfaceMetadata.newInstance(ObservationActivities.class).getMethodsMetadata().stream()
                     .map(POJOActivityMethodMetadata::getActivityTypeName)
                     .collect(Collectors.toUnmodifiableSet());
 

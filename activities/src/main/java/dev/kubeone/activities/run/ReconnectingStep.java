@@ -19,10 +19,10 @@ final class ReconnectingStep {
     private static final Command HELLO = new Command("hello", "exit 0", Map.of(), Duration.ofSeconds(10));
 
     private final StepContext context;
-    private final Absences absences;
+    private final HostOutages absences;
     private final String host;
 
-    ReconnectingStep(StepContext context, Absences absences) {
+    ReconnectingStep(StepContext context, HostOutages absences) {
         this.context = context;
         this.absences = absences;
         this.host = context.input().target().displayName();

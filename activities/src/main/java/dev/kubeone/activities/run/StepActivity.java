@@ -23,7 +23,7 @@ public final class StepActivity implements DynamicActivity {
     private final StepServices services;
     private final RunLogs logs;
     private final StepTime time;
-    private final Absences absences = new Absences();
+    private final HostOutages absences = new HostOutages();
 
     /** @param time what steps wait by */
     public StepActivity(StepServices services, RunLogs logs, StepTime time) {

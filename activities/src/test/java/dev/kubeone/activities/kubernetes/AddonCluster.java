@@ -192,7 +192,7 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
     /** Forgets all addons and releases. Deletes the objects of addons, which a later one of the same name would find. */
     void forget() {
         for (var set : new ApiReading(client).facts().components()) {
-            Members.of(client, new ApplySet(client, set).kinds())
+            SetMembers.of(client, new ApplySet(client, set).kinds())
                     .forEach(object -> client.resource(object).delete());
         }
         client.configMaps()

@@ -56,14 +56,14 @@ class FieldOwnersTest {
     void whatAPersonLeavesToOthersIsNotApplied() {
         try (var client =
                 new KubernetesClientBuilder().withConfig(Config.empty()).build()) {
-            var left = (Deployment) LeftFields.without(client, OBJECT, OBJECT);
+            var left = (Deployment) IgnoredFields.without(client, OBJECT, OBJECT);
 
             assertThat(left.getSpec().getReplicas()).isNull();
             assertThat(left.getSpec().getPaused()).isFalse();
             assertThat(left.getSpec().getTemplate().getSpec().getContainers())
                     .extracting(each -> each.getImage())
                     .containsExactly(null, "d");
-            assertThat(LeftFields.without(client, OBJECT, null)).isSameAs(OBJECT);
+            assertThat(IgnoredFields.without(client, OBJECT, null)).isSameAs(OBJECT);
         }
     }
 }

@@ -41,7 +41,7 @@ class PodReadingTest {
 
     @Test
     void theReasonOfAPodWithoutNetworkIsNotCutOff() {
-        assertThat(PodTrouble.brief(
+        assertThat(PodDiagnosis.brief(
                         "web-1 on w-1: FailedCreatePodSandBox: Failed to create pod sandbox: rpc error: code = Unknown"
                                 + " desc = failed to setup network for sandbox \"" + "5c9e".repeat(16)
                                 + "\": plugin type=\"flannel\" failed (add): " + "it was tried again; ".repeat(8)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.model.messages.StepSign;
+import dev.kubeone.model.messages.StepHeartbeat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class ActivityProgressTest {
     void whileItWaitsAHeartbeatSaysForWhat() {
         try (var log = new RunLogs(folder).open("demo", "run", "w-1/CheckNode")) {
             var progress = new ActivityProgress(log, new SkippedTime());
-            var signs = new ArrayList<StepSign>();
+            var signs = new ArrayList<StepHeartbeat>();
             progress.line("looking");
 
             progress.await(WHAT, LIMIT, () -> {
@@ -32,8 +32,11 @@ final class ActivityProgressTest {
                 return signs.size() < 3 ? Optional.of("it is NotReady") : Optional.empty();
             });
 
-            assertThat(signs).extracting(StepSign::waitsFor).containsOnly(WHAT);
-            assertThat(signs).last().extracting(StepSign::says).isEqualTo("waiting for " + WHAT + ": it is NotReady");
+            assertThat(signs).extracting(StepHeartbeat::waitsFor).containsOnly(WHAT);
+            assertThat(signs)
+                    .last()
+                    .extracting(StepHeartbeat::says)
+                    .isEqualTo("waiting for " + WHAT + ": it is NotReady");
             assertThat(progress.sign("w-1/CheckNode").waitsFor()).isEmpty();
         }
     }
@@ -57,7 +60,7 @@ final class ActivityProgressTest {
 
             progress.line("kubeone: waiting for api:6443 to lead to this API server");
             assertThat(progress.sign("s"))
-                    .isEqualTo(new StepSign(
+                    .isEqualTo(new StepHeartbeat(
                             "s",
                             "waiting for api:6443 to lead to this API server",
                             "api:6443 to lead to this API server"));
@@ -74,7 +77,7 @@ final class ActivityProgressTest {
 
             List.of("nobody is waiting for w-1", "done").forEach(progress::line);
 
-            assertThat(progress.sign("w-1/CheckNode")).isEqualTo(new StepSign("w-1/CheckNode", "done", ""));
+            assertThat(progress.sign("w-1/CheckNode")).isEqualTo(new StepHeartbeat("w-1/CheckNode", "done", ""));
         }
     }
 }

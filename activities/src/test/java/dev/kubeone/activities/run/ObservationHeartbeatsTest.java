@@ -17,7 +17,7 @@ import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
-import dev.kubeone.workflows.contract.LookActivities;
+import dev.kubeone.workflows.contract.ObservationActivities;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.testing.TestActivityEnvironment;
 import io.temporal.testing.TestEnvironmentOptions;
@@ -51,7 +51,7 @@ class ObservationHeartbeatsTest {
         });
         environment.registerActivitiesImplementations(new Observing());
 
-        var facts = environment.newActivityStub(LookActivities.class).observeApi(null);
+        var facts = environment.newActivityStub(ObservationActivities.class).observeApi(null);
 
         assertThat(facts.problem()).as("the observation ends with a heartbeat").isEqualTo("beaten");
     }
@@ -73,7 +73,7 @@ class ObservationHeartbeatsTest {
         }
     }
 
-    /** An activity that is none of {@link LookActivities}. */
+    /** An activity that is none of {@link ObservationActivities}. */
     @ActivityInterface
     public interface Other {
         /** Whether a heartbeat was sent meanwhile. */
@@ -81,7 +81,7 @@ class ObservationHeartbeatsTest {
     }
 
     /** Observes the API until a heartbeat was sent. */
-    private final class Observing implements LookActivities {
+    private final class Observing implements ObservationActivities {
         @Override
         public ClosedPorts observeConnections(ConnectionsRequest request) {
             throw new UnsupportedOperationException();

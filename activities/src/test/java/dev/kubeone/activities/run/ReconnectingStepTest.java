@@ -31,7 +31,7 @@ class ReconnectingStepTest {
     private static final Command WORK = new Command("work", "exit 0", Map.of(), Duration.ofSeconds(10));
 
     private final SkippedTime time = new SkippedTime();
-    private final Absences absences = new Absences();
+    private final HostOutages absences = new HostOutages();
 
     @TempDir
     private Path folder;

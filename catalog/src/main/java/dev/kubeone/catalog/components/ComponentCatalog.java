@@ -29,6 +29,6 @@ public record ComponentCatalog(List<Component> components) {
 
     /** Read at first use, not when the class is first named. */
     private static final class Bundled {
-        static final ComponentCatalog COMPONENTS = new ComponentCatalog(ComponentFolder.all());
+        static final ComponentCatalog COMPONENTS = new ComponentCatalog(ComponentDirectory.all());
     }
 }

@@ -25,8 +25,9 @@ public final class OsCatalog {
 
     /** A catalog of some of the folders on the class path. */
     public static OsCatalog of(List<String> names) {
-        return new OsCatalog(
-                names.stream().map(name -> FamilyFolder.shipped(name).family()).toList());
+        return new OsCatalog(names.stream()
+                .map(name -> FamilyDirectory.shipped(name).family())
+                .toList());
     }
 
     public List<OsFamily> families() {
@@ -53,7 +54,7 @@ public final class OsCatalog {
     }
 
     private static final class Shipped {
-        private static final OsCatalog CATALOG = of(FamilyFolder.resource(INDEX)
+        private static final OsCatalog CATALOG = of(FamilyDirectory.resource(INDEX)
                 .orElseThrow(() -> new IllegalStateException("no resource " + INDEX))
                 .lines()
                 .toList());

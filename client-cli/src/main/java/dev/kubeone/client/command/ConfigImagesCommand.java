@@ -1,7 +1,7 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.dialogue.ImagesDialogue;
-import dev.kubeone.client.manifest.ImagesOfManifest;
+import dev.kubeone.client.manifest.ManifestImages;
 import dev.kubeone.model.images.ClusterImages;
 import java.util.List;
 import java.util.Objects;
@@ -59,7 +59,7 @@ final class ConfigImagesCommand implements Runnable {
         if (version.isEmpty()) {
             var file = manifest.read(config.root().around());
             return dialogue.run(
-                    ImagesOfManifest.of(file), file.manifest().versions().kubernetes(), filter, file.warnings());
+                    ManifestImages.of(file), file.manifest().versions().kubernetes(), filter, file.warnings());
         }
         if (list.getParseResult().hasMatchedOption("-m")
                 || list.getParseResult().hasMatchedOption("-t")) {

@@ -1,6 +1,6 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.console.UserFolder;
+import dev.kubeone.client.console.UserDirectory;
 import dev.kubeone.client.server.PersonalKey;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ final class KeyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var key = PersonalKey.of(root.around(), UserFolder.state(root.around()));
+        var key = PersonalKey.of(root.around(), UserDirectory.state(root.around()));
         var facts = new LinkedHashMap<String, String>();
         facts.put("principal", key.who());
         facts.put("publicKey", key.publicLine());

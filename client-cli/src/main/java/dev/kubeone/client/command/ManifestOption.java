@@ -1,6 +1,6 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.manifest.CredentialCheck;
 import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.manifest.ManifestSource;
@@ -53,12 +53,12 @@ final class ManifestOption {
     }
 
     /** Terraform's outputs, unread; none without the option. */
-    TerraformFile terraform(Surroundings around) {
+    TerraformFile terraform(ConsoleContext around) {
         return TerraformSource.read(terraform, around);
     }
 
     /** What the credentials file holds; nothing without the option. */
-    Map<String, String> credentials(Surroundings around) {
+    Map<String, String> credentials(ConsoleContext around) {
         var values = CredentialCheck.read(credentials, around.directory());
         CredentialsFile.unused(values.keySet())
                 .forEach(told -> around.err().println("warning: " + credentials + ": " + told));
@@ -66,11 +66,11 @@ final class ManifestOption {
     }
 
     /** The manifest with what Terraform made, checked. */
-    ManifestFile read(Surroundings around) {
+    ManifestFile read(ConsoleContext around) {
         return read(around, credentials(around));
     }
 
-    private ManifestFile read(Surroundings around, Map<String, String> values) {
+    private ManifestFile read(ConsoleContext around, Map<String, String> values) {
         return ManifestSource.of(file, around.directory())
                 .over(terraform(around))
                 .with(values)
@@ -78,7 +78,7 @@ final class ManifestOption {
     }
 
     /** The same for a run, which the provider's credentials must be at hand for. */
-    ManifestFile load(Surroundings around) {
+    ManifestFile load(ConsoleContext around) {
         var values = credentials(around);
         var loaded = read(around, values);
         CredentialCheck.require(loaded.manifest().cloudProvider(), values, around);
@@ -87,7 +87,7 @@ final class ManifestOption {
     }
 
     /** The manifest as it may be sent to the server: its own secrets are sealed for the worker. */
-    ManifestFile sealed(ManifestFile loaded, Server server, Surroundings around) {
+    ManifestFile sealed(ManifestFile loaded, Server server, ConsoleContext around) {
         var named = workerKey.isEmpty() ? around.environment("KUBEONE_WORKER_KEY") : workerKey;
         return loaded.sealed(() -> named.isEmpty()
                 ? WorkerKeys.ask(server)

@@ -3,7 +3,7 @@ package dev.kubeone.client.command;
 import dev.kubeone.client.dialogue.ImagesDialogue.Filter;
 import dev.kubeone.client.dialogue.MirrorImagesDialogue;
 import dev.kubeone.client.images.ImageMirror;
-import dev.kubeone.client.manifest.ImagesOfManifest;
+import dev.kubeone.client.manifest.ManifestImages;
 import dev.kubeone.client.server.Logging;
 import dev.kubeone.model.images.ClusterImages;
 import dev.kubeone.model.images.ImageCopy;
@@ -101,7 +101,7 @@ final class MirrorImagesCommand implements Callable<Integer> {
         if (version.isEmpty()) {
             var file = manifest.read(root.around());
             warnOfUnknownTags(file.manifest().versions().kubernetes());
-            return ImagesOfManifest.copies(file, registry);
+            return ManifestImages.copies(file, registry);
         }
         var given = spec.commandLine().getParseResult();
         if (given.hasMatchedOption("-m") || given.hasMatchedOption("-t")) {

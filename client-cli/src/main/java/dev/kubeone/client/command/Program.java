@@ -2,7 +2,7 @@ package dev.kubeone.client.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.ServerAccess;
 import java.io.PrintWriter;
 import java.util.List;
@@ -13,15 +13,15 @@ import picocli.CommandLine.Help.Ansi;
 public final class Program {
     private Program() {}
 
-    public static int run(String[] arguments, Surroundings around, ServerAccess servers) {
+    public static int run(String[] arguments, ConsoleContext around, ServerAccess servers) {
         return line(around, servers, Commands.in(arguments)).execute(arguments);
     }
 
-    static CommandLine line(Surroundings around, ServerAccess servers) {
+    static CommandLine line(ConsoleContext around, ServerAccess servers) {
         return line(around, servers, Commands.all());
     }
 
-    private static CommandLine line(Surroundings around, ServerAccess servers, List<Object> commands) {
+    private static CommandLine line(ConsoleContext around, ServerAccess servers, List<Object> commands) {
         var root = new RootCommand(around, servers);
         var line = new CommandLine(root);
         commands.forEach(line::addSubcommand);

@@ -43,9 +43,9 @@ final class ReconcileCommand extends StartRunCommand {
     @Override
     void check() {
         if (!every.isEmpty()) {
-            Lengths.round("--every", every);
+            DurationOptions.round("--every", every);
             if (!approved()) {
-                throw Lengths.wrong("--every", every, "nobody can be asked again and again: add -y");
+                throw DurationOptions.wrong("--every", every, "nobody can be asked again and again: add -y");
             }
         }
     }
@@ -54,7 +54,7 @@ final class ReconcileCommand extends StartRunCommand {
     int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
         return every.isEmpty()
                 ? super.carryOut(dialogue, screen, sealed, server)
-                : new ReconcileRounds(screen, server, Lengths.round("--every", every), options())
+                : new ReconcileRounds(screen, server, DurationOptions.round("--every", every), options())
                         .untilInterrupted(sealed);
     }
 }

@@ -1,7 +1,7 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.console.Ink;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.ServerAccess;
 import dev.kubeone.client.server.ServerFlags;
 import picocli.CommandLine.Command;
@@ -32,7 +32,7 @@ public final class RootCommand implements Runnable {
     /** How the program is called. */
     public static final String NAME = "kubeone-client";
 
-    private final Surroundings around;
+    private final ConsoleContext around;
     private final ServerAccess servers;
 
     @Spec
@@ -89,7 +89,7 @@ public final class RootCommand implements Runnable {
             description = "Stack traces, and what libraries log, on standard error.")
     private boolean debug;
 
-    public RootCommand(Surroundings around, ServerAccess servers) {
+    public RootCommand(ConsoleContext around, ServerAccess servers) {
         this.around = around;
         this.servers = servers;
     }
@@ -100,7 +100,7 @@ public final class RootCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "a command is needed");
     }
 
-    Surroundings around() {
+    ConsoleContext around() {
         return around;
     }
 
@@ -112,8 +112,8 @@ public final class RootCommand implements Runnable {
         return new ServerFlags(address, namespace, profile);
     }
 
-    Ink ink() {
-        return Ink.of(around, noColor);
+    Colors ink() {
+        return Colors.of(around, noColor);
     }
 
     boolean debug() {

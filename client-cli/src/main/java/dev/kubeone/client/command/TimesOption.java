@@ -66,7 +66,7 @@ final class TimesOption {
     }
 
     private ScheduleTimes times(@Nullable Duration window) {
-        return new ScheduleTimes(rhythm(), jitter == null ? null : Lengths.read("--jitter", jitter), window);
+        return new ScheduleTimes(rhythm(), jitter == null ? null : DurationOptions.read("--jitter", jitter), window);
     }
 
     private @Nullable Rhythm rhythm() {
@@ -74,7 +74,7 @@ final class TimesOption {
             return null;
         }
         if (when.every != null) {
-            return Rhythm.every(when.every, Lengths.round("--every", when.every));
+            return Rhythm.every(when.every, DurationOptions.round("--every", when.every));
         }
         return when.cron == null ? null : Rhythm.cron(when.cron, zone());
     }
@@ -83,7 +83,7 @@ final class TimesOption {
         if (catchUp == null) {
             return null;
         }
-        var length = Lengths.read("--catch-up", catchUp);
+        var length = DurationOptions.read("--catch-up", catchUp);
         return length.compareTo(SHORTEST_CATCH_UP) < 0 ? SHORTEST_CATCH_UP : length;
     }
 

@@ -1,6 +1,6 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.FailureKind;
 import java.util.List;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -9,9 +9,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Tells what is wrong with a command line, in two lines. */
 final class UsageReport implements IParameterExceptionHandler {
-    private final Surroundings around;
+    private final ConsoleContext around;
 
-    UsageReport(Surroundings around) {
+    UsageReport(ConsoleContext around) {
         this.around = around;
     }
 

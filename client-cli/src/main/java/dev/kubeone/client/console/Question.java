@@ -8,7 +8,7 @@ public final class Question {
     private Question() {}
 
     /** Whether the person typed exactly the word; end of input counts as no. */
-    public static boolean confirmed(Surroundings around, String text, String word) {
+    public static boolean confirmed(ConsoleContext around, String text, String word) {
         around.err().print(text);
         around.err().flush();
         try {

@@ -1,6 +1,6 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.client.console.Ink;
+import dev.kubeone.client.console.Colors;
 import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.comparing.Effect;
@@ -36,7 +36,7 @@ public final class DiffDialogue {
         return possible ? ExitCodes.DIFFERENT : FailureKind.REFUSED_BY_GUARD.exitCode();
     }
 
-    private static List<String> lines(List<ManifestDifference> differences, Ink ink) {
+    private static List<String> lines(List<ManifestDifference> differences, Colors ink) {
         var lines = new ArrayList<String>();
         for (Effect effect : Effect.values()) {
             var some = differences.stream()

@@ -5,8 +5,8 @@ import dev.kubeone.client.run.RunDescription;
 import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.client.text.HistoryText;
 import dev.kubeone.client.text.Retry;
-import dev.kubeone.client.text.StoryText;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.Names;
@@ -60,7 +60,7 @@ public final class HistoryDialogue {
             lines.add(document.silence());
         } else {
             lines.add("run " + document.run().runId());
-            lines.addAll(StoryText.lines(document.run(), document.laterTries()));
+            lines.addAll(HistoryText.lines(document.run(), document.laterTries()));
         }
         return lines;
     }

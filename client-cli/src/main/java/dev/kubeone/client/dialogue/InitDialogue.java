@@ -1,9 +1,9 @@
 package dev.kubeone.client.dialogue;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.scaffold.InitOptions;
 import dev.kubeone.client.scaffold.Scaffold;
-import dev.kubeone.client.scaffold.Wish;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.CloudProvider;
@@ -18,9 +18,9 @@ import java.util.function.Function;
 public final class InitDialogue {
     private static final String CLUSTER = "demo";
 
-    private final Surroundings around;
+    private final ConsoleContext around;
 
-    public InitDialogue(Surroundings around) {
+    public InitDialogue(ConsoleContext around) {
         this.around = around;
     }
 
@@ -44,8 +44,8 @@ public final class InitDialogue {
         return 0;
     }
 
-    private static Wish taken(Said said) {
-        return new Wish(
+    private static InitOptions taken(Said said) {
+        return new InitOptions(
                 said.provider()
                         .orElseThrow(() -> refused(
                                 "--provider is missing, and there is nobody to ask",
@@ -55,7 +55,7 @@ public final class InitDialogue {
                 said.terraform().orElse(false));
     }
 
-    private Wish asked(Said said) {
+    private InitOptions asked(Said said) {
         var providers = String.join(", ", CloudProvider.NAMES);
         var provider =
                 said.provider().orElseGet(() -> right("Provider (" + providers + ")", "none", InitDialogue::provider));
@@ -67,15 +67,15 @@ public final class InitDialogue {
                 .orElseGet(() -> Scaffold.offersTerraform(provider)
                         && right("Make the hosts with Terraform (yes, no)", "no", InitDialogue::yesOrNo)
                                 .equals("yes"));
-        return new Wish(provider, cluster, plain(version), terraform);
+        return new InitOptions(provider, cluster, plain(version), terraform);
     }
 
     private static List<String> provider(String name) {
-        return Scaffold.problems(new Wish(name, CLUSTER, defaultVersion(), false));
+        return Scaffold.problems(new InitOptions(name, CLUSTER, defaultVersion(), false));
     }
 
     private static List<String> with(String cluster, String version) {
-        return Scaffold.problems(new Wish("none", cluster, version, false));
+        return Scaffold.problems(new InitOptions("none", cluster, version, false));
     }
 
     private static List<String> yesOrNo(String answer) {
@@ -105,7 +105,7 @@ public final class InitDialogue {
         }
     }
 
-    private static List<String> next(Wish wish, Path folder) {
+    private static List<String> next(InitOptions wish, Path folder) {
         var place = "  cd " + folder;
         return wish.terraform()
                 ? List.of(

@@ -6,8 +6,8 @@ import dev.kubeone.client.run.RunDescription;
 import dev.kubeone.client.run.UnsignedRuns;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.Durations;
-import dev.kubeone.client.text.Moments;
 import dev.kubeone.client.text.Table;
+import dev.kubeone.client.text.UtcTime;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -55,7 +55,7 @@ public final class ListDialogue {
             table.row(
                     first.equals("RUN") ? run.runId() : run.cluster(),
                     run.stateText(),
-                    Moments.text(run.startedAtMs()),
+                    UtcTime.text(run.startedAtMs()),
                     Durations.text(end - run.startedAtMs()),
                     run.requestedBy(),
                     run.summary());

@@ -4,7 +4,7 @@ import dev.kubeone.client.local.LocalMode;
 import dev.kubeone.client.local.LocalStatus;
 import dev.kubeone.client.server.Logging;
 import dev.kubeone.client.server.Purpose;
-import dev.kubeone.client.text.Moments;
+import dev.kubeone.client.text.UtcTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class LocalDialogue {
     private static String part(LocalStatus.Part part) {
         return part.running()
                 ? part.kind() + (part.address().isEmpty() ? "" : " on " + part.address()) + ", process " + part.pid()
-                        + ", since " + Moments.text(part.startedAtMs())
+                        + ", since " + UtcTime.text(part.startedAtMs())
                 : "does not run";
     }
 }

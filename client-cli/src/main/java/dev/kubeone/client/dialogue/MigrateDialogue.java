@@ -1,6 +1,6 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.manifest.ManifestText;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.migration.ManifestVersion;
@@ -13,9 +13,9 @@ import dev.kubeone.model.plan.Count;
 
 /** Brings a manifest to a newer version: the text to standard output or into its file, words to standard error. */
 public final class MigrateDialogue {
-    private final Surroundings around;
+    private final ConsoleContext around;
 
-    public MigrateDialogue(Surroundings around) {
+    public MigrateDialogue(ConsoleContext around) {
         this.around = around;
     }
 

@@ -5,8 +5,8 @@ import dev.kubeone.client.run.RunDescription;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.run.TemporalRun;
 import dev.kubeone.client.server.Server;
-import dev.kubeone.client.text.Moments;
 import dev.kubeone.client.text.PlanText;
+import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.client.watch.PlainView;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
@@ -82,14 +82,15 @@ public final class PlanDialogue {
     private String atWork(RunDescription run) {
         return screen.ink()
                 .attention("Another run works on the cluster: " + run.summary() + ", since "
-                        + Moments.text(run.startedAtMs())
+                        + UtcTime.text(run.startedAtMs())
                         + ". What the plan lists may be its work: kubeone-client status "
                         + run.cluster());
     }
 
     // The plan is the answer; how it came about is said beside it.
-    private Follow follow(Server server, TemporalRun run) {
-        return new Follow(screen, server, run, new PlainView(screen.around().err()));
+    private RunFollower follow(Server server, TemporalRun run) {
+        return new RunFollower(
+                screen, server, run, new PlainView(screen.around().err()));
     }
 
     private static int blocked(RunStatus status) {

@@ -6,7 +6,7 @@ import dev.kubeone.client.run.ClusterHeldException;
 import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Server;
-import dev.kubeone.client.text.Moments;
+import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.client.text.Words;
 import dev.kubeone.client.watch.Detach;
 import dev.kubeone.client.watch.PlainView;
@@ -52,7 +52,7 @@ public final class ReconcileRounds {
             while (!Thread.currentThread().isInterrupted()) {
                 var begun = screen.nowMs();
                 var outcome = round(file);
-                screen.say(Moments.text(begun) + "  " + outcome);
+                screen.say(UtcTime.text(begun) + "  " + outcome);
                 Pause.of(Duration.ofMillis(Math.max(0, begun + every.toMillis() - screen.nowMs())));
             }
             return Detach.EXIT_CODE;
@@ -66,7 +66,7 @@ public final class ReconcileRounds {
         try {
             var run = runs.run(runs.start(RunKind.RECONCILE, request));
             // The line at the end is all that is said: whoever wants to see the steps has watch.
-            var follow = new Follow(screen, server, run, new PlainView(NOWHERE));
+            var follow = new RunFollower(screen, server, run, new PlainView(NOWHERE));
             return outcome(follow.until(status -> status.state().waitsForPerson()));
         } catch (ClusterHeldException held) {
             return "not started: another run holds " + file.manifest().name();

@@ -7,7 +7,7 @@ import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.run.TemporalRun;
 import dev.kubeone.client.server.Server;
-import dev.kubeone.client.text.Advice;
+import dev.kubeone.client.text.NextActions;
 import dev.kubeone.client.text.PlanText;
 import dev.kubeone.client.watch.Detach;
 import dev.kubeone.model.failure.FailureKind;
@@ -53,7 +53,7 @@ public final class RunDialogue {
         try {
             return follow(server, runs, started(server, runs, request(file, false)), cluster);
         } catch (ClusterHeldException held) {
-            return HeldAnswer.give(screen, server, runs, cluster, held.holder());
+            return LockReport.give(screen, server, runs, cluster, held.holder());
         }
     }
 
@@ -62,7 +62,7 @@ public final class RunDialogue {
         var runs = new Runs(server);
         var reference = runs.start(kind, request(file, true));
         var run = runs.run(reference);
-        var follow = new Follow(screen, server, run);
+        var follow = new RunFollower(screen, server, run);
         var look = follow.until(status -> false);
         showPlan(runs, run);
         if (look.status().filter(RunDialogue::wouldChange).isPresent()) {
@@ -112,10 +112,10 @@ public final class RunDialogue {
 
     private int follow(Server server, Runs runs, RunReference reference, String cluster) {
         var run = runs.run(reference);
-        var follow = new Follow(screen, server, run);
+        var follow = new RunFollower(screen, server, run);
         server.link(reference.workflowId(), reference.runId()).ifPresent(link -> screen.say("Web UI: " + link));
         var look = Detach.possibleDuring(
-                approved ? Advice.comeBack(cluster) : Advice.comeBackAndApprove(cluster),
+                approved ? NextActions.comeBack(cluster) : NextActions.comeBackAndApprove(cluster),
                 screen.around().err(),
                 () -> approval(runs, reference, run, follow));
         if (look.status().filter(status -> status.state().over()).isPresent()
@@ -125,12 +125,12 @@ public final class RunDialogue {
         return detach
                 ? leave(server, reference, cluster, look)
                 : Detach.possibleDuring(
-                        Advice.comeBack(cluster),
+                        NextActions.comeBack(cluster),
                         screen.around().err(),
                         () -> report(server, follow, reference, cluster, toTheEnd(follow, runs, reference, run)));
     }
 
-    private RunSnapshot toTheEnd(Follow follow, Runs runs, RunReference reference, TemporalRun run) {
+    private RunSnapshot toTheEnd(RunFollower follow, Runs runs, RunReference reference, TemporalRun run) {
         var look = follow.toTheEnd(this::answered);
         while (awaits(look) && screen.around().inputIsTerminal()) {
             approval(runs, reference, run, follow);
@@ -139,7 +139,7 @@ public final class RunDialogue {
         return look;
     }
 
-    private int report(Server server, Follow follow, RunReference reference, String cluster, RunSnapshot look) {
+    private int report(Server server, RunFollower follow, RunReference reference, String cluster, RunSnapshot look) {
         var code = follow.report(reference, cluster, look);
         look.status().filter(status -> status.state().over()).ifPresent(new ScheduleDialogue(screen, server)::afterRun);
         return code;
@@ -147,12 +147,12 @@ public final class RunDialogue {
 
     private int leave(Server server, RunReference reference, String cluster, RunSnapshot look) {
         var link = server.link(reference.workflowId(), reference.runId()).orElse("");
-        screen.answer(RunDocument.of(cluster, look, link), Advice.comeBack(cluster));
+        screen.answer(RunDocument.of(cluster, look, link), NextActions.comeBack(cluster));
         return 0;
     }
 
     // The plan that is approved is the plan that was shown: the run refuses any other hash.
-    private RunSnapshot approval(Runs runs, RunReference reference, TemporalRun run, Follow follow) {
+    private RunSnapshot approval(Runs runs, RunReference reference, TemporalRun run, RunFollower follow) {
         var look = follow.before(next -> !next.planHash().isEmpty() && !looksAgain(next));
         showPlan(runs, run);
         while (awaits(look)) {
@@ -169,7 +169,7 @@ public final class RunDialogue {
         return look;
     }
 
-    private RunSnapshot approve(Runs runs, RunReference reference, Follow follow, RunStatus status) {
+    private RunSnapshot approve(Runs runs, RunReference reference, RunFollower follow, RunStatus status) {
         try {
             runs.decisions(reference)
                     .approve(ApproveRequest.ofPlan(
@@ -189,7 +189,7 @@ public final class RunDialogue {
         return status.state() == RunState.OBSERVING || status.state() == RunState.PLANNING;
     }
 
-    private RunSnapshot giveUp(Runs runs, RunReference reference, Follow follow) {
+    private RunSnapshot giveUp(Runs runs, RunReference reference, RunFollower follow) {
         screen.say("Not approved; the run is ended and nothing was changed.");
         runs.decisions(reference)
                 .decide("cancel", new DecisionRequest("", screen.around().who(), "not approved"));
@@ -197,7 +197,7 @@ public final class RunDialogue {
     }
 
     private boolean confirmed(RunStatus status) {
-        screen.say(Advice.change(status, screen.ink()));
+        screen.say(NextActions.change(status, screen.ink()));
         return ApprovalQuestion.approved(screen.around(), kind, status.cluster());
     }
 

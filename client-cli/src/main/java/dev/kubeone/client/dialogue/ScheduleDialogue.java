@@ -5,8 +5,8 @@ import dev.kubeone.client.run.ScheduleView;
 import dev.kubeone.client.run.Schedules;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.Durations;
-import dev.kubeone.client.text.Moments;
 import dev.kubeone.client.text.Table;
+import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.run.RunStatus;
@@ -111,10 +111,10 @@ public final class ScheduleDialogue {
         }
         lines.add("  fixes " + view.fix() + ", reports the rest");
         var manifest = view.manifest();
-        lines.add("  manifest of " + Moments.text(manifest.setAtMs()) + ", "
+        lines.add("  manifest of " + UtcTime.text(manifest.setAtMs()) + ", "
                 + (manifest.signedBy().isEmpty() ? "unsigned" : "signed by " + manifest.signedBy())
                 + (manifest.outdated().isEmpty() ? "" : ", outdated: " + manifest.outdated()));
-        lines.add("  last " + Moments.text(view.lastAtMs()) + ", next "
+        lines.add("  last " + UtcTime.text(view.lastAtMs()) + ", next "
                 + (view.paused() ? "not before it is resumed" : next(view)));
         var firing = view.lastFiring();
         if (firing != null) {
@@ -137,7 +137,7 @@ public final class ScheduleDialogue {
     private String next(ScheduleView view) {
         return view.nextAtMs() == 0
                 ? "-"
-                : Moments.text(view.nextAtMs()) + " (in " + Durations.text(view.nextAtMs() - screen.nowMs()) + ")";
+                : UtcTime.text(view.nextAtMs()) + " (in " + Durations.text(view.nextAtMs() - screen.nowMs()) + ")";
     }
 
     private static List<String> table(List<ScheduleView> views) {
@@ -147,9 +147,9 @@ public final class ScheduleDialogue {
                 view.rhythm(),
                 state(view),
                 view.fix(),
-                Moments.text(view.lastAtMs()),
+                UtcTime.text(view.lastAtMs()),
                 outcome(view),
-                Moments.text(view.nextAtMs())));
+                UtcTime.text(view.nextAtMs())));
         var lines = new ArrayList<>(table.lines());
         views.stream()
                 .filter(view -> !view.attention().isEmpty())

@@ -1,7 +1,7 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.client.console.Ink;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.TerminalSize;
 import dev.kubeone.client.output.DataWriter;
 import dev.kubeone.client.output.OutputFormat;
@@ -17,9 +17,9 @@ import java.util.List;
  *
  * @param all whether every host is named, however many there are
  */
-public record Screen(Surroundings around, Ink ink, OutputFormat format, boolean all) {
+public record Screen(ConsoleContext around, Colors ink, OutputFormat format, boolean all) {
     /** A screen on which many hosts are told together. */
-    public Screen(Surroundings around, Ink ink, OutputFormat format) {
+    public Screen(ConsoleContext around, Colors ink, OutputFormat format) {
         this(around, ink, format, false);
     }
 

@@ -8,8 +8,8 @@ import dev.kubeone.client.run.TemporalRun;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.Durations;
 import dev.kubeone.client.text.Forecast;
-import dev.kubeone.client.text.Moments;
 import dev.kubeone.client.text.StatusText;
+import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.model.failure.FailureKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +85,7 @@ public final class StatusDialogue {
         return List.of(
                 document.cluster() + ": " + description.summary() + ", " + document.silence() + ", "
                         + Durations.text(end - description.startedAtMs()),
-                "  started " + Moments.text(description.startedAtMs()) + " by " + description.requestedBy() + ", run "
+                "  started " + UtcTime.text(description.startedAtMs()) + " by " + description.requestedBy() + ", run "
                         + description.runId());
     }
 }

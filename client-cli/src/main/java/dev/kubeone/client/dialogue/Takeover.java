@@ -50,7 +50,7 @@ final class Takeover {
                     + runs.decisions(reference).decide("cancel", why).message());
         }
         var ending = runs.run(reference);
-        new Follow(screen, server, ending).until(now -> false);
+        new RunFollower(screen, server, ending).until(now -> false);
         ending.awaitClosed();
         return true;
     }

@@ -1,6 +1,6 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.client.text.Moments;
+import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.client.text.Words;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.writing.ManifestWriter;
@@ -68,7 +68,7 @@ public record UnsignedRequest(
     List<String> lines(boolean withManifest) {
         var lines = new ArrayList<String>();
         lines.add(cluster + ": " + kind + ": " + action);
-        lines.add("  created: " + Moments.text(createdAtMs) + ", requested by " + requestedBy + " (unverified)");
+        lines.add("  created: " + UtcTime.text(createdAtMs) + ", requested by " + requestedBy + " (unverified)");
         lines.add("  hosts:   " + String.join(", ", hosts));
         lines.add("  addons:  " + (addons.isEmpty() ? "none" : "sha256:" + Words.shortHash(addons)));
         if (withManifest) {

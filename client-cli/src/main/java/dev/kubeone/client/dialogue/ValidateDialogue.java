@@ -6,7 +6,7 @@ import dev.kubeone.model.manifest.MissingPodNetwork;
 import dev.kubeone.model.manifest.ReleaseSupport;
 import dev.kubeone.model.manifest.gaps.Gaps;
 import dev.kubeone.model.manifest.reading.Problem;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.terraform.TerraformFile;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class ValidateDialogue {
     }
 
     /** What a plan would say of fields that are not carried out yet is said here too. */
-    private List<String> warnings(String file, Reading reading) {
+    private List<String> warnings(String file, ReadResult reading) {
         var warnings = new ArrayList<>(reading.warnings());
         if (reading.good()) {
             Gaps.askedBy(reading.manifest()).forEach(gap -> warnings.add(file + ": " + gap.sentence()));

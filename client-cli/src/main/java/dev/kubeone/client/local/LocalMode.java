@@ -1,6 +1,6 @@
 package dev.kubeone.client.local;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.HostKind;
 import dev.kubeone.client.server.PersonalKey;
 import dev.kubeone.client.server.Purpose;
@@ -16,20 +16,20 @@ import java.util.List;
 
 /** A Temporal server and a worker of this user's own: they outlive the client, and the next command finds them. */
 public final class LocalMode {
-    private final Surroundings around;
-    private final LocalFolders folders;
+    private final ConsoleContext around;
+    private final LocalDirectories folders;
     private final LocalServer server;
     private final LocalWorker worker;
 
-    private LocalMode(Surroundings around, LocalFolders folders) {
+    private LocalMode(ConsoleContext around, LocalDirectories folders) {
         this.around = around;
         this.folders = folders;
         this.server = new LocalServer(around, folders);
         this.worker = new LocalWorker(around, folders);
     }
 
-    public static LocalMode of(Surroundings around) {
-        return new LocalMode(around, LocalFolders.of(around));
+    public static LocalMode of(ConsoleContext around) {
+        return new LocalMode(around, LocalDirectories.of(around));
     }
 
     /** Connects to the local server; starts it and the worker if they do not run. */

@@ -1,7 +1,7 @@
 package dev.kubeone.client.local;
 
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.Pause;
-import dev.kubeone.client.console.Surroundings;
 import dev.kubeone.client.server.PersonalKey;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.Failure;
@@ -11,7 +11,7 @@ import dev.kubeone.workflows.connection.RpcDeadlines;
 import dev.kubeone.workflows.connection.ServerProfile;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.contract.RunAttributes;
-import dev.kubeone.workflows.payloads.PayloadFolder;
+import dev.kubeone.workflows.payloads.PayloadDirectory;
 import io.temporal.api.enums.v1.IndexedValueType;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,10 +31,10 @@ final class LocalServer {
     private static final Duration START = Duration.ofSeconds(60);
     private static final Duration STEP = Duration.ofMillis(150);
 
-    private final Surroundings around;
-    private final LocalFolders folders;
+    private final ConsoleContext around;
+    private final LocalDirectories folders;
 
-    LocalServer(Surroundings around, LocalFolders folders) {
+    LocalServer(ConsoleContext around, LocalDirectories folders) {
         this.around = around;
         this.folders = folders;
     }
@@ -136,7 +136,7 @@ final class LocalServer {
     }
 
     private ServerProfile local(ProcessRecord record) {
-        return ServerProfile.plain("127.0.0.1:" + record.port()).with(new PayloadFolder(folders.payloads()));
+        return ServerProfile.plain("127.0.0.1:" + record.port()).with(new PayloadDirectory(folders.payloads()));
     }
 
     private OperatorException silent(ProcessRecord record, OperatorException cause) {

@@ -1,7 +1,7 @@
 package dev.kubeone.client.local;
 
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.Pause;
-import dev.kubeone.client.console.Surroundings;
 import dev.kubeone.client.server.HostKind;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
@@ -31,10 +31,10 @@ final class LocalWorker {
     private static final Duration START = Duration.ofSeconds(60);
     private static final Duration STEP = Duration.ofMillis(150);
 
-    private final Surroundings around;
-    private final LocalFolders folders;
+    private final ConsoleContext around;
+    private final LocalDirectories folders;
 
-    LocalWorker(Surroundings around, LocalFolders folders) {
+    LocalWorker(ConsoleContext around, LocalDirectories folders) {
         this.around = around;
         this.folders = folders;
     }

@@ -1,6 +1,6 @@
 package dev.kubeone.client.local;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,11 +11,11 @@ import java.util.Optional;
 final class TemporalBuild {
     private static final String PACKAGE = TemporalVersion.PROGRAM + "/cmd/temporal";
 
-    private final Surroundings around;
+    private final ConsoleContext around;
     private final Path program;
     private final Path go;
 
-    TemporalBuild(Surroundings around, Path program, Path go) {
+    TemporalBuild(ConsoleContext around, Path program, Path go) {
         this.around = around;
         this.program = program;
         this.go = go;

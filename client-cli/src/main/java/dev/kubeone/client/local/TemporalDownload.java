@@ -1,6 +1,6 @@
 package dev.kubeone.client.local;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -26,10 +26,10 @@ final class TemporalDownload {
     private static final Duration CONNECT = Duration.ofSeconds(5);
     private static final Duration WHOLE = Duration.ofMinutes(10);
 
-    private final Surroundings around;
+    private final ConsoleContext around;
     private final Path program;
 
-    TemporalDownload(Surroundings around, Path program) {
+    TemporalDownload(ConsoleContext around, Path program) {
         this.around = around;
         this.program = program;
     }

@@ -1,6 +1,6 @@
 package dev.kubeone.client.local;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,10 +10,10 @@ import java.util.Optional;
 
 /** Finds the {@code temporal} program, or brings it once. */
 final class TemporalProgram {
-    private final Surroundings around;
-    private final LocalFolders folders;
+    private final ConsoleContext around;
+    private final LocalDirectories folders;
 
-    TemporalProgram(Surroundings around, LocalFolders folders) {
+    TemporalProgram(ConsoleContext around, LocalDirectories folders) {
         this.around = around;
         this.folders = folders;
     }

@@ -1,7 +1,7 @@
 package dev.kubeone.client.manifest;
 
 import dev.kubeone.client.console.BoundedFile;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -21,7 +21,7 @@ final class AwsProfile {
     private AwsProfile() {}
 
     /** Puts the profile's keys in place of its name. */
-    static void resolve(Map<String, String> credentials, Surroundings around) {
+    static void resolve(Map<String, String> credentials, ConsoleContext around) {
         var profile = credentials.remove(PROFILE);
         if (profile == null) {
             return;
@@ -40,7 +40,7 @@ final class AwsProfile {
         });
     }
 
-    private static Path file(Surroundings around) {
+    private static Path file(ConsoleContext around) {
         var named = around.environment("AWS_SHARED_CREDENTIALS_FILE");
         return named.isEmpty()
                 ? Path.of(around.environment("HOME"), ".aws", "credentials")

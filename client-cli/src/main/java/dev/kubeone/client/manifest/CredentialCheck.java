@@ -1,7 +1,7 @@
 package dev.kubeone.client.manifest;
 
 import dev.kubeone.client.console.BoundedFile;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.credentials.CredentialCatalog;
 import dev.kubeone.model.credentials.CredentialSources;
 import dev.kubeone.model.credentials.CredentialSources.Role;
@@ -31,21 +31,21 @@ public final class CredentialCheck {
      * @param values what the credentials file holds, by name
      * @throws OperatorException of kind CREDENTIALS that names what is missing, never a value
      */
-    public static void require(CloudProvider provider, Map<String, String> values, Surroundings around) {
+    public static void require(CloudProvider provider, Map<String, String> values, ConsoleContext around) {
         if (!provider.name().isEmpty()) {
             whole(provider.name(), values, around, Role.CLOUD_CONTROLLER);
         }
     }
 
     /** The same of those that machines are made with, where the manifest wants any. */
-    public static void requireForMachines(KubeOneCluster manifest, Map<String, String> values, Surroundings around) {
+    public static void requireForMachines(KubeOneCluster manifest, Map<String, String> values, ConsoleContext around) {
         if (manifest.dynamicWorkers().stream().anyMatch(DynamicWorker::ofMachineController)
                 && Boolean.TRUE.equals(manifest.machineController().deploy())) {
             whole(manifest.cloudProvider().name(), values, around, Role.MACHINE_CONTROLLER);
         }
     }
 
-    private static void whole(String provider, Map<String, String> values, Surroundings around, Role role) {
+    private static void whole(String provider, Map<String, String> values, ConsoleContext around, Role role) {
         var needs = CredentialCatalog.bundled().needs(provider).orElseThrow();
         var problems = Credentials.of(needs, new CredentialSources(values, around.environment()), role)
                 .problems();

@@ -1,6 +1,6 @@
 package dev.kubeone.client.manifest;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import java.util.List;
@@ -20,7 +20,7 @@ public record ManifestFile(
         KubeOneCluster manifest,
         FileBundle files,
         List<String> warnings,
-        SecretsOfFile secrets,
+        InlineSecrets secrets,
         ProviderSecrets credentials) {
     public ManifestFile {
         warnings = List.copyOf(warnings);
@@ -40,7 +40,7 @@ public record ManifestFile(
                 secrets.none() ? manifest : secrets.sealed(key),
                 files.withCredentials(credentials.sealed(key)),
                 warnings,
-                SecretsOfFile.NONE,
+                InlineSecrets.NONE,
                 ProviderSecrets.NONE);
     }
 
@@ -49,7 +49,7 @@ public record ManifestFile(
      *
      * @param values what the credentials file holds, by name
      */
-    public ManifestFile withCredentials(Map<String, String> values, Surroundings around) {
+    public ManifestFile withCredentials(Map<String, String> values, ConsoleContext around) {
         var found = ProviderSecrets.of(manifest, values, around)
                 .with(TemplateSecrets.of(manifest.addons(), values, around))
                 .andMachines(manifest, values, around);

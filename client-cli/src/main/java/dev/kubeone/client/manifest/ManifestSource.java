@@ -6,7 +6,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.ManifestPaths;
 import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.terraform.TerraformFile;
 import java.io.IOException;
@@ -53,8 +53,8 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
      *
      * @throws OperatorException if the file or the addons beside it cannot be read
      */
-    public Reading read() {
-        var files = new FolderFiles(folder());
+    public ReadResult read() {
+        var files = new DirectoryFiles(folder());
         var reading = read(files);
         if (reading.good()) {
             // Files that are good one by one may be too large together.
@@ -63,7 +63,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
         return reading;
     }
 
-    private Reading read(FolderFiles files) {
+    private ReadResult read(DirectoryFiles files) {
         return ManifestReader.of(content(file, directory))
                 .named(file)
                 .over(terraform)
@@ -79,7 +79,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
      * @throws OperatorException if the file or the addons beside it cannot be read
      */
     public ManifestFile load() {
-        var files = new FolderFiles(folder());
+        var files = new DirectoryFiles(folder());
         var reading = read(files);
         if (!reading.problems().isEmpty()) {
             throw new ManifestRefusedException(file, reading.problems(), reading.warnings());
@@ -96,7 +96,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
                 ManifestPaths.absolute(reading.manifest(), folder()),
                 fitting(files.bundle(reading.manifest()), FileBundle.MAX_BYTES),
                 reading.warnings(),
-                new SecretsOfFile(
+                new InlineSecrets(
                         reading.secrets(), sealer -> ManifestPaths.absolute(reading.sealed(sealer), folder())),
                 ProviderSecrets.NONE);
     }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.credentials.CredentialCatalog;
 import dev.kubeone.model.credentials.CredentialSources;
@@ -35,7 +35,7 @@ final class ProviderSecrets {
      *
      * @param file what the credentials file holds, by name
      */
-    static ProviderSecrets of(KubeOneCluster manifest, Map<String, String> file, Surroundings around) {
+    static ProviderSecrets of(KubeOneCluster manifest, Map<String, String> file, ConsoleContext around) {
         var provider = manifest.cloudProvider();
         if (provider.name().isEmpty() || !provider.secretProviderClassName().isEmpty()) {
             return NONE;
@@ -59,7 +59,7 @@ final class ProviderSecrets {
     }
 
     /** The same with what machines are made with, where the manifest lets somebody make them. */
-    ProviderSecrets andMachines(KubeOneCluster manifest, Map<String, String> file, Surroundings around) {
+    ProviderSecrets andMachines(KubeOneCluster manifest, Map<String, String> file, ConsoleContext around) {
         var provider = manifest.cloudProvider();
         if (!Boolean.TRUE.equals(manifest.machineController().deploy())
                 || !provider.secretProviderClassName().isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.kubeone.client.manifest;
 
 import dev.kubeone.catalog.components.ComponentCatalog;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.credentials.CredentialCatalog;
 import dev.kubeone.model.credentials.CredentialSources;
 import dev.kubeone.model.credentials.CredentialsFile;
@@ -32,7 +32,7 @@ final class TemplateSecrets {
      * @param file what the credentials file holds, by name
      * @throws OperatorException of kind CREDENTIALS that names what is wrong, never a value
      */
-    static Map<String, String> of(Addons addons, Map<String, String> file, Surroundings around) {
+    static Map<String, String> of(Addons addons, Map<String, String> file, ConsoleContext around) {
         var found = new TreeMap<String, String>();
         if (addons == null || !addons.enable()) {
             return found;

@@ -1,6 +1,6 @@
 package dev.kubeone.client.run;
 
-import dev.kubeone.model.messages.StepSign;
+import dev.kubeone.model.messages.StepHeartbeat;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
@@ -54,12 +54,12 @@ final class StepHeartbeats {
         return waits.isEmpty() ? otherwise : waits;
     }
 
-    private static Said said(PendingActivityInfo activity, StepSign sign) {
+    private static Said said(PendingActivityInfo activity, StepHeartbeat sign) {
         return new Said(text(activity, sign), !sign.waitsFor().isEmpty() || activity.getAttempt() > 1);
     }
 
     /** Of a later attempt, which it is; and why the one before failed, until this one says something itself. */
-    private static String text(PendingActivityInfo activity, StepSign sign) {
+    private static String text(PendingActivityInfo activity, StepHeartbeat sign) {
         if (activity.getAttempt() <= 1) {
             return sign.says();
         }
@@ -73,15 +73,15 @@ final class StepHeartbeats {
 
     /** The id of the step that an activity carries out, once it has said so. */
     static Optional<String> step(PendingActivityInfo activity, DataConverter converter) {
-        return sign(activity, converter).map(StepSign::step);
+        return sign(activity, converter).map(StepHeartbeat::step);
     }
 
-    private static Optional<StepSign> sign(PendingActivityInfo activity, DataConverter converter) {
+    private static Optional<StepHeartbeat> sign(PendingActivityInfo activity, DataConverter converter) {
         try {
             return activity.getHeartbeatDetails().getPayloadsCount() == 0
                     ? Optional.empty()
                     : Optional.ofNullable(converter.fromPayloads(
-                            0, Optional.of(activity.getHeartbeatDetails()), StepSign.class, StepSign.class));
+                            0, Optional.of(activity.getHeartbeatDetails()), StepHeartbeat.class, StepHeartbeat.class));
         } catch (DataConverterException unread) {
             // Heartbeats of activities that are no steps, or of workers of another version.
             return Optional.empty();

@@ -91,7 +91,7 @@ final class ManifestScaffold {
 
     private ManifestScaffold() {}
 
-    static String of(Wish wish) {
+    static String of(InitOptions wish) {
         var config = (WITH_CLOUD_CONFIG.contains(wish.provider()) ? CLOUD_CONFIG : "")
                 + (wish.provider().equals("vsphere") ? CSI_CONFIG : "");
         // The one provider that does not go without a setting of its own.
@@ -106,7 +106,7 @@ final class ManifestScaffold {
     }
 
     /** What is wrong with the wish, in the words of the manifest that would be written. */
-    static List<String> problems(Wish wish) {
+    static List<String> problems(InitOptions wish) {
         var outputs = wish.terraform()
                 ? new TerraformFile("Terraform", OUTPUTS.getBytes(StandardCharsets.UTF_8))
                 : TerraformFile.NONE;

@@ -21,7 +21,7 @@ public final class Scaffold {
     private Scaffold() {}
 
     /** What is wrong with a wish; empty if it can be carried out. */
-    public static List<String> problems(Wish wish) {
+    public static List<String> problems(InitOptions wish) {
         if (!CloudProvider.NAMES.contains(wish.provider())) {
             return List.of("\"" + wish.provider() + "\" is none of " + String.join(", ", CloudProvider.NAMES));
         }
@@ -38,7 +38,7 @@ public final class Scaffold {
     }
 
     /** The files by their path in the folder. */
-    public static Map<String, String> files(Wish wish) {
+    public static Map<String, String> files(InitOptions wish) {
         var files = new TreeMap<String, String>();
         files.put(ManifestScaffold.FILE, ManifestScaffold.of(wish));
         files.put(ADDONS, "");

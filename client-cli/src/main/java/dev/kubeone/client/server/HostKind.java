@@ -1,6 +1,6 @@
 package dev.kubeone.client.server;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.contract.Names;
@@ -17,7 +17,7 @@ public enum HostKind {
     }
 
     /** @throws OperatorException of kind USAGE if {@code KUBEONE_HOSTS} says something else */
-    public static HostKind of(Surroundings around) {
+    public static HostKind of(ConsoleContext around) {
         return switch (around.environment("KUBEONE_HOSTS")) {
             case "", "real" -> REAL;
             case "simulated" -> SIMULATED;

@@ -1,7 +1,7 @@
 package dev.kubeone.client.server;
 
-import dev.kubeone.client.console.Surroundings;
-import dev.kubeone.client.console.UserFolder;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.console.UserDirectory;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.connection.RpcDeadlines;
@@ -11,9 +11,9 @@ import java.util.Optional;
 
 /** The server that flags, environment or a profile of {@code temporal.toml} name; flags win over the environment. */
 public final class NamedServer {
-    private final Surroundings around;
+    private final ConsoleContext around;
 
-    public NamedServer(Surroundings around) {
+    public NamedServer(ConsoleContext around) {
         this.around = around;
     }
 
@@ -25,7 +25,7 @@ public final class NamedServer {
             refuseSettingsWithoutAddress(profile, flags);
             return Optional.empty();
         }
-        var key = PersonalKey.of(around, UserFolder.state(around));
+        var key = PersonalKey.of(around, UserDirectory.state(around));
         var connection = TemporalConnection.open(profile, RpcDeadlines.COMMAND, Optional.of(key));
         return Optional.of(Server.of(connection, webUi(connection.address()), around));
     }

@@ -1,7 +1,7 @@
 package dev.kubeone.client.server;
 
-import dev.kubeone.client.console.Surroundings;
-import dev.kubeone.client.console.UserFolder;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.console.UserDirectory;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -27,13 +27,13 @@ public final class PersonalKey implements Signer {
      * @param state this user's own state folder
      * @throws OperatorException of kind CREDENTIALS if the key cannot be read or made
      */
-    public static PersonalKey of(Surroundings around, Path state) {
+    public static PersonalKey of(ConsoleContext around, Path state) {
         var named = around.environment("KUBEONE_SIGNING_KEY");
         try {
             return new PersonalKey(
                     around.who(),
                     named.isEmpty()
-                            ? SigningKey.in(UserFolder.made(state).resolve("signing-key"))
+                            ? SigningKey.in(UserDirectory.made(state).resolve("signing-key"))
                             : SigningKey.read(around.directory().resolve(named)));
         } catch (SealingException unusable) {
             throw new OperatorException(

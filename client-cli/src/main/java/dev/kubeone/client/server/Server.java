@@ -1,6 +1,6 @@
 package dev.kubeone.client.server;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.trust.SigningClient;
 import io.temporal.client.WorkflowClient;
@@ -38,7 +38,7 @@ public final class Server implements AutoCloseable {
      * @param webUi as above
      * @param around says by {@code KUBEONE_HOSTS} which kind of workers is asked
      */
-    public static Server of(TemporalConnection connection, String webUi, Surroundings around) {
+    public static Server of(TemporalConnection connection, String webUi, ConsoleContext around) {
         return new Server(
                 connection.client(),
                 connection.address(),

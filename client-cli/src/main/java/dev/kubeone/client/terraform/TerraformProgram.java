@@ -1,6 +1,6 @@
 package dev.kubeone.client.terraform;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -24,9 +24,9 @@ final class TerraformProgram {
     private static final int LONGEST_COMPLAINT = 600;
     private static final int PATIENCE_SECONDS = 60;
 
-    private final Surroundings around;
+    private final ConsoleContext around;
 
-    TerraformProgram(Surroundings around) {
+    TerraformProgram(ConsoleContext around) {
         this.around = around;
     }
 

@@ -1,7 +1,7 @@
 package dev.kubeone.client.terraform;
 
 import dev.kubeone.client.console.BoundedFile;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -28,7 +28,7 @@ public final class TerraformSource {
      * @param source as the operator gave it; "" for none
      * @throws OperatorException if there is nothing to read; its text never holds an output
      */
-    public static TerraformFile read(String source, Surroundings around) {
+    public static TerraformFile read(String source, ConsoleContext around) {
         if (source.isEmpty()) {
             return TerraformFile.NONE;
         }
@@ -42,7 +42,7 @@ public final class TerraformSource {
         return new TerraformFile(source, file(source, path));
     }
 
-    private static TerraformFile folder(String source, Path folder, Surroundings around) {
+    private static TerraformFile folder(String source, Path folder, ConsoleContext around) {
         Optional<Path> state = StateFile.in(folder, around.environment("TF_WORKSPACE"));
         if (state.isPresent()) {
             var name = Path.of(source)
@@ -66,7 +66,7 @@ public final class TerraformSource {
         }
     }
 
-    private static byte[] standardInput(Surroundings around) {
+    private static byte[] standardInput(ConsoleContext around) {
         var text = new StringBuilder();
         var buffer = new char[8192];
         try {

@@ -1,6 +1,6 @@
 package dev.kubeone.client.text;
 
-import dev.kubeone.client.console.Ink;
+import dev.kubeone.client.console.Colors;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Difference;
@@ -60,7 +60,7 @@ final class ObjectsText {
     }
 
     /** A line for each field that changes, and for each object that comes or goes. */
-    static List<String> differences(PlannedStep step, Ink ink) {
+    static List<String> differences(PlannedStep step, Colors ink) {
         var known =
                 step.differences().stream().filter(each -> !step.reason().equals(each.sentence()) || isOfObject(each));
         var lines = known.map(each -> mark(each, ink) + " " + text(each)).toList();
@@ -73,7 +73,7 @@ final class ObjectsText {
         return List.of(step.inputs().getOrDefault(ObjectSource.OBJECTS, "").split(" "));
     }
 
-    private static String mark(Difference difference, Ink ink) {
+    private static String mark(Difference difference, Colors ink) {
         return difference.is().equals(Difference.ABSENT)
                 ? ink.good("+")
                 : difference.should().equals(Difference.ABSENT) ? ink.bad("-") : ink.attention("~");

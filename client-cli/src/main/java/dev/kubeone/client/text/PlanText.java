@@ -1,6 +1,6 @@
 package dev.kubeone.client.text;
 
-import dev.kubeone.client.console.Ink;
+import dev.kubeone.client.console.Colors;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Lane;
 import dev.kubeone.model.plan.Part;
@@ -24,13 +24,13 @@ public final class PlanText {
     private static final int KEPT_NAMED = 3;
 
     private final Plan plan;
-    private final Ink ink;
+    private final Colors ink;
     private final boolean all;
     private final boolean differences;
     private final Map<String, PlannedStep> steps;
     private final Map<String, List<String>> kept;
 
-    private PlanText(Plan plan, Ink ink, boolean all, boolean differences) {
+    private PlanText(Plan plan, Colors ink, boolean all, boolean differences) {
         this.plan = plan;
         this.ink = ink;
         this.all = all;
@@ -42,12 +42,12 @@ public final class PlanText {
     }
 
     /** @param all whether every host has an entry of its own, and every step that is already right is named */
-    public static List<String> lines(Plan plan, Ink ink, boolean all) {
+    public static List<String> lines(Plan plan, Colors ink, boolean all) {
         return new PlanText(plan, ink, all, false).lines();
     }
 
     /** The same with every field of objects that changes. */
-    public static List<String> withDifferences(Plan plan, Ink ink, boolean all) {
+    public static List<String> withDifferences(Plan plan, Colors ink, boolean all) {
         return new PlanText(plan, ink, all, true).lines();
     }
 

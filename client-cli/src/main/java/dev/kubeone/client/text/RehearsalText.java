@@ -1,6 +1,6 @@
 package dev.kubeone.client.text;
 
-import dev.kubeone.client.console.Ink;
+import dev.kubeone.client.console.Colors;
 import dev.kubeone.model.rehearsal.Rehearsal;
 import dev.kubeone.model.rehearsal.Rehearsal.Question;
 import dev.kubeone.model.rehearsal.Rehearsal.Wait;
@@ -15,16 +15,16 @@ import java.util.List;
 public final class RehearsalText {
     private final Rehearsal rehearsal;
     private final boolean usual;
-    private final Ink ink;
+    private final Colors ink;
 
-    private RehearsalText(Rehearsal rehearsal, boolean usual, Ink ink) {
+    private RehearsalText(Rehearsal rehearsal, boolean usual, Colors ink) {
         this.rehearsal = rehearsal;
         this.usual = usual;
         this.ink = ink;
     }
 
     /** @param usual whether times are those of the cluster's earlier runs, as far as there are any */
-    public static List<String> lines(Rehearsal rehearsal, boolean usual, Ink ink) {
+    public static List<String> lines(Rehearsal rehearsal, boolean usual, Colors ink) {
         return new RehearsalText(rehearsal, usual, ink).lines();
     }
 
@@ -32,7 +32,7 @@ public final class RehearsalText {
         var lines = new ArrayList<String>();
         lines.add(ink.strong(
                 "Rehearsal for " + rehearsal.cluster() + ": " + rehearsal.kind().verb() + versions()));
-        lines.add("On simulated hosts, as if started " + Moments.text(rehearsal.startsAtMs()) + "; they begin as: "
+        lines.add("On simulated hosts, as if started " + UtcTime.text(rehearsal.startsAtMs()) + "; they begin as: "
                 + rehearsal.basis() + ".");
         lines.addAll(order());
         lines.addAll(waits());
@@ -82,7 +82,7 @@ public final class RehearsalText {
     }
 
     private String wait(Wait wait) {
-        var until = wait.kind() == WaitKind.WINDOW ? ", until " + Moments.text(wait.untilMs()) : "";
+        var until = wait.kind() == WaitKind.WINDOW ? ", until " + UtcTime.text(wait.untilMs()) : "";
         return "  " + at(wait.fromMs()) + "  for " + took(wait.fromMs(), wait.untilMs()) + until + ": " + wait.what();
     }
 

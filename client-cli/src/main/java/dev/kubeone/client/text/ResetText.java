@@ -1,6 +1,6 @@
 package dev.kubeone.client.text;
 
-import dev.kubeone.client.console.Ink;
+import dev.kubeone.client.console.Colors;
 import dev.kubeone.model.plan.Plan;
 import java.util.List;
 
@@ -8,7 +8,7 @@ import java.util.List;
 final class ResetText {
     private ResetText() {}
 
-    static List<String> lines(Plan plan, Ink ink) {
+    static List<String> lines(Plan plan, Colors ink) {
         return List.of(
                 "",
                 ink.bad("This destroys " + plan.cluster() + ". What is destroyed cannot be brought back:"),

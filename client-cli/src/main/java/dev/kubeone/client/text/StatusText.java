@@ -1,6 +1,6 @@
 package dev.kubeone.client.text;
 
-import dev.kubeone.client.console.Ink;
+import dev.kubeone.client.console.Colors;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
@@ -25,18 +25,18 @@ public final class StatusText {
      * @param nowMs the moment, epoch milliseconds
      * @param all whether every host is named, however many there are
      */
-    public static List<String> lines(RunStatus status, long nowMs, Ink ink, boolean all) {
+    public static List<String> lines(RunStatus status, long nowMs, Colors ink, boolean all) {
         var lines = new ArrayList<String>();
         lines.add(ink.strong(headline(status)) + ", " + state(status, ink) + progress(status) + ", "
                 + Durations.text(end(status, nowMs) - status.startedAtMs()));
-        lines.add("  started " + Moments.text(status.startedAtMs()) + " by " + status.requestedBy() + ", run "
+        lines.add("  started " + UtcTime.text(status.startedAtMs()) + " by " + status.requestedBy() + ", run "
                 + status.runId());
         if (status.simulated()) {
             lines.add("  the hosts are simulated: no machine is touched");
         }
         waiting(status, nowMs).ifPresent(text -> lines.add("  waiting for " + text));
         lines.addAll(hosts(status, nowMs, all));
-        lines.addAll(Advice.lines(status, ink));
+        lines.addAll(NextActions.lines(status, ink));
         return List.copyOf(lines);
     }
 
@@ -55,7 +55,7 @@ public final class StatusText {
         var until = status.waitingUntilMs() == 0 || isFar(status, left)
                 ? ""
                 : ", at most " + Durations.text(left) + " more"
-                        + (left < LONG_MS ? "" : ", until " + Moments.text(status.waitingUntilMs()));
+                        + (left < LONG_MS ? "" : ", until " + UtcTime.text(status.waitingUntilMs()));
         return Optional.of(status.waitingFor() + since + until);
     }
 
@@ -67,7 +67,7 @@ public final class StatusText {
                         .anyMatch(step -> status.waitingFor().contains(step.title()));
     }
 
-    static String state(RunStatus status, Ink ink) {
+    static String state(RunStatus status, Colors ink) {
         var word = Words.of(status.state());
         return switch (status.state()) {
             case DONE, NOTHING_TO_DO -> ink.good(word);

@@ -1,8 +1,8 @@
 package dev.kubeone.client.warmup;
 
 import dev.kubeone.client.command.Program;
-import dev.kubeone.client.console.Surroundings;
-import dev.kubeone.client.local.FirstServer;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.local.ServerDiscovery;
 import dev.kubeone.client.server.Logging;
 import dev.kubeone.sealing.WorkerKey;
 import java.io.BufferedReader;
@@ -50,12 +50,12 @@ public final class WarmUp {
     static void all() throws IOException {
         Logging.quiet();
         var folder = Files.createTempDirectory("kubeone-warm-up");
-        try (var server = new RememberingServer(WorkerKey.in(folder).publicKeyset())) {
+        try (var server = new WarmUpServer(WorkerKey.in(folder).publicKeyset())) {
             var commands = new WarmUp(folder, server.address());
             commands.run("--help");
             Files.writeString(folder.resolve(MANIFEST), commands.run("config", "print") + SECRET);
             commands.run("validate", "-m", MANIFEST);
-            commands.run("status", RememberingServer.CLUSTER);
+            commands.run("status", WarmUpServer.CLUSTER);
             commands.run("plan", "-m", MANIFEST);
         } finally {
             remove(folder);
@@ -65,7 +65,7 @@ public final class WarmUp {
     private String run(String... command) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var around = new Surroundings(
+        var around = new ConsoleContext(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 new BufferedReader(Reader.nullReader()),
@@ -74,7 +74,7 @@ public final class WarmUp {
                 Map.of("TEMPORAL_ADDRESS", address, "XDG_STATE_HOME", folder.toString(), "HOME", folder.toString()),
                 folder,
                 Clock.systemUTC());
-        var code = Program.run(command, around, new FirstServer(around));
+        var code = Program.run(command, around, new ServerDiscovery(around));
         if (code != 0) {
             throw new IllegalStateException(
                     String.join(" ", command) + " ended with " + code + ": " + err.toString(StandardCharsets.UTF_8));

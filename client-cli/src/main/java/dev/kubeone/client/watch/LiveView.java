@@ -1,6 +1,6 @@
 package dev.kubeone.client.watch;
 
-import dev.kubeone.client.console.Ink;
+import dev.kubeone.client.console.Colors;
 import dev.kubeone.client.console.TerminalSize;
 import dev.kubeone.client.text.Durations;
 import dev.kubeone.client.text.HostRow;
@@ -20,12 +20,12 @@ public final class LiveView implements WatchView {
     private static final int FRAME = 4;
 
     private final PrintStream out;
-    private final Ink ink;
+    private final Colors ink;
     private final TerminalSize size;
     private List<String> block = List.of();
     private int drawn;
 
-    public LiveView(PrintStream out, Ink ink, TerminalSize size) {
+    public LiveView(PrintStream out, Colors ink, TerminalSize size) {
         this.out = out;
         this.ink = ink;
         this.size = size;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.kubeone.client.SampleRehearsals;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.messages.RehearsalOrder;
 import dev.kubeone.model.messages.RehearsalRequest;
@@ -128,8 +128,8 @@ abstract class CommandCase {
         return code;
     }
 
-    final Surroundings around() {
-        return new Surroundings(
+    final ConsoleContext around() {
+        return new ConsoleContext(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 new BufferedReader(new StringReader(typed)),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.kubeone.client.Golden;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -399,7 +399,7 @@ final class ConfigCommandsTest {
     }
 
     private int run(String... arguments) {
-        var around = new Surroundings(
+        var around = new ConsoleContext(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 new BufferedReader(new StringReader("")),

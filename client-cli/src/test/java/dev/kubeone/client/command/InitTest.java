@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.manifest.CloudProvider;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -185,7 +185,7 @@ final class InitTest {
     }
 
     private int run(String input, String... arguments) {
-        var around = new Surroundings(
+        var around = new ConsoleContext(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 new BufferedReader(new StringReader(input)),

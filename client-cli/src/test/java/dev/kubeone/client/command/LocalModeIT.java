@@ -3,10 +3,10 @@ package dev.kubeone.client.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.client.console.Surroundings;
-import dev.kubeone.client.local.FirstServer;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.local.LocalMode;
 import dev.kubeone.client.local.Retention;
+import dev.kubeone.client.local.ServerDiscovery;
 import dev.kubeone.client.manifest.ManifestSource;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
@@ -220,11 +220,11 @@ final class LocalModeIT {
 
     private int run(String... arguments) {
         var around = around();
-        return Program.run(arguments, around, new FirstServer(around));
+        return Program.run(arguments, around, new ServerDiscovery(around));
     }
 
-    private Surroundings around() {
-        return new Surroundings(
+    private ConsoleContext around() {
+        return new ConsoleContext(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 new BufferedReader(new StringReader("")),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.client.Samples;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;
@@ -78,7 +78,7 @@ final class ReleaseWarningsTest extends CommandCase {
         forget();
         var usual = around();
         var clock = Clock.offset(usual.clock(), Duration.between(usual.clock().instant(), Instant.parse(instant)));
-        var around = new Surroundings(
+        var around = new ConsoleContext(
                 usual.out(), usual.err(), usual.in(), false, false, usual.environment(), usual.directory(), clock);
         return Program.run(command.split(" ", -1), around, (flags, purpose) -> server());
     }

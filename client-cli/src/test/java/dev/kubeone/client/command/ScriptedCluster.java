@@ -24,7 +24,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.sealing.RecipientKey;
 import dev.kubeone.sealing.Sealer;
 import dev.kubeone.workflows.contract.FailureCodec;
-import dev.kubeone.workflows.contract.LookActivities;
+import dev.kubeone.workflows.contract.ObservationActivities;
 import io.temporal.activity.Activity;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.common.converter.EncodedValues;
@@ -36,7 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Activities that play a cluster after a script: the workflow over them is the real one. */
-final class ScriptedCluster implements LookActivities {
+final class ScriptedCluster implements ObservationActivities {
     static final String SECRET = "client-key-data: c2VjcmV0";
 
     final RecipientKey key = RecipientKey.generate();

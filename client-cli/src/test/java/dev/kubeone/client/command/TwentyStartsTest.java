@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.workflows.connection.WorkflowJson;
 import dev.kubeone.workflows.contract.Names;
@@ -113,7 +113,7 @@ final class TwentyStartsTest {
     private Said startUpgrade(String desk) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var around = new Surroundings(
+        var around = new ConsoleContext(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 new BufferedReader(new StringReader("")),

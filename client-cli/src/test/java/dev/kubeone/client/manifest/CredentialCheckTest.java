@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.credentials.CredentialCatalog;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProvider.Hetzner;
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 final class CredentialCheckTest {
     private static final Plain PLAIN = new Plain();
 
-    private final Surroundings bare =
-            new Surroundings(null, null, null, false, false, Map.of(), Path.of(""), Clock.systemUTC());
+    private final ConsoleContext bare =
+            new ConsoleContext(null, null, null, false, false, Map.of(), Path.of(""), Clock.systemUTC());
 
     @Test
     void everyProviderThatAManifestMayNameHasItsCredentialsInTheCatalog() {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.reading.ManifestReader;
@@ -26,9 +26,9 @@ class ProviderSecretsTest {
     @TempDir
     private Path folder;
 
-    private Surroundings around(Map<String, String> environment) {
+    private ConsoleContext around(Map<String, String> environment) {
         var nowhere = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
-        return new Surroundings(
+        return new ConsoleContext(
                 nowhere,
                 nowhere,
                 new BufferedReader(new StringReader("")),

@@ -3,7 +3,7 @@ package dev.kubeone.client.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.Addons;
 import java.io.BufferedReader;
@@ -37,7 +37,7 @@ class TemplateSecretsTest {
 
     private Map<String, String> of(Map<String, String> file, Addons.Addon... addons) {
         var nowhere = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
-        var around = new Surroundings(
+        var around = new ConsoleContext(
                 nowhere,
                 nowhere,
                 new BufferedReader(new StringReader("")),

@@ -2,7 +2,7 @@ package dev.kubeone.client.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.model.messages.StepSign;
+import dev.kubeone.model.messages.StepHeartbeat;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
@@ -21,7 +21,7 @@ final class StepHeartbeatsTest {
 
     @Test
     void whatAStepWaitsForIsWhatTheRunWaitsFor() {
-        var told = heartbeats(activity(new StepSign("w-1/DrainNode", WAIT, "node w-1 to be empty"), 1))
+        var told = heartbeats(activity(new StepHeartbeat("w-1/DrainNode", WAIT, "node w-1 to be empty"), 1))
                 .into(status());
 
         assertThat(told.waitingFor()).isEqualTo("w-1: drain the node: " + WAIT);
@@ -30,7 +30,7 @@ final class StepHeartbeatsTest {
 
     @Test
     void laterAttemptsSayThatTheyAre() {
-        var told = heartbeats(activity(new StepSign("w-1/DrainNode", WAIT, "node w-1 to be empty"), 3))
+        var told = heartbeats(activity(new StepHeartbeat("w-1/DrainNode", WAIT, "node w-1 to be empty"), 3))
                 .into(status());
 
         assertThat(told.waitingFor()).isEqualTo("w-1: drain the node: attempt 3: " + WAIT);
@@ -38,7 +38,7 @@ final class StepHeartbeatsTest {
 
     @Test
     void laterAttemptsSayWhatTheOneBeforeFailedOf() {
-        var again = activity(new StepSign("w-1/DrainNode", "", ""), 2).toBuilder()
+        var again = activity(new StepHeartbeat("w-1/DrainNode", "", ""), 2).toBuilder()
                 .setLastFailure(Failure.newBuilder().setMessage("the API server did not answer"))
                 .build();
 
@@ -49,7 +49,7 @@ final class StepHeartbeatsTest {
     @Test
     void stepsThatWorkAndSignsOfOthersChangeNothing() {
         var told = heartbeats(
-                        activity(new StepSign("w-1/DrainNode", "evicting", ""), 1),
+                        activity(new StepHeartbeat("w-1/DrainNode", "evicting", ""), 1),
                         activity("looking", 1),
                         PendingActivityInfo.getDefaultInstance())
                 .into(status());
@@ -60,8 +60,8 @@ final class StepHeartbeatsTest {
 
     @Test
     void whatIsWaitedForIsSaidByTheStepAndNotReadOutOfItsWords() {
-        var words = heartbeats(activity(new StepSign("w-1/DrainNode", "nobody is waiting for w-1", ""), 1));
-        var waits = heartbeats(activity(new StepSign("w-1/DrainNode", "3 pods left", "node w-1 to be empty"), 1));
+        var words = heartbeats(activity(new StepHeartbeat("w-1/DrainNode", "nobody is waiting for w-1", ""), 1));
+        var waits = heartbeats(activity(new StepHeartbeat("w-1/DrainNode", "3 pods left", "node w-1 to be empty"), 1));
 
         assertThat(words.into(status()).waitingFor()).isEqualTo("w-1: drain the node, w-2: drain the node");
         assertThat(waits.into(status()).waitingFor()).isEqualTo("w-1: drain the node: 3 pods left");
@@ -69,7 +69,7 @@ final class StepHeartbeatsTest {
 
     @Test
     void everythingElseOfTheStatusStays() {
-        var told = heartbeats(activity(new StepSign("w-1/DrainNode", WAIT, "node w-1 to be empty"), 1))
+        var told = heartbeats(activity(new StepHeartbeat("w-1/DrainNode", WAIT, "node w-1 to be empty"), 1))
                 .into(status());
 
         assertThat(told)

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.google.protobuf.ByteString;
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.model.messages.StepSign;
+import dev.kubeone.model.messages.StepHeartbeat;
 import dev.kubeone.workflows.connection.ServerProfile;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.testserver.TestServer;
@@ -49,8 +49,8 @@ final class NamedServerTest {
                     .getDataConverter()
                     .fromPayload(
                             json("{\"step\": \"w-1/DrainNode\", \"says\": \"a\", \"fieldOfTomorrow\": 1}"),
-                            StepSign.class,
-                            StepSign.class);
+                            StepHeartbeat.class,
+                            StepHeartbeat.class);
 
             assertThat(read.step()).isEqualTo("w-1/DrainNode");
             assertThat(server.complete()).isFalse();
@@ -122,7 +122,7 @@ final class NamedServerTest {
         var environment = new TreeMap<>(more);
         environment.put("XDG_STATE_HOME", folder.toString());
         var nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
-        return new NamedServer(new Surroundings(
+        return new NamedServer(new ConsoleContext(
                 nowhere,
                 nowhere,
                 new BufferedReader(new StringReader("")),

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.kubeone.client.console.Surroundings;
-import dev.kubeone.client.local.FirstServer;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.local.ServerDiscovery;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -112,7 +112,7 @@ final class RejectedKeyTest {
 
     private Failure asClient() {
         var nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
-        var around = new Surroundings(
+        var around = new ConsoleContext(
                 nowhere,
                 nowhere,
                 new BufferedReader(new StringReader("")),
@@ -122,7 +122,7 @@ final class RejectedKeyTest {
                 folder,
                 Clock.systemUTC());
         return catchThrowableOfType(
-                        OperatorException.class, () -> new FirstServer(around).open(ServerFlags.NONE, Purpose.LOOK))
+                        OperatorException.class, () -> new ServerDiscovery(around).open(ServerFlags.NONE, Purpose.LOOK))
                 .failure();
     }
 

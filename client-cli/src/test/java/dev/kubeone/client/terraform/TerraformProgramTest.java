@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import java.io.BufferedReader;
@@ -115,8 +115,8 @@ final class TerraformProgramTest {
                 .containsExactly("192.0.2.2");
     }
 
-    private Surroundings around() {
-        return new Surroundings(
+    private ConsoleContext around() {
+        return new ConsoleContext(
                 new PrintStream(new ByteArrayOutputStream(), true, UTF_8),
                 new PrintStream(new ByteArrayOutputStream(), true, UTF_8),
                 new BufferedReader(new StringReader("")),

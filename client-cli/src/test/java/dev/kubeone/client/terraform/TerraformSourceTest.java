@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kubeone.client.console.Surroundings;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.terraform.TerraformFile;
@@ -119,7 +119,7 @@ final class TerraformSourceTest {
     }
 
     private TerraformFile read(String source) {
-        var around = new Surroundings(
+        var around = new ConsoleContext(
                 new PrintStream(new ByteArrayOutputStream(), true, UTF_8),
                 new PrintStream(new ByteArrayOutputStream(), true, UTF_8),
                 new BufferedReader(new StringReader(typed)),

@@ -3,7 +3,7 @@ package dev.kubeone.client.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
-import dev.kubeone.client.console.Ink;
+import dev.kubeone.client.console.Colors;
 import dev.kubeone.model.plan.Lane;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.Stage;
@@ -21,10 +21,10 @@ class ManyHostsTest {
     @Test
     void hostsOfWhichTheSameIsToldShareAnEntryUnlessAllAreAskedFor() {
         var plan = plan();
-        assertThat(PlanText.lines(plan, Ink.PLAIN, false))
+        assertThat(PlanText.lines(plan, Colors.PLAIN, false))
                 .hasSizeLessThan(20)
                 .contains("w-1, w-2, w-3 … w-500 (500 hosts)");
-        assertThat(PlanText.lines(plan, Ink.PLAIN, true)).contains("w-1", "w-250", "w-500");
+        assertThat(PlanText.lines(plan, Colors.PLAIN, true)).contains("w-1", "w-250", "w-500");
     }
 
     @Test
@@ -39,19 +39,19 @@ class ManyHostsTest {
                         .toList())
                 .build();
 
-        assertThat(PlanText.lines(plan, Ink.PLAIN, false)).contains("cp-1, w-1", "  = already right: 4 steps");
-        assertThat(PlanText.lines(plan, Ink.PLAIN, true))
+        assertThat(PlanText.lines(plan, Colors.PLAIN, false)).contains("cp-1, w-1", "  = already right: 4 steps");
+        assertThat(PlanText.lines(plan, Colors.PLAIN, true))
                 .contains("cp-1", "w-1", "  = already right: time, containerd, kubelet, files");
     }
 
     @Test
     void aStatusNamesTheHostsOnWhichSomethingHappens() {
         var status = status();
-        assertThat(StatusText.lines(status, status.startedAtMs() + 1, Ink.PLAIN, false))
+        assertThat(StatusText.lines(status, status.startedAtMs() + 1, Colors.PLAIN, false))
                 .hasSizeLessThan(15)
                 .anySatisfy(line -> assertThat(line).contains("w-7"))
                 .anySatisfy(line -> assertThat(line).contains("and 499 hosts: 499 done, 0 not (--all names them)"));
-        assertThat(StatusText.lines(status, status.startedAtMs() + 1, Ink.PLAIN, true))
+        assertThat(StatusText.lines(status, status.startedAtMs() + 1, Colors.PLAIN, true))
                 .hasSizeGreaterThan(500);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Golden;
 import dev.kubeone.client.Samples;
-import dev.kubeone.client.console.Ink;
+import dev.kubeone.client.console.Colors;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.plan.PlanBuilder;
@@ -24,30 +24,30 @@ final class TextsTest {
                         .build())
                 .toList();
 
-        assertThat(EndText.lines(done.with("", steps), List.of(), "", Ink.PLAIN))
+        assertThat(SummaryText.lines(done.with("", steps), List.of(), "", Colors.PLAIN))
                 .containsOnlyOnce("warning: addon workload Deployment/web is not ready");
     }
 
     @Test
     void aPlanTellsPerHostWhatAndWhyAndWhatIsRight() {
-        Golden.check("plan.txt", PlanText.lines(Samples.plan(), Ink.PLAIN, false));
+        Golden.check("plan.txt", PlanText.lines(Samples.plan(), Colors.PLAIN, false));
     }
 
     @Test
     void aBlockedPlanTellsWhatStandsInTheWayAndWhatToDo() {
-        Golden.check("plan-blocked.txt", PlanText.lines(Samples.blocked(), Ink.PLAIN, false));
+        Golden.check("plan-blocked.txt", PlanText.lines(Samples.blocked(), Colors.PLAIN, false));
     }
 
     @Test
     void aPlanTellsWhichWorkersAreAwayAtTheSameTime() {
-        Golden.check("plan-batches.txt", PlanText.lines(Samples.batches(), Ink.PLAIN, false));
+        Golden.check("plan-batches.txt", PlanText.lines(Samples.batches(), Colors.PLAIN, false));
     }
 
     @Test
     void aPlanCountsObjectsAndTellsTheirFieldsWhenAsked() {
         var plan = Samples.objects();
-        Golden.check("plan-objects.txt", PlanText.lines(plan, Ink.PLAIN, false));
-        Golden.check("plan-diff.txt", PlanText.withDifferences(plan, Ink.PLAIN, false));
+        Golden.check("plan-objects.txt", PlanText.lines(plan, Colors.PLAIN, false));
+        Golden.check("plan-diff.txt", PlanText.withDifferences(plan, Colors.PLAIN, false));
     }
 
     @Test
@@ -55,12 +55,12 @@ final class TextsTest {
         var waiting = Samples.waiting(Samples.running(), "the maintenance window", NOW - 60_000, NOW + 7_200_000);
         assertThat(StatusText.waiting(waiting, NOW))
                 .contains("the maintenance window for 1 m 00 s, at most 2 h 00 m more, until "
-                        + Moments.text(NOW + 7_200_000));
+                        + UtcTime.text(NOW + 7_200_000));
     }
 
     @Test
     void anEmptyPlanSaysThatNothingIsToDo() {
-        Golden.check("plan-empty.txt", PlanText.lines(Samples.nothingToDo(), Ink.PLAIN, false));
+        Golden.check("plan-empty.txt", PlanText.lines(Samples.nothingToDo(), Colors.PLAIN, false));
     }
 
     @Test
@@ -70,24 +70,24 @@ final class TextsTest {
                         "w-1",
                         new Failure(FailureKind.HOST_UNREACHABLE, "connect", "w-1", "it does not answer", "start it")))
                 .build();
-        assertThat(PlanText.lines(plan, Ink.PLAIN, false))
+        assertThat(PlanText.lines(plan, Colors.PLAIN, false))
                 .last()
                 .isEqualTo("Nothing to do on the other hosts. Quarantined: w-1.");
     }
 
     @Test
     void aRunningRunTellsProgressAndWhatItWaitsFor() {
-        Golden.check("status-running.txt", StatusText.lines(Samples.running(), NOW, Ink.PLAIN, false));
+        Golden.check("status-running.txt", StatusText.lines(Samples.running(), NOW, Colors.PLAIN, false));
     }
 
     @Test
     void aParkedRunTellsTheCommandsThatAnswerIt() {
-        Golden.check("status-parked.txt", StatusText.lines(Samples.parked(), NOW, Ink.PLAIN, false));
+        Golden.check("status-parked.txt", StatusText.lines(Samples.parked(), NOW, Colors.PLAIN, false));
     }
 
     @Test
     void theEndTellsWhereTheTimeWentAndWhatIsNext() {
-        var lines = EndText.lines(Samples.done(), Samples.plan().stages(), "http://ui/run", Ink.PLAIN);
+        var lines = SummaryText.lines(Samples.done(), Samples.plan().stages(), "http://ui/run", Colors.PLAIN);
 
         Golden.check("end-done.txt", lines);
     }
@@ -97,7 +97,7 @@ final class TextsTest {
         var again = new Retry(
                 Samples.done().startedAtMs() + 40_000, "cp-1: kubeadm init", 2, "its worker's heartbeat timed out");
 
-        Golden.check("story.txt", StoryText.lines(Samples.done(), List.of(again)));
+        Golden.check("story.txt", HistoryText.lines(Samples.done(), List.of(again)));
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Golden;
 import dev.kubeone.client.Samples;
-import dev.kubeone.client.console.Ink;
+import dev.kubeone.client.console.Colors;
 import dev.kubeone.client.console.TerminalSize;
 import dev.kubeone.model.run.RunState;
 import java.io.ByteArrayOutputStream;
@@ -66,7 +66,7 @@ final class ViewsTest {
 
     @Test
     void aTerminalSeesOneLinePerHostThatChangesInPlace() {
-        var view = new LiveView(out, Ink.PLAIN, new TerminalSize(24, 80));
+        var view = new LiveView(out, Colors.PLAIN, new TerminalSize(24, 80));
         view.show(Samples.running(), Samples.ZERO + 16_000);
         view.show(Samples.done(), Samples.ZERO + 76_000);
 
@@ -75,7 +75,7 @@ final class ViewsTest {
 
     @Test
     void linesNeverWrap() {
-        var view = new LiveView(out, Ink.PLAIN, new TerminalSize(24, 30));
+        var view = new LiveView(out, Colors.PLAIN, new TerminalSize(24, 30));
         view.show(Samples.running(), Samples.ZERO + 16_000);
 
         assertThat(text().lines()).allMatch(line -> line.codePointCount(0, line.length()) < 30);

@@ -101,7 +101,7 @@ final class SshDialer {
             check.refusal().ifPresent(refusal -> {
                 throw refusal;
             });
-            throw NoWay.to(at, e);
+            throw ConnectionErrors.to(at, e);
         }
     }
 

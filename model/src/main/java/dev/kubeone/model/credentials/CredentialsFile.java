@@ -1,9 +1,9 @@
 package dev.kubeone.model.credentials;
 
+import dev.kubeone.model.schema.DisplayValue;
 import dev.kubeone.model.schema.Findings;
-import dev.kubeone.model.schema.Nearest;
 import dev.kubeone.model.schema.Scalars;
-import dev.kubeone.model.schema.Shown;
+import dev.kubeone.model.schema.Suggestions;
 import dev.kubeone.model.schema.YamlPath;
 import dev.kubeone.model.schema.YamlTree;
 import java.util.List;
@@ -97,7 +97,7 @@ public final class CredentialsFile {
         return names.stream()
                 .filter(name -> !known.contains(name))
                 .sorted()
-                .map(name -> Shown.quoted(name) + " is not used" + why(name, known))
+                .map(name -> DisplayValue.quoted(name) + " is not used" + why(name, known))
                 .toList();
     }
 
@@ -105,8 +105,8 @@ public final class CredentialsFile {
         if (name.equals("AWS_PROFILE")) {
             return ": it counts in the environment only";
         }
-        return Nearest.to(name, known)
-                .map(near -> ". " + Nearest.didYouMean(near))
+        return Suggestions.to(name, known)
+                .map(near -> ". " + Suggestions.didYouMean(near))
                 .orElse("");
     }
 }

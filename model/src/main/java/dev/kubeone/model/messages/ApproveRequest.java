@@ -5,7 +5,7 @@ package dev.kubeone.model.messages;
  *
  * @param part title of the stage that a run waits before, or "" for the plan; absent in older histories
  */
-public record ApproveRequest(String planHash, String who, String part) implements ByPerson<ApproveRequest> {
+public record ApproveRequest(String planHash, String who, String part) implements AttributedRequest<ApproveRequest> {
 
     public ApproveRequest {
         part = part == null ? "" : part;

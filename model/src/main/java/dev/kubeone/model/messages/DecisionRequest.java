@@ -7,7 +7,7 @@ package dev.kubeone.model.messages;
  * @param who user@machine
  * @param reason why, may be ""
  */
-public record DecisionRequest(String stepId, String who, String reason) implements ByPerson<DecisionRequest> {
+public record DecisionRequest(String stepId, String who, String reason) implements AttributedRequest<DecisionRequest> {
     @Override
     public DecisionRequest by(String principal) {
         return new DecisionRequest(stepId, principal, reason);

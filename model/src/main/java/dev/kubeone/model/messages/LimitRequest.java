@@ -7,7 +7,8 @@ package dev.kubeone.model.messages;
  * @param who user@machine
  * @param reason why, may be ""
  */
-public record LimitRequest(String maxUnavailable, String who, String reason) implements ByPerson<LimitRequest> {
+public record LimitRequest(String maxUnavailable, String who, String reason)
+        implements AttributedRequest<LimitRequest> {
     @Override
     public LimitRequest by(String principal) {
         return new LimitRequest(maxUnavailable, principal, reason);

@@ -16,7 +16,7 @@ public record Choice(List<String> words) implements Type<String> {
         if (word.isEmpty() || words.contains(word)) {
             return word;
         }
-        String hint = Nearest.to(word, words).map(Nearest::didYouMean).orElse("");
+        String hint = Suggestions.to(word, words).map(Suggestions::didYouMean).orElse("");
         findings.problem(path, node, "expected " + expects() + ", got " + Scalars.found(node), hint);
         return empty();
     }

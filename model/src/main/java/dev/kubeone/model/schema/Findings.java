@@ -1,6 +1,6 @@
 package dev.kubeone.model.schema;
 
-import dev.kubeone.model.beside.FilesBeside;
+import dev.kubeone.model.beside.RelativeFiles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ public final class Findings {
 
     private final SecretNodes secrets = new SecretNodes();
     private final UnaryOperator<String> sealer;
-    private FilesBeside files = FilesBeside.NOBODY_LOOKS;
+    private RelativeFiles files = RelativeFiles.NOBODY_LOOKS;
 
     /** Where a place of the text that is read stands for the person who is told: line and column of line and column. */
     @FunctionalInterface
@@ -68,12 +68,12 @@ public final class Findings {
     }
 
     /** The same, with files beside the document that it may name. */
-    public Findings with(FilesBeside beside) {
+    public Findings with(RelativeFiles beside) {
         files = beside;
         return this;
     }
 
-    public FilesBeside files() {
+    public RelativeFiles files() {
         return files;
     }
 
@@ -146,7 +146,7 @@ public final class Findings {
     public void conceal(String value) {
         if (value.length() >= SHORTEST_CONCEALED) {
             concealed.add(value);
-            String shown = Shown.quoted(value);
+            String shown = DisplayValue.quoted(value);
             concealed.add(shown.substring(1, shown.length() - 1));
         }
     }

@@ -1,6 +1,6 @@
 package dev.kubeone.model.schema;
 
-import dev.kubeone.model.secret.SecretSigns;
+import dev.kubeone.model.secret.SecretHeuristics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ public record FreeMap() implements Type<Map<String, Object>> {
             YamlPath place = path.key(entry.name());
             findings.seen(place, entry.value());
             if (!Scalars.isNull(entry.value())) {
-                map.put(entry.name(), value(entry.value(), SecretSigns.inKey(entry.name()), place, findings));
+                map.put(entry.name(), value(entry.value(), SecretHeuristics.inKey(entry.name()), place, findings));
             }
             if (findings.full()) {
                 break;
@@ -49,7 +49,7 @@ public record FreeMap() implements Type<Map<String, Object>> {
             return list(sequence, secret, path, findings);
         }
         ScalarNode scalar = (ScalarNode) node;
-        return (secret && mayHide(scalar)) || SecretSigns.inText(scalar.getValue())
+        return (secret && mayHide(scalar)) || SecretHeuristics.inText(scalar.getValue())
                 ? SECRET.read(scalar, path, findings)
                 : Scalars.value(scalar);
     }

@@ -1,6 +1,6 @@
 package dev.kubeone.model.schema;
 
-import dev.kubeone.model.secret.SecretSigns;
+import dev.kubeone.model.secret.SecretHeuristics;
 import java.util.Map;
 import java.util.TreeMap;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -20,7 +20,8 @@ public record MapOf<T>(Check<String> keys, Type<T> value) implements Type<Map<St
             YamlPath place = path.key(entry.name());
             findings.seen(place, entry.value());
             if (!keys.holds(entry.name())) {
-                String message = "expected a key that is " + keys.expects() + ", got " + Shown.quoted(entry.name());
+                String message =
+                        "expected a key that is " + keys.expects() + ", got " + DisplayValue.quoted(entry.name());
                 findings.problem(place, entry.key(), message, keys.hint());
             } else if (!Scalars.isNull(entry.value())) {
                 tellShown(entry, place, findings);
@@ -39,7 +40,7 @@ public record MapOf<T>(Check<String> keys, Type<T> value) implements Type<Map<St
     private void tellShown(Entry entry, YamlPath place, Findings findings) {
         if (value instanceof Text
                 && entry.value() instanceof ScalarNode text
-                && SecretSigns.shown(entry.name(), text.getValue())) {
+                && SecretHeuristics.shown(entry.name(), text.getValue())) {
             findings.warning(place, text, "looks like a secret; here it is kept as plain text, for everybody to see");
         }
     }

@@ -1,6 +1,6 @@
 package dev.kubeone.model.schema;
 
-import dev.kubeone.model.secret.SecretSigns;
+import dev.kubeone.model.secret.SecretHeuristics;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
@@ -10,12 +10,12 @@ public record Parameter() implements Type<String> {
 
     @Override
     public Type<String> under(String key) {
-        return SecretSigns.inKey(key) ? new Secret(true) : this;
+        return SecretHeuristics.inKey(key) ? new Secret(true) : this;
     }
 
     @Override
     public String read(Node node, YamlPath path, Findings findings) {
-        boolean secret = node instanceof ScalarNode scalar && SecretSigns.inText(scalar.getValue());
+        boolean secret = node instanceof ScalarNode scalar && SecretHeuristics.inText(scalar.getValue());
         return secret ? new Secret(true).read(node, path, findings) : new Text(ANY).read(node, path, findings);
     }
 

@@ -28,7 +28,7 @@ public final class Scalars {
         if (node instanceof SequenceNode) {
             return "a list";
         }
-        return isNull(node) ? "nothing" : Shown.quoted(((ScalarNode) node).getValue());
+        return isNull(node) ? "nothing" : DisplayValue.quoted(((ScalarNode) node).getValue());
     }
 
     /** The same without the value itself, which may be long or a secret. */
@@ -43,7 +43,7 @@ public final class Scalars {
             return null;
         }
         if (Tag.BOOL.equals(node.getTag())) {
-            return YesNo.isTrue(text);
+            return BooleanValue.isTrue(text);
         }
         if (Tag.INT.equals(node.getTag()) && DECIMAL.matcher(text).matches()) {
             return number(Long.parseLong(text));

@@ -17,7 +17,7 @@ public record Text(Check<String> check) implements Type<String> {
             return empty();
         }
         if (!value.isEmpty() && !check.holds(value)) {
-            findings.problem(path, node, "expected " + expects() + ", got " + Shown.quoted(value), check.hint());
+            findings.problem(path, node, "expected " + expects() + ", got " + DisplayValue.quoted(value), check.hint());
             return empty();
         }
         return value;

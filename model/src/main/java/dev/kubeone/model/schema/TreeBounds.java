@@ -36,7 +36,7 @@ final class TreeBounds {
         if (!node.getTag().getValue().startsWith(STANDARD)) {
             findings.problem(
                     node.getStartMark(),
-                    "the YAML tag " + Shown.quoted(node.getTag().getValue()) + " means nothing here",
+                    "the YAML tag " + DisplayValue.quoted(node.getTag().getValue()) + " means nothing here",
                     "");
             return false;
         }

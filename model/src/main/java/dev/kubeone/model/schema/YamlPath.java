@@ -51,7 +51,7 @@ public final class YamlPath {
     /** A named field below this place. */
     public YamlPath child(String field) {
         return new YamlPath(() -> {
-            String name = plain(field) ? field : Shown.quoted(field);
+            String name = plain(field) ? field : DisplayValue.quoted(field);
             return new Written(joined(text(), name), joined(pattern(), name));
         });
     }
@@ -73,7 +73,7 @@ public final class YamlPath {
     /** The value of a free key of the map that is here. */
     public YamlPath key(String key) {
         return new YamlPath(() -> new Written(
-                plain(key) ? joined(text(), key) : text() + "[" + Shown.quoted(key) + "]", pattern() + "{}"));
+                plain(key) ? joined(text(), key) : text() + "[" + DisplayValue.quoted(key) + "]", pattern() + "{}"));
     }
 
     /** Whether a name needs no quotes. Every place of every document is asked this: no pattern is matched for it. */

@@ -1,8 +1,8 @@
 package dev.kubeone.model.terraform;
 
 import dev.kubeone.model.schema.Findings;
-import dev.kubeone.model.schema.Nearest;
 import dev.kubeone.model.schema.Scalars;
+import dev.kubeone.model.schema.Suggestions;
 import dev.kubeone.model.schema.Trees;
 import dev.kubeone.model.schema.YamlPath;
 import java.util.Collection;
@@ -34,8 +34,8 @@ final class Attributes {
         }
         for (ScalarNode key : Trees.keys(node)) {
             if (!known.contains(key.getValue())) {
-                String hint = Nearest.to(key.getValue(), known)
-                        .map(Nearest::didYouMean)
+                String hint = Suggestions.to(key.getValue(), known)
+                        .map(Suggestions::didYouMean)
                         .orElse("");
                 findings.problem(path.child(key.getValue()), key, "is not an attribute that KubeOne reads", hint);
             }

@@ -1,9 +1,9 @@
 package dev.kubeone.model.terraform;
 
+import dev.kubeone.model.schema.DisplayValue;
 import dev.kubeone.model.schema.Findings;
-import dev.kubeone.model.schema.Nearest;
 import dev.kubeone.model.schema.Scalars;
-import dev.kubeone.model.schema.Shown;
+import dev.kubeone.model.schema.Suggestions;
 import dev.kubeone.model.schema.Trees;
 import dev.kubeone.model.schema.YamlPath;
 import java.util.ArrayList;
@@ -136,8 +136,9 @@ public final class TerraformMerge {
         String name = Trees.textOf(value);
         String provider = name.equals("packet") ? "equinixmetal" : name;
         if (!providers.contains(provider)) {
-            String hint =
-                    Nearest.to(provider, providers).map(Nearest::didYouMean).orElse("");
+            String hint = Suggestions.to(provider, providers)
+                    .map(Suggestions::didYouMean)
+                    .orElse("");
             String message = "expected one of " + String.join(", ", providers) + ", got " + Attributes.found(value);
             findings.problem(path, value, message, hint);
             findings.doubt("cloudProvider");
@@ -150,7 +151,7 @@ public final class TerraformMerge {
         if (own.isEmpty()) {
             put(Trees.mapping(List.of(), value.getStartMark()), "cloudProvider", provider);
         } else if (!own.get().equals(provider)) {
-            String message = "is " + Shown.quoted(name) + ", but the manifest's cloudProvider is " + own.get();
+            String message = "is " + DisplayValue.quoted(name) + ", but the manifest's cloudProvider is " + own.get();
             findings.problem(path, value, message, "Take the manifest of that cluster, or correct one of the two");
         }
     }

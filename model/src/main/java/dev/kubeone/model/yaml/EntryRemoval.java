@@ -1,6 +1,6 @@
 package dev.kubeone.model.yaml;
 
-import dev.kubeone.model.yaml.SpotSearch.Found;
+import dev.kubeone.model.yaml.TextSpanSearch.Found;
 import java.util.function.IntSupplier;
 
 /** Takes an entry out of a mapping. Comments above it and behind it stay. */
@@ -8,7 +8,7 @@ record EntryRemoval(Lines lines, TextEdits edits) {
 
     /** @param header where {@code {}} can be written for the mapping when no entry is left */
     void remove(Found found, IntSupplier header) {
-        Spot.Entry entry = found.entry();
+        TextSpan.Entry entry = found.entry();
         if (found.map().flow) {
             removeFromFlow(found);
         } else if (found.map().entries.size() == 1) {
@@ -21,7 +21,7 @@ record EntryRemoval(Lines lines, TextEdits edits) {
     }
 
     private void removeFromFlow(Found found) {
-        Spot.Entry entry = found.entry();
+        TextSpan.Entry entry = found.entry();
         int index = found.index();
         int from = entry.key().start;
         int to = entry.end();
@@ -33,7 +33,7 @@ record EntryRemoval(Lines lines, TextEdits edits) {
         edits.replace(from, to, "");
     }
 
-    private void removeOnly(Spot.Entry entry, IntSupplier header) {
+    private void removeOnly(TextSpan.Entry entry, IntSupplier header) {
         if (lines.firstInLine(entry.key().start)) {
             edits.insert(header.getAsInt(), " {}");
             removeLines(entry);
@@ -42,7 +42,7 @@ record EntryRemoval(Lines lines, TextEdits edits) {
         }
     }
 
-    private void removeLines(Spot.Entry entry) {
+    private void removeLines(TextSpan.Entry entry) {
         int end = entry.end();
         int comment = lines.text().indexOf('#', end);
         if (comment >= 0 && comment < lines.end(end)) {
@@ -52,7 +52,7 @@ record EntryRemoval(Lines lines, TextEdits edits) {
         }
     }
 
-    private void removeBehindDash(Spot.Entry entry, Spot.Entry next) {
+    private void removeBehindDash(TextSpan.Entry entry, TextSpan.Entry next) {
         boolean comment = lines.text().substring(entry.end(), next.key().start).contains("#");
         edits.replace(entry.key().start, comment ? entry.end() : next.key().start, "");
     }

@@ -1,6 +1,6 @@
 package dev.kubeone.model.yaml;
 
-import dev.kubeone.model.yaml.SpotSearch.Found;
+import dev.kubeone.model.yaml.TextSpanSearch.Found;
 import java.util.List;
 
 /**
@@ -19,7 +19,7 @@ final class TextKeeper {
     private boolean inserts;
 
     private boolean removes;
-    private Spot root;
+    private TextSpan root;
     private Lines lines;
 
     TextKeeper(TracedText text) {
@@ -69,12 +69,12 @@ final class TextKeeper {
     }
 
     private void read() {
-        root = SpotReader.read(text.text());
+        root = TextSpanReader.read(text.text());
         lines = new Lines(text.text());
     }
 
-    private SpotSearch search() {
-        return new SpotSearch(root);
+    private TextSpanSearch search() {
+        return new TextSpanSearch(root);
     }
 
     // What is not found was changed before, through another alias of the same value.
@@ -83,7 +83,7 @@ final class TextKeeper {
         if (found == null) {
             return;
         }
-        Spot key = found.entry().key();
+        TextSpan key = found.entry().key();
         if (!key.text.equals(change.key())) {
             edits.replace(key.start, key.end, spelled(key, change.key()));
             key.text = change.key();
@@ -93,8 +93,8 @@ final class TextKeeper {
         }
     }
 
-    private void value(Spot.Entry entry, YamlValue value) {
-        Spot old = entry.value();
+    private void value(TextSpan.Entry entry, YamlValue value) {
+        TextSpan old = entry.value();
         if (old.isBlock()) {
             throw new CannotKeepException();
         }
@@ -103,7 +103,7 @@ final class TextKeeper {
     }
 
     /** The key in the quotes of the one it stands for. */
-    private String spelled(Spot key, String word) {
+    private String spelled(TextSpan key, String word) {
         char first = text.text().charAt(key.start);
         boolean quoted = first == '"' || first == '\'';
         if (!quoted && !text.text().startsWith(key.text, key.start)) {
@@ -135,7 +135,7 @@ final class TextKeeper {
         if (owner == null || owner.entry().value().target != null) {
             throw new CannotKeepException();
         }
-        Spot value = owner.entry().value();
+        TextSpan value = owner.entry().value();
         boolean named = value.start < value.entries.get(0).key().start;
         return named ? endOfNames(value.start) : lines.afterColon(owner.entry().key().end);
     }
@@ -161,7 +161,8 @@ final class TextKeeper {
     }
 
     private void insert(YamlChange.Insert change) {
-        Spot map = search().value(change.at().parent()).map(Spot::resolved).orElseThrow(CannotKeepException::new);
+        TextSpan map =
+                search().value(change.at().parent()).map(TextSpan::resolved).orElseThrow(CannotKeepException::new);
         if (map.own(change.at().key()) != null) {
             return;
         }
@@ -176,7 +177,7 @@ final class TextKeeper {
             insert(map, change.at().key() + ": " + YamlWriting.inline(change.value()), change.origin());
             return;
         }
-        Spot first = map.entries.get(0).key();
+        TextSpan first = map.entries.get(0).key();
         String line = lines.newLine(lines.column(first.start));
         String entry = YamlWriting.document(YamlMap.of(change.at().key(), change.value()))
                 .strip()
@@ -189,7 +190,7 @@ final class TextKeeper {
     }
 
     /** Puts the begin of an entry behind the last one of a mapping; returns where it stands. */
-    private int insert(Spot map, String entry, int origin) {
+    private int insert(TextSpan map, String entry, int origin) {
         if (map.isBlock()) {
             int column = lines.column(map.entries.get(0).key().start);
             int at = lines.end(map.contentEnd());
@@ -206,7 +207,7 @@ final class TextKeeper {
 
     private void wrap(YamlChange.Wrap change) {
         Found found = search().entry(change.at()).orElseThrow(CannotKeepException::new);
-        Spot key = found.entry().key();
+        TextSpan key = found.entry().key();
         int end = found.entry().end();
         String inner = spelled(key, change.inner());
         if (found.map().flow) {
@@ -220,8 +221,8 @@ final class TextKeeper {
     }
 
     private void wrapItems(YamlChange.WrapItems change) {
-        Spot list = search().value(change.list()).map(Spot::resolved).orElseThrow(CannotKeepException::new);
-        for (Spot item : list.items) {
+        TextSpan list = search().value(change.list()).map(TextSpan::resolved).orElseThrow(CannotKeepException::new);
+        for (TextSpan item : list.items) {
             boolean named = !item.isBlock()
                     || item.entries.isEmpty()
                     || item.start < item.entries.get(0).key().start;
@@ -247,7 +248,8 @@ final class TextKeeper {
 
     private void move(YamlChange.Move change) {
         Found found = search().entry(change.from()).orElseThrow(CannotKeepException::new);
-        Spot map = search().value(change.to().parent()).map(Spot::resolved).orElseThrow(CannotKeepException::new);
+        TextSpan map =
+                search().value(change.to().parent()).map(TextSpan::resolved).orElseThrow(CannotKeepException::new);
         int from = lines.afterColon(found.entry().key().end);
         int to = Math.max(from, found.entry().end());
         boolean oneLine = text.text().indexOf('\n', from) < 0 || text.text().indexOf('\n', from) >= to;
@@ -266,9 +268,9 @@ final class TextKeeper {
 
     private void append(YamlChange.Append change) {
         Found found = search().entry(change.from()).orElseThrow(CannotKeepException::new);
-        Spot source = found.entry().value();
-        Spot target = search().value(change.to()).map(Spot::resolved).orElseThrow(CannotKeepException::new);
-        List<Spot> last = target.items;
+        TextSpan source = found.entry().value();
+        TextSpan target = search().value(change.to()).map(TextSpan::resolved).orElseThrow(CannotKeepException::new);
+        List<TextSpan> last = target.items;
         if (!source.isBlock() || !target.isBlock() || last.isEmpty()) {
             throw new CannotKeepException();
         }

@@ -2,7 +2,7 @@ package dev.kubeone.model.fuzz;
 
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.manifest.reading.Problem;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import java.util.Objects;
 
 /** A manifest of any version, or what is taken for one: there is a manifest, or there are problems with their places. */
@@ -11,12 +11,12 @@ final class ManifestTarget {
     private ManifestTarget() {}
 
     static boolean reads(byte[] input) {
-        Reading reading = ManifestReader.of(input).named("f").read();
+        ReadResult reading = ManifestReader.of(input).named("f").read();
         check(reading);
         return reading.good();
     }
 
-    static void check(Reading reading) {
+    static void check(ReadResult reading) {
         if (reading.good()) {
             Objects.requireNonNull(reading.manifest(), "neither a manifest nor problems");
         }

@@ -1,7 +1,7 @@
 package dev.kubeone.model.fuzz;
 
 import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import dev.kubeone.model.terraform.TerraformFile;
 import java.util.Arrays;
 
@@ -49,7 +49,7 @@ final class TerraformTarget {
         int digit = input.length == 0 ? -1 : input[0] - '0';
         boolean chosen = digit >= 0 && digit < MANIFESTS.length;
         byte[] outputs = chosen ? Arrays.copyOfRange(input, 1, input.length) : input;
-        Reading reading = ManifestReader.of(MANIFESTS[chosen ? digit : 0])
+        ReadResult reading = ManifestReader.of(MANIFESTS[chosen ? digit : 0])
                 .named("f")
                 .over(new TerraformFile("o.json", outputs))
                 .read();

@@ -2,7 +2,7 @@ package dev.kubeone.model.golden;
 
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.manifest.reading.Problem;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ public final class ReadingCases {
     }
 
     private static String told(Path file) {
-        Reading reading = read(file);
+        ReadResult reading = read(file);
         StringBuilder told = new StringBuilder();
         reading.problems().stream()
                 .map(Problem::text)
@@ -42,7 +42,7 @@ public final class ReadingCases {
         return told.isEmpty() ? file.getFileName() + ": good\n" : told.toString();
     }
 
-    public static Reading read(Path file) {
+    public static ReadResult read(Path file) {
         try {
             return ManifestReader.of(Files.readAllBytes(file))
                     .named(file.getFileName().toString())

@@ -3,7 +3,7 @@ package dev.kubeone.model.terraform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class TerraformBoundsTest {
                 .satisfies(problem -> assertThat(problem.message()).contains("nested deeper"));
     }
 
-    private static Reading read(String outputs) {
+    private static ReadResult read(String outputs) {
         String manifest = """
                 apiVersion: kubeone.k8c.io/v1beta2
                 kind: KubeOneCluster

@@ -8,7 +8,7 @@ import dev.kubeone.model.golden.Golden;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.manifest.reading.Problem;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import dev.kubeone.model.schema.Findings;
 import dev.kubeone.model.schema.YamlTree;
 import java.io.IOException;
@@ -53,7 +53,7 @@ class TerraformCasesTest {
     @ParameterizedTest
     @MethodSource("cases")
     void theWholeIsToldOf(Path folder) throws IOException {
-        Reading reading = ManifestReader.of(Files.readString(folder.resolve("kubeone.yaml")))
+        ReadResult reading = ManifestReader.of(Files.readString(folder.resolve("kubeone.yaml")))
                 .over(outputs(folder))
                 .read();
         StringBuilder told = new StringBuilder();

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import dev.kubeone.model.schema.Findings;
 import dev.kubeone.model.schema.Trees;
 import dev.kubeone.model.schema.YamlTree;
@@ -136,7 +136,7 @@ class TerraformExamplesTest {
         }
         byte[] outputs = JSON.writeValueAsBytes(written);
 
-        Reading reading = ManifestReader.of(manifest.group(1))
+        ReadResult reading = ManifestReader.of(manifest.group(1))
                 .named("README.md")
                 .over(new TerraformFile("output.tf", outputs))
                 .read();

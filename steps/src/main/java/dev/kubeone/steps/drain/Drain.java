@@ -67,7 +67,7 @@ public final class Drain {
     /** Returns when the node is empty. */
     public StepResult run() {
         var cordon = cordon();
-        var ladder = new Ladder(policy, cordon.since());
+        var ladder = new Escalation(policy, cordon.since());
         var limit = Duration.ofSeconds(context.input().step().policy().timeoutSeconds());
         context.progress().await("node " + node + " to be empty", limit, () -> look(ladder));
         var changed = !evicted.isEmpty() || !deleted.isEmpty() || cordon.now();
@@ -85,11 +85,11 @@ public final class Drain {
     }
 
     /** Asks whoever may be asked now; what is still in the way. */
-    private Optional<String> look(Ladder ladder) {
+    private Optional<String> look(Escalation ladder) {
         try (var api = context.api()) {
             var now = context.progress().time().now();
             var clock = ladder.at(now);
-            var forced = policy.then() == Then.force && (forcedNow || clock == Rung.LAST);
+            var forced = policy.then() == Then.force && (forcedNow || clock == EscalationLevel.LAST);
             // What is still there after it was deleted without time to end has a finalizer, which is its owner's
             // affair.
             var there = api.drains().podsOn(node).stream()
@@ -97,7 +97,7 @@ public final class Drain {
                     .toList();
             var pods = PodsToMove.of(there, policy, forced);
             // Time changes nothing about what the policy forbids.
-            var rung = pods.forbidden().isEmpty() || policy.then() == Then.force ? clock : Rung.LAST;
+            var rung = pods.forbidden().isEmpty() || policy.then() == Then.force ? clock : EscalationLevel.LAST;
             staying = pods.staying();
             var budgets = refusals.isEmpty() ? List.<Budget>of() : api.drains().budgets();
             // As kubectl: nobody is disturbed for a drain that the policy stops anyway.
@@ -108,7 +108,8 @@ public final class Drain {
         }
     }
 
-    private void ask(ClusterApi api, PodsToMove pods, List<Budget> budgets, Rung rung, boolean forced, Instant now) {
+    private void ask(
+            ClusterApi api, PodsToMove pods, List<Budget> budgets, EscalationLevel rung, boolean forced, Instant now) {
         for (var pod : pods.toAsk()) {
             var before = refusals.get(pod.uid());
             if (forced) {
@@ -130,9 +131,9 @@ public final class Drain {
     }
 
     /** As soon as its budget has room, and now and then in case that it does not tell. */
-    private static boolean due(Refusal before, NodePod pod, List<Budget> budgets, Rung rung, Instant now) {
+    private static boolean due(Refusal before, NodePod pod, List<Budget> budgets, EscalationLevel rung, Instant now) {
         var room = budgets.stream().anyMatch(budget -> budget.covers(pod) && budget.allowed() > 0);
-        var pause = room ? SHORTEST_PAUSE : Ladder.pause(rung);
+        var pause = room ? SHORTEST_PAUSE : Escalation.pause(rung);
         return before.askedAt().plus(pause).isBefore(now);
     }
 
@@ -153,7 +154,7 @@ public final class Drain {
         }
     }
 
-    private String obstacle(ClusterApi api, Ladder ladder, Rung rung, PodsToMove pods, Instant now) {
+    private String obstacle(ClusterApi api, Escalation ladder, EscalationLevel rung, PodsToMove pods, Instant now) {
         var held = Stream.of(
                         pods.toAsk().stream().filter(pod -> refusals.containsKey(pod.uid())),
                         pods.forbidden().stream(),
@@ -166,10 +167,10 @@ public final class Drain {
         if (held.isEmpty()) {
             return text;
         }
-        if (rung.compareTo(Rung.NOTIFY) >= 0) {
+        if (rung.compareTo(EscalationLevel.NOTIFY) >= 0) {
             tell(api, held, text);
         }
-        if (rung == Rung.LAST) {
+        if (rung == EscalationLevel.LAST) {
             giveUp(api, text);
         }
         return text + ". It is asked again until " + StepTime.text(ladder.endOf(rung)) + ", then " + ladder.after(rung);

@@ -43,10 +43,10 @@ public final class EtcdHealth {
                 .filter(line -> !line.isBlank())
                 .toList();
         var health = lines.isEmpty() ? JSON.missingNode() : parse(lines.get(0));
-        if (lines.size() < 2 || !EtcdAnswers.healthy(health)) {
-            return Optional.of("etcd on " + host.displayName() + " is not healthy" + EtcdAnswers.reason(health));
+        if (lines.size() < 2 || !EtcdResponses.healthy(health)) {
+            return Optional.of("etcd on " + host.displayName() + " is not healthy" + EtcdResponses.reason(health));
         }
-        var voting = EtcdAnswers.voting(parse(lines.get(1)));
+        var voting = EtcdResponses.voting(parse(lines.get(1)));
         return voting == wanted
                 ? Optional.empty()
                 : Optional.of("etcd on " + host.displayName() + " knows " + voting + " of " + wanted + " members");

@@ -9,7 +9,7 @@ import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.ConnectionsRequest;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.SideBySide;
+import dev.kubeone.steps.step.Parallel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,15 +53,15 @@ public final class ConnectionObserver {
         var unknown = new ConcurrentSkipListMap<String, String>();
         try {
             try {
-                SideBySide.map(MOST_AT_ONCE, bare, end -> listen(end, unknown));
+                Parallel.map(MOST_AT_ONCE, bare, end -> listen(end, unknown));
                 var reached = ends.stream()
                         .filter(end -> !unknown.containsKey(end.name()))
                         .toList();
-                var failed = SideBySide.map(MOST_AT_ONCE, ends, from -> connect(from, reached, unknown));
+                var failed = Parallel.map(MOST_AT_ONCE, ends, from -> connect(from, reached, unknown));
                 return new ClosedPorts(
                         closed(failed.stream().flatMap(List::stream).toList(), unknown));
             } finally {
-                SideBySide.map(MOST_AT_ONCE, bare, end -> command(end, "listen", LISTEN, Map.of("PORTS", "")));
+                Parallel.map(MOST_AT_ONCE, bare, end -> command(end, "listen", LISTEN, Map.of("PORTS", "")));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

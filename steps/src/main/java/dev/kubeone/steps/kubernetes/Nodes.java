@@ -14,7 +14,7 @@ public interface Nodes {
 
     /**
      * Sets labels and annotations (an empty value with a key that ends in "-" removes) and, unless null, these taints;
-     * of the others only {@link OwnTaints ours} go.
+     * of the others only {@link ManagedTaints ours} go.
      *
      * @return whether anything changed
      */

@@ -10,7 +10,7 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.addons.AppliedObjects;
-import dev.kubeone.steps.kubernetes.machines.MachineMaker;
+import dev.kubeone.steps.kubernetes.machines.MachineProvisioner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
@@ -80,11 +80,11 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
     public StepResult run(StepContext context, Inputs inputs) {
         var name = context.input().step().subject().name();
         var wanted = planned(context, inputs, name);
-        if (MachineMaker.of(wanted) == MachineMaker.MACHINE_CONTROLLER) {
+        if (MachineProvisioner.of(wanted) == MachineProvisioner.MACHINE_CONTROLLER) {
             awaitControllers(context);
         }
         try (var api = context.api()) {
-            if (MachineMaker.of(wanted) == MachineMaker.CLUSTER_API
+            if (MachineProvisioner.of(wanted) == MachineProvisioner.CLUSTER_API
                     && !api.machines().knowsClusterApi()) {
                 throw withoutClusterApi(name);
             }

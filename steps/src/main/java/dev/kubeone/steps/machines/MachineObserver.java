@@ -47,7 +47,7 @@ public final class MachineObserver {
     private List<Difference> differences(KubeObject object, MachineDeployment there) {
         try {
             var opened = WantedMachines.opened(object, Optional.of(there), secrets);
-            return new ShownDifferences(object).of(api.machines().differences(opened));
+            return new RedactedDifferences(object).of(api.machines().differences(opened));
         } catch (OperatorException e) {
             // The step says the same when it is run; a look goes on, for what is wrong may be what the plan repairs.
             var why = e.failure().kind() == FailureKind.CREDENTIALS

@@ -88,7 +88,7 @@ public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> 
         try (var api = context.api()) {
             there = api.machines().delete(name, inputs.drains());
         }
-        var look = new RestingLook(context.progress().time(), () -> {
+        var look = new CachedProbe(context.progress().time(), () -> {
             try (var api = context.api()) {
                 return find(api, name).map(left -> text(left, Hints.of(api, left)));
             }

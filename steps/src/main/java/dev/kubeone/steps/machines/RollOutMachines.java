@@ -74,7 +74,7 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
         var name = inputs.machineDeployment();
         var time = context.progress().time();
         var began = time.now();
-        var look = new RestingLook(time, () -> look(context, name, began, time.now()));
+        var look = new CachedProbe(time, () -> look(context, name, began, time.now()));
         context.progress().await("machines of " + name, LONGEST, look::look);
         return new StepResult(false, "all machines of " + name + " are as they should be", 0);
     }
@@ -102,12 +102,12 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
         return unfinished;
     }
 
-    private static Stuck gone(String name) {
-        return new Stuck(
+    private static StalledRollout gone(String name) {
+        return new StalledRollout(
                 "somebody deleted MachineDeployment " + name, "cancel the run and start it again: it makes a new plan");
     }
 
-    private static OperatorException stands(String name, Stuck stuck) {
+    private static OperatorException stands(String name, StalledRollout stuck) {
         return new OperatorException(
                 FailureKind.WAITING_FOR_DECISION,
                 "roll out machines of " + name,

@@ -36,7 +36,7 @@ public final class StuckMachines {
     }
 
     /** The first that is found, the machine's own word before anything that is concluded. */
-    public Optional<Stuck> find() {
+    public Optional<StalledRollout> find() {
         var machines = deployment.machines();
         return Stream.of(
                         paused(),
@@ -48,28 +48,28 @@ public final class StuckMachines {
                 .findFirst();
     }
 
-    private Stream<Stuck> paused() {
+    private Stream<StalledRollout> paused() {
         return deployment.wanted().paused()
-                ? Stream.of(new Stuck(
+                ? Stream.of(new StalledRollout(
                         "MachineDeployment " + deployment.name() + " is paused",
                         "resume it: " + kubectl("patch", deployment.maker().machineDeployments(), deployment.name())
                                 + " --type merge -p '{\"spec\":{\"paused\":false}}'"))
                 : Stream.of();
     }
 
-    private Optional<Stuck> refused(Machine machine) {
+    private Optional<StalledRollout> refused(Machine machine) {
         return machine.error().isEmpty() || !over(ERROR, machine.madeAt())
                 ? Optional.empty()
-                : Optional.of(new Stuck(
+                : Optional.of(new StalledRollout(
                         "machine " + machine.name() + ": " + machine.error(),
                         "correct what the provider refuses (quota, image, credentials, size), then " + again(machine)));
     }
 
-    private Stream<Stuck> unnoticed() {
+    private Stream<StalledRollout> unnoticed() {
         var wanted = deployment.wanted();
         var none = deployment.machines().isEmpty() && wanted.replicas() > 0;
         return (deployment.status().seen() < wanted.generation() || none) && over(NOTICED, began)
-                ? Stream.of(new Stuck(
+                ? Stream.of(new StalledRollout(
                         deployment.maker().title() + " does not see to MachineDeployment " + deployment.name()
                                 + hints.ofController(),
                         "look whether it runs and what it says: kubectl -n "
@@ -78,7 +78,7 @@ public final class StuckMachines {
                 : Stream.of();
     }
 
-    private Optional<Stuck> late(Machine machine) {
+    private Optional<StalledRollout> late(Machine machine) {
         if (machine.leaving().isPresent()) {
             return Optional.empty();
         }
@@ -89,29 +89,29 @@ public final class StuckMachines {
         return node.filter(each -> !each.ready() && over(READY, each.since())).map(each -> notReady(machine, each));
     }
 
-    private Stuck notJoined(Machine machine) {
+    private StalledRollout notJoined(Machine machine) {
         return machine.instance()
-                ? new Stuck(
+                ? new StalledRollout(
                         "machine " + machine.name() + " has an instance and no node after " + JOINED.toMinutes()
                                 + " minutes: it did not boot, or did not join" + hints.of(machine),
                         "see the instance's console and /var/log/cloud-init-output.log, and whether it reaches the API"
                                 + " endpoint; then " + again(machine))
-                : new Stuck(
+                : new StalledRollout(
                         "machine " + machine.name() + " has no instance after " + JOINED.toMinutes() + " minutes"
                                 + (machine.making().isEmpty() ? "" : ": " + machine.making()),
                         "see its events: " + describe(machine));
     }
 
-    private static Stuck notReady(Machine machine, MachineNode node) {
-        return new Stuck(
+    private static StalledRollout notReady(Machine machine, MachineNode node) {
+        return new StalledRollout(
                 "node " + node.name() + " of machine " + machine.name() + " is not Ready: " + node.problem(),
                 "see kubectl describe node " + node.name() + " and the kubelet's log there; then retry");
     }
 
-    private Optional<Stuck> staying(Machine machine) {
+    private Optional<StalledRollout> staying(Machine machine) {
         return machine.leaving()
                 .filter(since -> over(GONE, since))
-                .map(since -> new Stuck(
+                .map(since -> new StalledRollout(
                         "machine " + machine.name() + " is to go since " + since + " and stays; left to do: "
                                 + String.join(", ", machine.finalizers()) + hints.of(machine),
                         "see whether a PodDisruptionBudget keeps pods on its node, or the provider its instance: "

@@ -17,8 +17,8 @@ import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.pods.ProbeSet;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Parallel;
 import dev.kubeone.steps.step.ScriptReport;
-import dev.kubeone.steps.step.SideBySide;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -110,7 +110,7 @@ public final class PodObserver {
                 .filter(host -> probes.running().containsKey(host.cluster().nodeName()))
                 .toList();
         try {
-            return SideBySide.map(MOST_AT_ONCE, asked, host -> {
+            return Parallel.map(MOST_AT_ONCE, asked, host -> {
                         var node = host.cluster().nodeName();
                         var environment = new TreeMap<>(common);
                         environment.put("POD_UID", probes.running().get(node));

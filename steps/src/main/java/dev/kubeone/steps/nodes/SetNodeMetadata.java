@@ -7,7 +7,7 @@ import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.kubernetes.OwnTaints;
+import dev.kubeone.steps.kubernetes.ManagedTaints;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.HostStep;
@@ -31,7 +31,7 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
     private static final List<String> KUBEADM_LABELS =
             List.of("node-role.kubernetes.io/control-plane", "node.kubernetes.io/exclude-from-external-load-balancers");
 
-    private static final String NO_TAINTS = OwnTaints.ANNOTATION + "-";
+    private static final String NO_TAINTS = ManagedTaints.ANNOTATION + "-";
 
     @Override
     public String title() {
@@ -107,8 +107,8 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
             all.putIfAbsent(
                     UnlistedNodes.SSH_HOST_KEY, config.sshHostPublicKey().strip());
         }
-        var taints = OwnTaints.record(config.taints());
-        all.put(taints.isEmpty() ? NO_TAINTS : OwnTaints.ANNOTATION, taints);
+        var taints = ManagedTaints.record(config.taints());
+        all.put(taints.isEmpty() ? NO_TAINTS : ManagedTaints.ANNOTATION, taints);
         return all;
     }
 
@@ -132,7 +132,7 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
     }
 
     private static Stream<Difference> taintsDiffer(NodeFacts node, List<Taint> wanted) {
-        var should = byIdentity(new OwnTaints(node.annotations()).merged(node.taints(), wanted));
+        var should = byIdentity(new ManagedTaints(node.annotations()).merged(node.taints(), wanted));
         var is = byIdentity(node.taints());
         var names = new TreeSet<>(should.keySet());
         names.addAll(is.keySet());
@@ -147,6 +147,6 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
 
     /** The value of each. */
     private static Map<String, String> byIdentity(List<Taint> taints) {
-        return taints.stream().collect(Collectors.toMap(OwnTaints::identity, Taint::value, (one, other) -> one));
+        return taints.stream().collect(Collectors.toMap(ManagedTaints::identity, Taint::value, (one, other) -> one));
     }
 }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.model.facts.SafetyFacts.ApiUse;
 import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
 import dev.kubeone.model.facts.SafetyFacts.Probe;
-import dev.kubeone.steps.etcd.EtcdAnswers;
+import dev.kubeone.steps.etcd.EtcdResponses;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -73,17 +73,17 @@ final class ControlPlaneState {
         return new EtcdFacts(
                 host,
                 "",
-                EtcdAnswers.voting(answer("members")),
+                EtcdResponses.voting(answer("members")),
                 answer("status").path("dbSize").asLong(),
                 alarms,
-                EtcdAnswers.unlike(answer("members"), stored),
+                EtcdResponses.unlike(answer("members"), stored),
                 unknown);
     }
 
     /** Only direct evidence counts: a refused connection, or etcd's own report. */
     private String problem() {
         var health = answer("health");
-        if (!health.has("health") || EtcdAnswers.healthy(health)) {
+        if (!health.has("health") || EtcdResponses.healthy(health)) {
             return values.getOrDefault("refused", "");
         }
         var reason = health.path("reason").asText();

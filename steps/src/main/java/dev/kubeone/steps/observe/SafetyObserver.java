@@ -17,8 +17,8 @@ import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.pods.Budget;
 import dev.kubeone.steps.kubernetes.pods.Workload;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Parallel;
 import dev.kubeone.steps.step.ScriptReport;
-import dev.kubeone.steps.step.SideBySide;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,7 +85,7 @@ public final class SafetyObserver {
     /** In parallel, so that slow hosts do not add up to the activity's timeout. */
     List<ControlPlaneState> states(List<HostConfig> controlPlanes) {
         try {
-            return SideBySide.map(Math.max(1, controlPlanes.size()), controlPlanes, host -> {
+            return Parallel.map(Math.max(1, controlPlanes.size()), controlPlanes, host -> {
                 var state = state(host);
                 return state.conclusive() ? state : state(host);
             });

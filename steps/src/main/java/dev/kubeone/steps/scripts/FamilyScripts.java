@@ -1,7 +1,7 @@
 package dev.kubeone.steps.scripts;
 
 import dev.kubeone.catalog.os.CertificateStore;
-import dev.kubeone.catalog.os.FamilyFolder;
+import dev.kubeone.catalog.os.FamilyDirectory;
 import dev.kubeone.catalog.os.FileTemplate;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.catalog.os.OsFamily;
@@ -52,10 +52,10 @@ final class FamilyScripts {
         var parts = name.replaceFirst("[.]sh$", "").split("/", 3);
         return name.startsWith(CHOSEN)
                 ? Optional.of(choice(OsCatalog.shipped(), parts[2]))
-                : text(FamilyFolder.shipped(parts[1]), parts[2]);
+                : text(FamilyDirectory.shipped(parts[1]), parts[2]);
     }
 
-    private static Optional<String> text(FamilyFolder folder, String script) {
+    private static Optional<String> text(FamilyDirectory folder, String script) {
         if (script.equals(DATA)) {
             return folder.exists() ? Optional.of(variables(Optional.of(folder.family()))) : Optional.empty();
         }
@@ -72,7 +72,7 @@ final class FamilyScripts {
     }
 
     private static String all(OsFamily family, String step) {
-        var folder = FamilyFolder.shipped(family.name());
+        var folder = FamilyDirectory.shipped(family.name());
         return Stream.of(DATA, FUNCTIONS, step)
                 .flatMap(script -> text(folder, script).stream())
                 .collect(Collectors.joining("\n"));

@@ -7,7 +7,7 @@ import dev.kubeone.steps.addons.CheckReadiness;
 import dev.kubeone.steps.addons.objects.ObjectSet;
 import dev.kubeone.steps.network.CheckNetworkPolicy;
 import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.OwnSteps;
+import dev.kubeone.steps.operation.SequenceSteps;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class ComponentChecks {
     private final CheckReadiness readiness;
     private final CheckNetworkPolicy policy;
 
-    public ComponentChecks(OwnSteps own) {
+    public ComponentChecks(SequenceSteps own) {
         readiness = own.add(new CheckReadiness());
         policy = own.add(new CheckNetworkPolicy());
     }

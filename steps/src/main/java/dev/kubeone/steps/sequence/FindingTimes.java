@@ -39,7 +39,7 @@ public final class FindingTimes {
      */
     public static Map<String, FindingRecord> read(Map<String, String> data, Collection<String> ids) {
         if (!data.containsKey(KEY)) {
-            return OlderFindings.read(data, ids);
+            return LegacyFindings.read(data, ids);
         }
         try {
             return JSON.readValue(data.get(KEY), RECORDS);
@@ -59,6 +59,6 @@ public final class FindingTimes {
 
     /** Whether an entry is of findings. */
     public static boolean isKey(String name) {
-        return name.equals(KEY) || OlderFindings.isKey(name);
+        return name.equals(KEY) || LegacyFindings.isKey(name);
     }
 }

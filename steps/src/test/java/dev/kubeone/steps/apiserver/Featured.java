@@ -2,7 +2,7 @@ package dev.kubeone.steps.apiserver;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 
 /** A manifest with everything that kubeadm is told. */
 public final class Featured {
@@ -57,7 +57,7 @@ public final class Featured {
     private Featured() {}
 
     public static KubeOneCluster manifest() {
-        Reading reading = ManifestReader.of(TEXT).named("featured.yaml").read();
+        ReadResult reading = ManifestReader.of(TEXT).named("featured.yaml").read();
         if (!reading.good()) {
             throw new IllegalStateException(reading.problems().toString());
         }

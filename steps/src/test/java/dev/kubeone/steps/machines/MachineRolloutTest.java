@@ -7,7 +7,7 @@ import dev.kubeone.steps.kubernetes.machines.Machine.MachineNode;
 import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import dev.kubeone.steps.kubernetes.machines.MachineDeployment.Status;
 import dev.kubeone.steps.kubernetes.machines.MachineDeployment.Wanted;
-import dev.kubeone.steps.kubernetes.machines.MachineMaker;
+import dev.kubeone.steps.kubernetes.machines.MachineProvisioner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +24,7 @@ class MachineRolloutTest {
         return new MachineDeployment(
                 "pool-a",
                 "kube-system",
-                MachineMaker.MACHINE_CONTROLLER,
+                MachineProvisioner.MACHINE_CONTROLLER,
                 true,
                 false,
                 new Wanted(2, 2, "1.34.4", false),
@@ -51,7 +51,7 @@ class MachineRolloutTest {
     private static Optional<String> stuck(MachineDeployment pool, Duration after) {
         return new StuckMachines(pool, Hints.NONE, BEGAN, BEGAN.plus(after))
                 .find()
-                .map(Stuck::why);
+                .map(StalledRollout::why);
     }
 
     @Test
@@ -147,7 +147,7 @@ class MachineRolloutTest {
         var paused = new MachineDeployment(
                 "pool-a",
                 "machines",
-                MachineMaker.CLUSTER_API,
+                MachineProvisioner.CLUSTER_API,
                 true,
                 false,
                 new Wanted(2, 2, "1.34.4", true),

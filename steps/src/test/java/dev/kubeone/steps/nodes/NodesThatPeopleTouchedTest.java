@@ -12,7 +12,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
-import dev.kubeone.steps.kubernetes.OwnTaints;
+import dev.kubeone.steps.kubernetes.ManagedTaints;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
@@ -28,11 +28,12 @@ class NodesThatPeopleTouchedTest {
     private static final Taint OURS = new Taint("example.com/dedicated", "database", "NoSchedule");
     private static final Taint CONTROL_PLANE = new Taint("node-role.kubernetes.io/control-plane", "", "NoSchedule");
 
-    private final OwnTaints own = new OwnTaints(Map.of(OwnTaints.ANNOTATION, OwnTaints.record(List.of(OURS))));
+    private final ManagedTaints own =
+            new ManagedTaints(Map.of(ManagedTaints.ANNOTATION, ManagedTaints.record(List.of(OURS))));
 
     @Test
     void taintsOfPeopleAndControllersStay() {
-        assertThat(new OwnTaints(Map.of()).merged(List.of(DISK, CILIUM), List.of()))
+        assertThat(new ManagedTaints(Map.of()).merged(List.of(DISK, CILIUM), List.of()))
                 .containsExactly(DISK, CILIUM);
         assertThat(setNodeMetadata(
                         node -> node.toBuilder().taints(List.of(DISK, CILIUM)).build()))
@@ -45,7 +46,7 @@ class NodesThatPeopleTouchedTest {
         assertThat(own.merged(List.of(CONTROL_PLANE), List.of())).isEmpty();
         assertThat(setNodeMetadata(node -> node.toBuilder()
                         .taints(List.of(DISK, OURS))
-                        .annotations(Map.of(OwnTaints.ANNOTATION, OwnTaints.record(List.of(OURS))))
+                        .annotations(Map.of(ManagedTaints.ANNOTATION, ManagedTaints.record(List.of(OURS))))
                         .build()))
                 .contains("taint example.com/dedicated:NoSchedule should not be there")
                 .doesNotContain("maintenance");

@@ -1,10 +1,10 @@
 package dev.kubeone.worker.rehearsal;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.activities.run.RunLogs;
 import dev.kubeone.activities.run.StepActivity;
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.SafetyFacts.BudgetFacts;
 import dev.kubeone.model.failure.FailureKind;
@@ -51,7 +51,7 @@ final class RehearsedRun {
     private final Secrets secrets;
     private final Components components;
     private final Path folder;
-    private final Beginning beginning;
+    private final InitialState beginning;
 
     /** @param folder the rehearsal's own */
     RehearsedRun(RehearsalOrder order, Secrets secrets, Components components, Path folder) {
@@ -60,7 +60,7 @@ final class RehearsedRun {
         this.secrets = secrets;
         this.components = components;
         this.folder = folder;
-        this.beginning = new Beginning(order);
+        this.beginning = new InitialState(order);
     }
 
     Rehearsal rehearsal() {
@@ -128,12 +128,12 @@ final class RehearsedRun {
         var services = new StepServices(
                 world.hosts(),
                 world.apis(),
-                new SnapshotFolder(folder.resolve("snapshots")),
+                new SnapshotDirectory(folder.resolve("snapshots")),
                 secrets,
                 assumedWeb(),
                 components);
-        var look = new RecordedLook(
-                new LookActivitiesImpl(
+        var look = new RecordedObservation(
+                new ObservationActivitiesImpl(
                         WorkerFacts.silent(true, "", ""),
                         new HostObserver(world.hosts(), catalog, new StepClock(server)),
                         services,
@@ -148,7 +148,7 @@ final class RehearsedRun {
                 Optional.empty(),
                 List.of(new WithoutHeartbeats()),
                 look,
-                new UsualSteps(steps, server, request.times(), begun));
+                new TimedSteps(steps, server, request.times(), begun));
     }
 
     /** A rehearsal asks nothing outside of itself: everything answers as the manifest's gates expect. */
@@ -163,7 +163,7 @@ final class RehearsedRun {
     private Rehearsal walk(RehearsalServer server, SimulatedWorld world) {
         var manifest = request.run().manifest();
         var run = start(server);
-        var person = new Person(run, manifest, server, host -> repair(world, host));
+        var person = new SimulatedOperator(run, manifest, server, host -> repair(world, host));
         var status = person.toTheEnd();
         var plan = run.query("plan", Plan.class);
         return new Report(manifest, plan, status).rehearsal(beginning, order.facts(), person.questions());

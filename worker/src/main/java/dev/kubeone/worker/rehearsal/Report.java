@@ -44,7 +44,7 @@ final class Report {
                 .collect(Collectors.toMap(StepStatus::id, Function.identity(), (first, second) -> second));
     }
 
-    Rehearsal rehearsal(Beginning beginning, ClusterFacts facts, List<Question> questions) {
+    Rehearsal rehearsal(InitialState beginning, ClusterFacts facts, List<Question> questions) {
         var stages = plan.stages().stream().map(this::stage).toList();
         var windows = windows(stages);
         var waits = new ArrayList<>(windows);

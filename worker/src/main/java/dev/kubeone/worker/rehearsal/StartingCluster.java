@@ -1,8 +1,8 @@
 package dev.kubeone.worker.rehearsal;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.failure.FailureKind;
@@ -48,7 +48,7 @@ final class StartingCluster {
     private final Secrets secrets;
     private final Components components;
     private final Path folder;
-    private final QuickTime time;
+    private final VirtualTime time;
     private final SimulatedWorld world;
 
     /**
@@ -67,7 +67,7 @@ final class StartingCluster {
         this.secrets = secrets;
         this.components = components;
         this.folder = folder;
-        this.time = new QuickTime(startsAt.minus(BEFORE));
+        this.time = new VirtualTime(startsAt.minus(BEFORE));
         this.world = new SimulatedWorld(folder.resolve("simulated"), time, JobTimes.OF_MODELS);
     }
 
@@ -93,7 +93,7 @@ final class StartingCluster {
 
     private Plan plan() {
         var catalog = OsCatalog.shipped();
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "", ""),
                 new HostObserver(world.hosts(), catalog, new StepClock(time)),
                 services(),
@@ -125,7 +125,7 @@ final class StartingCluster {
         return new StepServices(
                 world.hosts(),
                 world.apis(),
-                new SnapshotFolder(folder.resolve("snapshots")),
+                new SnapshotDirectory(folder.resolve("snapshots")),
                 secrets,
                 (url, service, api) -> {
                     throw new IllegalStateException("a step of an install asked " + url);

@@ -3,9 +3,9 @@ package dev.kubeone.worker.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
-import dev.kubeone.activities.look.LookActivitiesImpl;
 import dev.kubeone.activities.notices.Notices;
-import dev.kubeone.activities.snapshots.SnapshotFolder;
+import dev.kubeone.activities.observe.ObservationActivitiesImpl;
+import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
@@ -286,11 +286,11 @@ class RehearsedRunIT {
         var services = new StepServices(
                 world.hosts(),
                 world.apis(),
-                new SnapshotFolder(folder.resolve("real/snapshots")),
+                new SnapshotDirectory(folder.resolve("real/snapshots")),
                 Secrets.WITHOUT_KEY,
                 new DirectWeb(),
                 COMPONENTS);
-        var look = new LookActivitiesImpl(
+        var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),
                 services,

@@ -40,21 +40,21 @@ final class ShortForms {
                 .with(
                         ClusterFacts.class,
                         (facts, tree) -> {
-                            LikeNeighbours.shorten(tree.get(HOSTS));
-                            LikeNeighbours.shorten(tree.path("api").get(NODES));
+                            HostDeltaEncoding.shorten(tree.get(HOSTS));
+                            HostDeltaEncoding.shorten(tree.path("api").get(NODES));
                         },
                         tree -> {
-                            LikeNeighbours.expand(tree.get(HOSTS));
-                            LikeNeighbours.expand(tree.path("api").get(NODES));
+                            HostDeltaEncoding.expand(tree.get(HOSTS));
+                            HostDeltaEncoding.expand(tree.path("api").get(NODES));
                         })
                 .with(
                         ApiFacts.class,
-                        (facts, tree) -> LikeNeighbours.shorten(tree.get(NODES)),
-                        tree -> LikeNeighbours.expand(tree.get(NODES)))
+                        (facts, tree) -> HostDeltaEncoding.shorten(tree.get(NODES)),
+                        tree -> HostDeltaEncoding.expand(tree.get(NODES)))
                 .with(
                         ApiRequest.class,
-                        (request, tree) -> LikeNeighbours.shorten(tree.get(HOSTS)),
-                        tree -> LikeNeighbours.expand(tree.get(HOSTS)))
+                        (request, tree) -> HostDeltaEncoding.shorten(tree.get(HOSTS)),
+                        tree -> HostDeltaEncoding.expand(tree.get(HOSTS)))
                 .module;
     }
 

@@ -14,16 +14,16 @@ final class ShortPlan {
     private ShortPlan() {}
 
     static void shorten(Plan plan, ObjectNode tree) {
-        new LikeSteps().shorten(tree, plan.steps().iterator());
+        new StepDeltaEncoding().shorten(tree, plan.steps().iterator());
         if (tree.get(KEPT) instanceof ArrayNode kept) {
-            tree.set(KEPT, KeptByHosts.shorten(kept));
+            tree.set(KEPT, KeptStepsEncoding.shorten(kept));
         }
     }
 
     static void expand(ObjectNode tree) {
-        new LikeSteps().expand(tree);
+        new StepDeltaEncoding().expand(tree);
         if (tree.get(KEPT) instanceof ArrayNode kept) {
-            tree.set(KEPT, KeptByHosts.expand(kept));
+            tree.set(KEPT, KeptStepsEncoding.expand(kept));
         }
     }
 }

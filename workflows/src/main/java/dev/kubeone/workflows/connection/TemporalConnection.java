@@ -24,7 +24,7 @@ public final class TemporalConnection implements AutoCloseable {
     private final WorkflowClient client;
     private final String address;
     private final boolean testServer;
-    private final ActivitiesInHand inHand;
+    private final InFlightActivities inHand;
     private final NetworkThread network;
 
     private TemporalConnection(
@@ -32,7 +32,7 @@ public final class TemporalConnection implements AutoCloseable {
             WorkflowClient client,
             String address,
             boolean testServer,
-            ActivitiesInHand inHand,
+            InFlightActivities inHand,
             NetworkThread network) {
         this.inHand = inHand;
         this.network = network;
@@ -61,7 +61,7 @@ public final class TemporalConnection implements AutoCloseable {
         var address = profile.address().orElseThrow(TemporalConnection::noServerNamed);
         ServerAddress.require(address);
         var stripper = new StickyQueueStripper();
-        var inHand = new ActivitiesInHand();
+        var inHand = new InFlightActivities();
         var options = profile.stubs().addGrpcClientInterceptor(stripper).addGrpcClientInterceptor(inHand);
         deadlines.bound(options);
         var network = new NetworkThread();
@@ -128,7 +128,7 @@ public final class TemporalConnection implements AutoCloseable {
     }
 
     /** The activities that a worker on this connection has. */
-    public ActivitiesInHand inHand() {
+    public InFlightActivities inHand() {
         return inHand;
     }
 

@@ -49,7 +49,7 @@ public final class WorkerSetup {
      *
      * @param queue that it serves, see {@link Names#taskQueue}
      * @param deployment the version of this worker where the server's worker versioning is used, else empty
-     * @param activities one object for {@link dev.kubeone.workflows.contract.LookActivities} and one dynamic activity
+     * @param activities one object for {@link dev.kubeone.workflows.contract.ObservationActivities} and one dynamic activity
      *     for all steps; an object that is both would only be taken for the latter
      */
     public static WorkerFactory newFactory(

@@ -48,7 +48,7 @@ abstract class ClusterRunWorkflow implements ClusterRun {
      */
     final RunStatus run() {
         CancellationScope.current().getCancellationRequest().thenApply(this::cancelledByServer);
-        var line = new RunLine(run, this::changed, new Continuation(run, notifier));
+        var line = new RunLifecycle(run, this::changed, new Continuation(run, notifier));
         Workflow.newDetachedCancellationScope(() -> {
                     line.walk();
                     changed();

@@ -2,7 +2,7 @@ package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.HostConfig;
-import dev.kubeone.workflows.contract.LookActivities;
+import dev.kubeone.workflows.contract.ObservationActivities;
 import io.temporal.workflow.Async;
 import io.temporal.workflow.Functions.Func1;
 import io.temporal.workflow.Promise;
@@ -50,12 +50,12 @@ final class HostObservations {
     }
 
     /**
-     * Asks one of {@link LookActivities}, and again if its worker is lost.
+     * Asks one of {@link ObservationActivities}, and again if its worker is lost.
      *
      * @param summary what the Web UI calls the activity
      */
-    static <R> Promise<R> begin(String summary, Func1<LookActivities, Promise<R>> question) {
-        var look = Workflow.newActivityStub(LookActivities.class, StepOptions.look(summary));
+    static <R> Promise<R> begin(String summary, Func1<ObservationActivities, Promise<R>> question) {
+        var look = Workflow.newActivityStub(ObservationActivities.class, StepOptions.look(summary));
         return WorkerLoss.survived(() -> question.apply(look));
     }
 }

@@ -1,8 +1,8 @@
 package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.messages.RunNotice;
-import dev.kubeone.workflows.contract.LookActivities;
 import dev.kubeone.workflows.contract.NoticeWorkflow;
+import dev.kubeone.workflows.contract.ObservationActivities;
 import io.temporal.workflow.Async;
 import io.temporal.workflow.Promise;
 import io.temporal.workflow.Workflow;
@@ -15,7 +15,7 @@ public final class NoticeWorkflowImpl implements NoticeWorkflow {
     }
 
     static Promise<Void> begin(RunNotice notice) {
-        var activities = Workflow.newActivityStub(LookActivities.class, StepOptions.notice(summary(notice)));
+        var activities = Workflow.newActivityStub(ObservationActivities.class, StepOptions.notice(summary(notice)));
         return WorkerLoss.survived(() -> Async.procedure(activities::tell, notice));
     }
 

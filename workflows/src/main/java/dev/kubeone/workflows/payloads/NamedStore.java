@@ -1,6 +1,6 @@
 package dev.kubeone.workflows.payloads;
 
-import dev.kubeone.workflows.stores.StorePlace;
+import dev.kubeone.workflows.stores.StoreLocation;
 import io.temporal.payload.storage.ExternalStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,20 +20,20 @@ public final class NamedStore {
     private NamedStore() {}
 
     /**
-     * KUBEONE_PAYLOADS names a folder that client and worker share, or a bucket, see {@link StorePlace}; KUBEONE_PAYLOADS_KEY
+     * KUBEONE_PAYLOADS names a folder that client and worker share, or a bucket, see {@link StoreLocation}; KUBEONE_PAYLOADS_KEY
      * the file with the key that the bucket's contents are encrypted with. Without either nothing large can be sent.
      *
      * @throws IllegalArgumentException that names the variable whose value is not understood
      */
     public static ExternalStorage of(Map<String, String> environment) {
-        return StorePlace.named(VARIABLE, environment)
+        return StoreLocation.named(VARIABLE, environment)
                 .map(place -> LargePayloads.in(store(place, environment)))
                 .orElseGet(LargePayloads::nowhere);
     }
 
-    private static PayloadStore store(StorePlace place, Map<String, String> environment) {
+    private static PayloadStore store(StoreLocation place, Map<String, String> environment) {
         return place.folder()
-                .<PayloadStore>map(PayloadFolder::new)
+                .<PayloadStore>map(PayloadDirectory::new)
                 .orElseGet(() -> new EncryptedPayloads(
                         new S3Payloads(
                                 place.s3().orElseThrow(),

@@ -2,8 +2,8 @@ package dev.kubeone.workflows.schedules;
 
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.workflows.contract.LookActivities;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.contract.ObservationActivities;
 import dev.kubeone.workflows.contract.ScheduleActivities;
 import dev.kubeone.workflows.trust.RunStart;
 import io.temporal.api.common.v1.WorkflowExecution;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * the only evidence is the runs that the server still retains.
  */
 final class UntrackedRuns {
-    private static final Set<String> NOT_STEPS = Stream.of(LookActivities.class, ScheduleActivities.class)
+    private static final Set<String> NOT_STEPS = Stream.of(ObservationActivities.class, ScheduleActivities.class)
             .flatMap(type -> POJOActivityInterfaceMetadata.newInstance(type).getMethodsMetadata().stream())
             .map(POJOActivityMethodMetadata::getActivityTypeName)
             .collect(Collectors.toUnmodifiableSet());

@@ -1,6 +1,6 @@
 package dev.kubeone.workflows.trust;
 
-import dev.kubeone.model.messages.ByPerson;
+import dev.kubeone.model.messages.AttributedRequest;
 import io.temporal.common.interceptors.WorkflowInboundCallsInterceptor.UpdateInput;
 import io.temporal.workflow.Workflow;
 import java.util.Optional;
@@ -38,7 +38,7 @@ final class ProvenDecision {
         var proof = Proof.in(input.getHeader().getValues());
         if (proof.isEmpty()
                 || input.getArguments().length == 0
-                || !(input.getArguments()[0] instanceof ByPerson<?> request)) {
+                || !(input.getArguments()[0] instanceof AttributedRequest<?> request)) {
             return input;
         }
         var role = Roles.toDecide(input.getUpdateName());

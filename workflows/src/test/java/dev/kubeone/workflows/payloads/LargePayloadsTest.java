@@ -38,7 +38,7 @@ class LargePayloadsTest {
         var claims = driver().store(DEMO, List.of(PAYLOAD, PAYLOAD)).join();
         assertThat(claims).hasSize(2);
         assertThat(claims.get(0)).isEqualTo(claims.get(1));
-        assertThat(new PayloadFolder(folder).of("cluster/demo")).hasSize(1);
+        assertThat(new PayloadDirectory(folder).of("cluster/demo")).hasSize(1);
         assertThat(driver().retrieve(ANY, claims).join()).containsExactly(PAYLOAD, PAYLOAD);
     }
 
@@ -56,6 +56,6 @@ class LargePayloadsTest {
     }
 
     private StorageDriver driver() {
-        return LargePayloads.in(new PayloadFolder(folder)).getDrivers().get(0);
+        return LargePayloads.in(new PayloadDirectory(folder)).getDrivers().get(0);
     }
 }

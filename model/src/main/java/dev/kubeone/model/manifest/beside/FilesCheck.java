@@ -1,7 +1,7 @@
 package dev.kubeone.model.manifest.beside;
 
 import dev.kubeone.model.beside.FileRefusedException;
-import dev.kubeone.model.beside.FilesBeside;
+import dev.kubeone.model.beside.RelativeFiles;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
@@ -21,10 +21,10 @@ public final class FilesCheck {
 
     private static final int LARGEST_CHART_FILE = 256_000;
 
-    private final FilesBeside files;
+    private final RelativeFiles files;
     private final Findings findings;
 
-    public FilesCheck(FilesBeside files, Findings findings) {
+    public FilesCheck(RelativeFiles files, Findings findings) {
         this.files = files;
         this.findings = findings;
     }

@@ -14,7 +14,7 @@ enum Change {
     BACK,
     OTHER;
 
-    static Change of(Unequal leaf) {
+    static Change of(Mismatch leaf) {
         if (leaf.before().isMissingNode()) {
             return ADDED;
         }

@@ -12,14 +12,14 @@ public final class ManifestDifferences {
 
     /** All differences, the gravest first, then by path; none if both say the same. */
     public static List<ManifestDifference> between(KubeOneCluster before, KubeOneCluster after) {
-        return Unequal.leaves(ManifestWriter.tree(before), ManifestWriter.tree(after)).stream()
+        return Mismatch.leaves(ManifestWriter.tree(before), ManifestWriter.tree(after)).stream()
                 .map(ManifestDifferences::explained)
                 .sorted(Comparator.comparing(ManifestDifference::effect).thenComparing(ManifestDifference::path))
                 .toList();
     }
 
-    private static ManifestDifference explained(Unequal leaf) {
-        Meaning meaning = Meanings.bundled().of(leaf.pattern(), Change.of(leaf));
+    private static ManifestDifference explained(Mismatch leaf) {
+        ChangeImpact meaning = ChangeImpacts.bundled().of(leaf.pattern(), Change.of(leaf));
         return new ManifestDifference(
                 meaning.effect(), leaf.path(), shown(leaf.before()), shown(leaf.after()), meaning.text());
     }

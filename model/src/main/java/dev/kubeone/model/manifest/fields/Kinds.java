@@ -2,6 +2,7 @@ package dev.kubeone.model.manifest.fields;
 
 import dev.kubeone.model.manifest.rules.NumberCheck;
 import dev.kubeone.model.manifest.rules.TextCheck;
+import dev.kubeone.model.schema.BooleanValue;
 import dev.kubeone.model.schema.Field;
 import dev.kubeone.model.schema.FreeMap;
 import dev.kubeone.model.schema.ListOf;
@@ -13,7 +14,6 @@ import dev.kubeone.model.schema.Text;
 import dev.kubeone.model.schema.Type;
 import dev.kubeone.model.schema.Values;
 import dev.kubeone.model.schema.WholeNumber;
-import dev.kubeone.model.schema.YesNo;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /** Short words for the tables. */
 final class Kinds {
-    static final Type<Boolean> SWITCH = new YesNo();
+    static final Type<Boolean> SWITCH = new BooleanValue();
     static final Type<String> SECRET = new Secret(true);
 
     /** Where the secret itself is not taken. */

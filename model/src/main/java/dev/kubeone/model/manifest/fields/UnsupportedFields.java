@@ -1,7 +1,7 @@
 package dev.kubeone.model.manifest.fields;
 
 import dev.kubeone.model.schema.Findings;
-import dev.kubeone.model.schema.Nearest;
+import dev.kubeone.model.schema.Suggestions;
 import dev.kubeone.model.schema.UnknownFields;
 import dev.kubeone.model.schema.YamlPath;
 import java.util.List;
@@ -50,9 +50,10 @@ final class UnsupportedFields implements UnknownFields {
                     "Its name has the character U+%04X, which looks like a space and is none in YAML. Type spaces instead",
                     odd.getAsInt());
         }
-        return Nearest.to(name, known)
-                .map(Nearest::didYouMean)
-                .orElseGet(() ->
-                        path.text().equals(name) && MOVED.containsKey(name) ? Nearest.didYouMean(MOVED.get(name)) : "");
+        return Suggestions.to(name, known)
+                .map(Suggestions::didYouMean)
+                .orElseGet(() -> path.text().equals(name) && MOVED.containsKey(name)
+                        ? Suggestions.didYouMean(MOVED.get(name))
+                        : "");
     }
 }

@@ -1,6 +1,7 @@
 package dev.kubeone.model.manifest.gaps;
 
 import dev.kubeone.model.manifest.rules.TextCheck;
+import dev.kubeone.model.schema.BooleanValue;
 import dev.kubeone.model.schema.Choice;
 import dev.kubeone.model.schema.Field;
 import dev.kubeone.model.schema.Findings;
@@ -10,7 +11,6 @@ import dev.kubeone.model.schema.Text;
 import dev.kubeone.model.schema.UnknownFields;
 import dev.kubeone.model.schema.YamlPath;
 import dev.kubeone.model.schema.YamlTree;
-import dev.kubeone.model.schema.YesNo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -27,7 +27,7 @@ final class GapsFile {
     private static final Field<String> EFFECT =
             Field.of("effect", new Choice(List.of("blocks", "warns")), "").must();
     private static final Field<Boolean> DEFAULT_HAPPENS =
-            Field.of("defaultHappens", new YesNo(), "").or(false);
+            Field.of("defaultHappens", new BooleanValue(), "").or(false);
     private static final Field<String> REASON = text("reason");
     private static final Field<String> INSTEAD = text("instead");
     private static final Shape<Gap> GAP = new Shape<>(

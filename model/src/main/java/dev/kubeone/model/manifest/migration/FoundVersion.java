@@ -1,7 +1,7 @@
 package dev.kubeone.model.manifest.migration;
 
-import dev.kubeone.model.schema.Nearest;
-import dev.kubeone.model.schema.Shown;
+import dev.kubeone.model.schema.DisplayValue;
+import dev.kubeone.model.schema.Suggestions;
 import dev.kubeone.model.yaml.YamlDraft;
 import dev.kubeone.model.yaml.YamlMap;
 import dev.kubeone.model.yaml.YamlScalar;
@@ -55,8 +55,9 @@ final class FoundVersion {
     private static void kind(YamlMap top) {
         String kind = text(top.get("kind"));
         if (!kind.equals(KIND)) {
-            String message =
-                    top.get("kind").isEmpty() ? "is missing" : "expected " + KIND + ", got " + Shown.quoted(kind);
+            String message = top.get("kind").isEmpty()
+                    ? "is missing"
+                    : "expected " + KIND + ", got " + DisplayValue.quoted(kind);
             throw refusal(top.get("kind").orElse(top), "kind", message, "A manifest has kind: " + KIND);
         }
     }
@@ -66,10 +67,11 @@ final class FoundVersion {
         if (version.isEmpty()) {
             return refusal(top, "apiVersion", "is missing", known);
         }
-        String hint = Nearest.to(name, ManifestVersion.names())
-                .map(Nearest::didYouMean)
+        String hint = Suggestions.to(name, ManifestVersion.names())
+                .map(Suggestions::didYouMean)
                 .orElse(known);
-        return refusal(version.get(), "apiVersion", Shown.quoted(name) + " is not a version of the manifest", hint);
+        return refusal(
+                version.get(), "apiVersion", DisplayValue.quoted(name) + " is not a version of the manifest", hint);
     }
 
     private static String text(Optional<YamlValue> value) {

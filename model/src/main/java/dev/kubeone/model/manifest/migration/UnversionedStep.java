@@ -1,6 +1,6 @@
 package dev.kubeone.model.manifest.migration;
 
-import dev.kubeone.model.schema.Shown;
+import dev.kubeone.model.schema.DisplayValue;
 import dev.kubeone.model.yaml.YamlPlace;
 import dev.kubeone.model.yaml.YamlScalar;
 import java.util.Map;
@@ -90,7 +90,7 @@ final class UnversionedStep implements MigrationStep {
             HostAndPort endpoint = HostAndPort.of(text)
                     .orElseThrow(() -> manifest.refusal(
                             address,
-                            "the port in " + Shown.quoted(text) + " is not a number",
+                            "the port in " + DisplayValue.quoted(text) + " is not a number",
                             "Example: 192.0.2.1:6443"));
             YamlPlace port = YamlPlace.of("apiserver", "port");
             if (manifest.has(port)) {

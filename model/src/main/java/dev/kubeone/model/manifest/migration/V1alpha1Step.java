@@ -1,7 +1,7 @@
 package dev.kubeone.model.manifest.migration;
 
-import dev.kubeone.model.schema.Nearest;
-import dev.kubeone.model.schema.Shown;
+import dev.kubeone.model.schema.DisplayValue;
+import dev.kubeone.model.schema.Suggestions;
 import dev.kubeone.model.yaml.YamlList;
 import dev.kubeone.model.yaml.YamlMap;
 import dev.kubeone.model.yaml.YamlPlace;
@@ -154,7 +154,8 @@ final class V1alpha1Step implements MigrationStep {
             manifest.drop(at, "machine-controller has the cluster's provider");
         } else {
             manifest.lose(
-                    at, "machine-controller always has the cluster's provider, which is not " + Shown.quoted(own));
+                    at,
+                    "machine-controller always has the cluster's provider, which is not " + DisplayValue.quoted(own));
         }
     }
 
@@ -172,7 +173,9 @@ final class V1alpha1Step implements MigrationStep {
 
     private static MigrationRefusedException unknown(
             Rewriting manifest, YamlPlace at, String what, String name, List<String> known) {
-        String hint = Nearest.to(name, known).map(Nearest::didYouMean).orElse("Known are " + String.join(", ", known));
-        return manifest.refusal(at, Shown.quoted(name) + " is not a " + what + " of kubeone.io/v1alpha1", hint);
+        String hint = Suggestions.to(name, known)
+                .map(Suggestions::didYouMean)
+                .orElse("Known are " + String.join(", ", known));
+        return manifest.refusal(at, DisplayValue.quoted(name) + " is not a " + what + " of kubeone.io/v1alpha1", hint);
     }
 }

@@ -1,10 +1,10 @@
 package dev.kubeone.model.manifest.reading;
 
 import dev.kubeone.model.manifest.fields.ClusterFields;
+import dev.kubeone.model.schema.BooleanValue;
 import dev.kubeone.model.schema.Findings;
 import dev.kubeone.model.schema.Trees;
 import dev.kubeone.model.schema.YamlPath;
-import dev.kubeone.model.schema.YesNo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +92,7 @@ final class Beta3 {
     }
 
     private static String replacement(Node value) {
-        return YesNo.isTrue(Trees.textOf(value)) ? "strict" : "disabled";
+        return BooleanValue.isTrue(Trees.textOf(value)) ? "strict" : "disabled";
     }
 
     private Node addons(Node root) {

@@ -2,9 +2,9 @@ package dev.kubeone.model.manifest.reading;
 
 import dev.kubeone.model.manifest.fields.ClusterFields;
 import dev.kubeone.model.manifest.migration.ManifestVersion;
+import dev.kubeone.model.schema.DisplayValue;
 import dev.kubeone.model.schema.Findings;
-import dev.kubeone.model.schema.Nearest;
-import dev.kubeone.model.schema.Shown;
+import dev.kubeone.model.schema.Suggestions;
 import dev.kubeone.model.schema.Trees;
 import dev.kubeone.model.schema.YamlPath;
 import java.util.List;
@@ -61,8 +61,9 @@ final class Header {
     }
 
     private static void refuse(YamlPath path, Node at, String found, String expected, Findings findings) {
-        String hint =
-                Nearest.to(found, List.of(expected)).map(Nearest::didYouMean).orElse("");
-        findings.problem(path, at, "expected " + expected + ", got " + Shown.quoted(found), hint);
+        String hint = Suggestions.to(found, List.of(expected))
+                .map(Suggestions::didYouMean)
+                .orElse("");
+        findings.problem(path, at, "expected " + expected + ", got " + DisplayValue.quoted(found), hint);
     }
 }

@@ -1,7 +1,7 @@
 package dev.kubeone.model.manifest.reading;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
-import dev.kubeone.model.beside.FilesBeside;
+import dev.kubeone.model.beside.RelativeFiles;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.beside.FilesCheck;
 import dev.kubeone.model.manifest.fields.ClusterDefaults;
@@ -36,9 +36,9 @@ public final class ManifestReader {
     private final Optional<String> text;
     private final String name;
     private final Overlay overlay;
-    private final FilesBeside files;
+    private final RelativeFiles files;
 
-    private ManifestReader(Optional<String> text, String name, Overlay overlay, FilesBeside files) {
+    private ManifestReader(Optional<String> text, String name, Overlay overlay, RelativeFiles files) {
         this.text = text;
         this.name = name;
         this.overlay = overlay;
@@ -63,7 +63,7 @@ public final class ManifestReader {
     }
 
     private static ManifestReader of(Optional<String> text) {
-        return new ManifestReader(text, "kubeone.yaml", Overlay.NONE, FilesBeside.NOBODY_LOOKS);
+        return new ManifestReader(text, "kubeone.yaml", Overlay.NONE, RelativeFiles.NOBODY_LOOKS);
     }
 
     /** How messages call the file. */
@@ -82,24 +82,24 @@ public final class ManifestReader {
     }
 
     /** With the files that the manifest names beside itself. */
-    public ManifestReader beside(FilesBeside beside) {
+    public ManifestReader beside(RelativeFiles beside) {
         return new ManifestReader(text, name, overlay, beside);
     }
 
-    public Reading read() {
+    public ReadResult read() {
         return text.map(this::read)
-                .orElseGet(() ->
-                        Reading.refused(new Problem(name, 1, 1, "", "the file is not UTF-8 text", "Save it as UTF-8")));
+                .orElseGet(() -> ReadResult.refused(
+                        new Problem(name, 1, 1, "", "the file is not UTF-8 text", "Save it as UTF-8")));
     }
 
-    private Reading read(String manifest) {
+    private ReadResult read(String manifest) {
         SecretLeaves secrets = new SecretLeaves();
         Findings findings = new Findings(secrets::kept).with(files);
         Optional<Node> root = YamlTree.parse(manifest, findings);
         return root.filter(Header::isOld).isPresent() ? migrated(manifest) : reading(root, findings, secrets);
     }
 
-    private Reading migrated(String manifest) {
+    private ReadResult migrated(String manifest) {
         try {
             Migrated migrated = Migration.migrate(manifest, ManifestVersion.CURRENT);
             SecretLeaves secrets = new SecretLeaves();
@@ -136,22 +136,22 @@ public final class ManifestReader {
     }
 
     /** Reads the current version, or a newer one as far as it says the same. */
-    private Reading reading(Optional<Node> root, Findings findings, SecretLeaves secrets) {
+    private ReadResult reading(Optional<Node> root, Findings findings, SecretLeaves secrets) {
         boolean newer = root.filter(Beta3::is).isPresent();
         Optional<KubeOneCluster> cluster = root.map(node -> Beta3.asBeta2(node, findings))
                 .filter(node -> Header.isManifest(node, findings))
                 .map(node -> overlay.over(node, findings))
                 .map(node -> manifest(node, newer, findings));
-        Places places = new Places(name, overlay.terraform().name());
+        SourceLocations places = new SourceLocations(name, overlay.terraform().name());
         List<Problem> problems = findings.problems().stream()
                 .filter(places.first())
                 .map(places::problem)
-                .map(problem -> overlay.terraform().name().isEmpty() ? LeftToTerraform.advised(problem) : problem)
+                .map(problem -> overlay.terraform().name().isEmpty() ? TerraformHints.advised(problem) : problem)
                 .toList();
         List<String> warnings = findings.warnings().stream()
                 .filter(places.first())
                 .map(places::warning)
                 .toList();
-        return new Reading(problems.isEmpty() ? cluster.orElseThrow() : null, problems, warnings, secrets);
+        return new ReadResult(problems.isEmpty() ? cluster.orElseThrow() : null, problems, warnings, secrets);
     }
 }

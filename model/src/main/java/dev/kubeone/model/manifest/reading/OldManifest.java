@@ -11,14 +11,14 @@ final class OldManifest {
     private OldManifest() {}
 
     /** The reading of what a manifest was migrated to, with what there is to say of the migration. */
-    static Reading told(Reading reading, Migrated migrated, String file) {
+    static ReadResult told(ReadResult reading, Migrated migrated, String file) {
         List<String> warnings = new ArrayList<>(warnings(migrated, file));
         warnings.addAll(reading.warnings());
         return reading.telling(reading.problems(), warnings);
     }
 
-    static Reading refused(MigrationRefusedException refused, String file) {
-        return Reading.refused(refused.obstacles().stream()
+    static ReadResult refused(MigrationRefusedException refused, String file) {
+        return ReadResult.refused(refused.obstacles().stream()
                 .map(o -> new Problem(file, o.line(), o.column(), o.path(), o.message(), o.hint()))
                 .toArray(Problem[]::new));
     }

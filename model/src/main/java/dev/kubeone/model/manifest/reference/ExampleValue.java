@@ -1,10 +1,10 @@
 package dev.kubeone.model.manifest.reference;
 
 import dev.kubeone.model.schema.Block;
+import dev.kubeone.model.schema.BooleanValue;
 import dev.kubeone.model.schema.Choice;
 import dev.kubeone.model.schema.Field;
 import dev.kubeone.model.schema.Shape;
-import dev.kubeone.model.schema.YesNo;
 
 /** A value as it could stand in a manifest. */
 final class ExampleValue {
@@ -15,7 +15,7 @@ final class ExampleValue {
         if (!field.example().isEmpty()) {
             return field.example();
         }
-        if (field.type() instanceof YesNo) {
+        if (field.type() instanceof BooleanValue) {
             return String.valueOf(!Boolean.TRUE.equals(field.fallback()));
         }
         Object fallback = field.fallback();

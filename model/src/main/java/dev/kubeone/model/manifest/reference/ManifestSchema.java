@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.manifest.fields.ClusterFields;
 import dev.kubeone.model.manifest.fields.UpstreamFields;
 import dev.kubeone.model.manifest.rules.NumberCheck;
+import dev.kubeone.model.schema.BooleanValue;
 import dev.kubeone.model.schema.Choice;
 import dev.kubeone.model.schema.Field;
 import dev.kubeone.model.schema.FreeMap;
@@ -20,7 +21,6 @@ import dev.kubeone.model.schema.Shape;
 import dev.kubeone.model.schema.Type;
 import dev.kubeone.model.schema.WholeNumber;
 import dev.kubeone.model.schema.YamlPath;
-import dev.kubeone.model.schema.YesNo;
 import java.io.UncheckedIOException;
 
 /**
@@ -82,7 +82,7 @@ public final class ManifestSchema {
             words.add("").addNull();
             return node;
         }
-        if (type instanceof YesNo) {
+        if (type instanceof BooleanValue) {
             return typed("boolean");
         }
         if (type instanceof WholeNumber number) {

@@ -2,8 +2,8 @@ package dev.kubeone.model.manifest.rules;
 
 import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.schema.DisplayValue;
 import dev.kubeone.model.schema.Findings;
-import dev.kubeone.model.schema.Shown;
 import java.util.List;
 
 /** etcd does not start with another one. */
@@ -32,7 +32,7 @@ final class CompactionRetention implements Rule {
             findings.problem(
                     PATH + (retention.isEmpty() ? "" : ".autoCompactionRetention"),
                     "expected a " + (etcd.autoCompactionMode().equals("revision") ? "" : "duration or a ")
-                            + "whole number as autoCompactionRetention, got " + Shown.quoted(retention),
+                            + "whole number as autoCompactionRetention, got " + DisplayValue.quoted(retention),
                     "");
         }
     }

@@ -1,8 +1,8 @@
 package dev.kubeone.model.manifest.rules;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.schema.DisplayValue;
 import dev.kubeone.model.schema.Findings;
-import dev.kubeone.model.schema.Shown;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +29,9 @@ final class DistinctAlternativeNames implements Rule {
         for (int i = 0; i < names.size(); i++) {
             if (!names.get(i).isEmpty() && !seen.add(names.get(i).toLowerCase(Locale.ROOT))) {
                 findings.problem(
-                        PATH + "[" + i + "]", Shown.quoted(names.get(i)) + " is there twice", "Keep one of the two");
+                        PATH + "[" + i + "]",
+                        DisplayValue.quoted(names.get(i)) + " is there twice",
+                        "Keep one of the two");
             }
         }
     }

@@ -3,8 +3,8 @@ package dev.kubeone.model.manifest.rules;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.network.IpAddress;
+import dev.kubeone.model.schema.DisplayValue;
 import dev.kubeone.model.schema.Findings;
-import dev.kubeone.model.schema.Shown;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +49,7 @@ final class DistinctHosts implements Rule {
             for (String value : values.apply(placed.host())) {
                 String owner = value.isEmpty() ? null : owners.putIfAbsent(same(value), placed.path());
                 if (owner != null && !findings.unread(placed.field(field)) && told.add(owner + " " + placed.path())) {
-                    String message = owner + " has the same " + field + " " + Shown.quoted(value);
+                    String message = owner + " has the same " + field + " " + DisplayValue.quoted(value);
                     findings.problem(placed.field(field), message, "");
                 }
             }

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.kubeone.model.secret.SecretHeuristics;
 import dev.kubeone.model.secret.SecretRef;
-import dev.kubeone.model.secret.SecretSigns;
 
 /** Puts a mask over what is, or may be, a secret. */
 final class Masks {
@@ -22,7 +22,7 @@ final class Masks {
     /** The same without what a key or a URL gives away as a secret. */
     static JsonNode unknown(JsonNode data) {
         if (data.isTextual()) {
-            return TextNode.valueOf(SecretSigns.masked(data.textValue(), MASK));
+            return TextNode.valueOf(SecretHeuristics.masked(data.textValue(), MASK));
         }
         if (data.isArray()) {
             ArrayNode list = JsonNodeFactory.instance.arrayNode();
@@ -39,12 +39,12 @@ final class Masks {
 
     /** The value of a free key. */
     static JsonNode entry(String key, JsonNode value) {
-        if (value.isArray() && SecretSigns.inKey(key)) {
+        if (value.isArray() && SecretHeuristics.inKey(key)) {
             ArrayNode list = JsonNodeFactory.instance.arrayNode();
             value.forEach(item -> list.add(entry(key, item)));
             return list;
         }
         boolean hides = value.isTextual() || value.isNumber();
-        return hides && SecretSigns.inKey(key) ? TextNode.valueOf(secret(value.asText())) : unknown(value);
+        return hides && SecretHeuristics.inKey(key) ? TextNode.valueOf(secret(value.asText())) : unknown(value);
     }
 }

@@ -3,10 +3,10 @@ package dev.kubeone.model.manifest.beside;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.beside.FileRefusedException;
-import dev.kubeone.model.beside.FilesBeside;
+import dev.kubeone.model.beside.RelativeFiles;
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.manifest.reading.Problem;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +33,11 @@ class FilesCheckTest {
             """;
     private static final String SELECTORS = "podNodeSelectorPluginConfig: {clusterDefaultNodeSelector: a=b, dev: ''}\n";
 
-    private static Reading read(String more, FilesBeside files) {
+    private static ReadResult read(String more, RelativeFiles files) {
         return ManifestReader.of(LEAST + more).beside(files).read();
     }
 
-    private static FilesBeside holding(Map<String, String> files) {
+    private static RelativeFiles holding(Map<String, String> files) {
         return (path, largest) -> {
             if (!files.containsKey(path)) {
                 throw new FileRefusedException("does not exist", "Make it");
@@ -60,7 +60,7 @@ class FilesCheckTest {
 
     @Test
     void valuesWithASecretAreWarnedOfWithoutIt() {
-        Reading reading = read(
+        ReadResult reading = read(
                 "helmReleases: [{chart: c, repoURL: 'https://charts.example.com', namespace: n, values: [{valuesFile: v}]}]",
                 holding(Map.of("v", "{auth: {adminPassword: hunter2}}")));
 
@@ -187,7 +187,7 @@ class FilesCheckTest {
 
     @Test
     void whereNobodyLooksNamesAreTakenAsGiven() {
-        assertThat(read("certificateAuthority: {file: ca.pem}\n", FilesBeside.NOBODY_LOOKS)
+        assertThat(read("certificateAuthority: {file: ca.pem}\n", RelativeFiles.NOBODY_LOOKS)
                         .problems())
                 .isEmpty();
         assertThat(List.of(FileKind.values()))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.golden.Golden;
 import dev.kubeone.model.golden.ReadingCases;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import dev.kubeone.model.manifest.writing.ManifestWriter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ class DefaultCasesTest {
     @ParameterizedTest
     @MethodSource("cases")
     void defaultsAreThoseOfTheFileBeside(Path file) throws IOException {
-        Reading reading = ReadingCases.read(file);
+        ReadResult reading = ReadingCases.read(file);
 
         assertThat(reading.problems()).isEmpty();
         Golden.check(Path.of(file.toString().replace(".yaml", ".out")), ManifestWriter.yaml(reading.manifest()));

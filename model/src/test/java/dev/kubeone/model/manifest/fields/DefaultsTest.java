@@ -8,7 +8,7 @@ import dev.kubeone.model.manifest.KubeletConfig;
 import dev.kubeone.model.manifest.PackageSources.Method;
 import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import org.junit.jupiter.api.Test;
 
 class DefaultsTest {
@@ -23,7 +23,7 @@ class DefaultsTest {
             """;
 
     private static KubeOneCluster read(String text) {
-        Reading reading = ManifestReader.of(text).read();
+        ReadResult reading = ManifestReader.of(text).read();
         assertThat(reading.problems()).isEmpty();
         return reading.manifest();
     }

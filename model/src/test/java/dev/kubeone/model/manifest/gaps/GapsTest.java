@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.model.golden.ReadingCases;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class GapsTest {
             """;
 
     private static List<String> asked(String text) {
-        Reading reading = ManifestReader.of(text).read();
+        ReadResult reading = ManifestReader.of(text).read();
         assertThat(reading.problems()).isEmpty();
         return paths(reading.manifest());
     }

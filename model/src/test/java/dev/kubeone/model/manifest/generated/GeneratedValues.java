@@ -6,6 +6,7 @@ import dev.kubeone.model.manifest.rules.LargeNumberCheck;
 import dev.kubeone.model.manifest.rules.NumberCheck;
 import dev.kubeone.model.manifest.rules.TextCheck;
 import dev.kubeone.model.schema.Block;
+import dev.kubeone.model.schema.BooleanValue;
 import dev.kubeone.model.schema.Check;
 import dev.kubeone.model.schema.Choice;
 import dev.kubeone.model.schema.Field;
@@ -19,7 +20,6 @@ import dev.kubeone.model.schema.Shape;
 import dev.kubeone.model.schema.Text;
 import dev.kubeone.model.schema.Type;
 import dev.kubeone.model.schema.WholeNumber;
-import dev.kubeone.model.schema.YesNo;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +51,7 @@ final class GeneratedValues {
             return free(2);
         } else if (type instanceof Choice choice) {
             return pick(random, choice.words());
-        } else if (type instanceof YesNo) {
+        } else if (type instanceof BooleanValue) {
             return random.nextBoolean();
         } else if (type instanceof Text text) {
             return text(text.check());

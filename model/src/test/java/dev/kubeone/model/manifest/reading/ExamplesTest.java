@@ -24,7 +24,7 @@ class ExamplesTest {
     @ParameterizedTest
     @MethodSource("examples")
     void everyPublishedExampleIsAGoodManifestWithoutWarnings(Path file) throws IOException {
-        Reading reading = ManifestReader.of(Files.readAllBytes(file))
+        ReadResult reading = ManifestReader.of(Files.readAllBytes(file))
                 .named(file.getFileName().toString())
                 .read();
 

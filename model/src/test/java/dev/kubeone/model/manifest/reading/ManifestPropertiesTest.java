@@ -42,7 +42,7 @@ class ManifestPropertiesTest {
         Seeds.check(500, ManifestPropertiesTest::goodManifest, text -> {
             KubeOneCluster first = ManifestReader.of(text).named("f").read().manifest();
 
-            Reading again =
+            ReadResult again =
                     ManifestReader.of(YAML.writeValueAsString(first)).named("f").read();
 
             assertThat(again.problems()).isEmpty();

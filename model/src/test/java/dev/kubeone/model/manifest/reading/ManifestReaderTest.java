@@ -71,7 +71,7 @@ class ManifestReaderTest {
     @MethodSource("floods")
     void aFloodIsRefusedQuicklyAndWithFewProblems(String what, String text) {
         long start = CpuTime.ofThisThread();
-        Reading reading = ManifestReader.of(text).named("f").read();
+        ReadResult reading = ManifestReader.of(text).named("f").read();
 
         assertThat(reading.problems()).as(what).hasSizeBetween(1, 200);
         assertThat(CpuTime.ofThisThread() - start).as("ms for %s", what).isLessThan(5000);

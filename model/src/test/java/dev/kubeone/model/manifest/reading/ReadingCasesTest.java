@@ -28,7 +28,7 @@ class ReadingCasesTest {
     @Test
     void twelveMistakesAreToldAtOnce() {
         long start = CpuTime.ofThisThread();
-        Reading reading = ReadingCases.read(FOLDER.resolve("twelve-mistakes.yaml"));
+        ReadResult reading = ReadingCases.read(FOLDER.resolve("twelve-mistakes.yaml"));
 
         assertThat(CpuTime.ofThisThread() - start).as("ms").isLessThan(1000);
         assertThat(reading.problems())
@@ -77,7 +77,7 @@ class ReadingCasesTest {
 
     @Test
     void anInlineSecretIsRefusedAndNeverRepeated() {
-        Reading reading = ReadingCases.read(FOLDER.resolve("inline-secrets.yaml"));
+        ReadResult reading = ReadingCases.read(FOLDER.resolve("inline-secrets.yaml"));
 
         assertThat(reading.problems()).hasSize(3);
         assertThat(reading.toString()).doesNotContain("hunter2");
@@ -93,7 +93,7 @@ class ReadingCasesTest {
     void aSecretOfAnyFormIsSealed(String name, int count) throws IOException {
         byte[] content = Files.readAllBytes(FOLDER.resolve(name + ".yaml"));
         List<String> secrets = new ArrayList<>();
-        Reading reading = ManifestReader.of(content).read();
+        ReadResult reading = ManifestReader.of(content).read();
 
         assertThat(reading.problems()).isEmpty();
         String sealed = sealed(reading, secrets);
@@ -111,7 +111,7 @@ class ReadingCasesTest {
     }
 
     /** The manifest with numbers for secrets. */
-    private static String sealed(Reading reading, List<String> secrets) {
+    private static String sealed(ReadResult reading, List<String> secrets) {
         return reading.sealed(secret -> {
                     secrets.add(secret);
                     return "sealed:" + secrets.size();
@@ -121,7 +121,7 @@ class ReadingCasesTest {
 
     @Test
     void aSecretThatAnAliasOrAWrongPlaceWouldShowIsToldAndNotRepeated() {
-        Reading reading = ReadingCases.read(FOLDER.resolve("secrets-shown.yaml"));
+        ReadResult reading = ReadingCases.read(FOLDER.resolve("secrets-shown.yaml"));
 
         assertThat(reading.problems()).hasSize(3);
         assertThat(reading.toString()).doesNotContain("hunter2");
@@ -148,13 +148,13 @@ class ReadingCasesTest {
                 clusterNetwork: {cni: {external: {}}}
                 controlPlane: {hosts: [{publicAddress: 203.0.113.11, sshPrivateKeyFile: id}]}
                 """;
-        Reading good = ManifestReader.of(manifest).with(credentials).read();
+        ReadResult good = ManifestReader.of(manifest).with(credentials).read();
 
         assertThat(good.problems()).isEmpty();
         assertThat(good.sealed(secret -> "sealed:" + secret.length()).toString())
                 .contains("cloudConfig=sealed:28", "csiConfig=sealed:7", "password=sealed:7");
 
-        Reading both = ManifestReader.of(manifest.replace("vsphere: {}", "vsphere: {}, csiConfig: hunter2 too"))
+        ReadResult both = ManifestReader.of(manifest.replace("vsphere: {}", "vsphere: {}, csiConfig: hunter2 too"))
                 .with(Map.of("csiConfig", "hunter2", "cloudConfig", "x", "registriesAuth", "hunter2: ["))
                 .read();
 
@@ -169,7 +169,7 @@ class ReadingCasesTest {
     void anInlineSecretIsExchangedForAReference() throws IOException {
         byte[] content = Files.readAllBytes(FOLDER.resolve("inline-secrets-sealed.yaml"));
         List<String> secrets = new ArrayList<>();
-        Reading reading = ManifestReader.of(content).read();
+        ReadResult reading = ManifestReader.of(content).read();
 
         assertThat(sealed(reading, secrets)).contains("sealed:3").doesNotContain("hunter2");
         assertThat(secrets).containsExactlyInAnyOrder("puller", "hunter2", "hunter2 again");

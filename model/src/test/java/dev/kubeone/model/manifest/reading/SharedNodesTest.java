@@ -50,7 +50,7 @@ class SharedNodesTest {
 
     @Test
     void aFieldThatTheNextVersionFillsInIsNotFilledInWhereAnAliasRepeatsItsBlock() {
-        Reading reading = ManifestReader.of("""
+        ReadResult reading = ManifestReader.of("""
                 apiVersion: kubeone.k8c.io/v1beta3
                 kind: KubeOneCluster
                 name: demo
@@ -126,7 +126,7 @@ class SharedNodesTest {
 
     /** What is told, without the lines, which are others. */
     private static List<Object> read(String text) {
-        Reading reading = ManifestReader.of(text).named("f").read();
+        ReadResult reading = ManifestReader.of(text).named("f").read();
         Stream<Object> problems = reading.problems().stream()
                 .map(problem -> problem.path() + ": " + problem.message() + problem.hint())
                 .sorted()
@@ -135,7 +135,7 @@ class SharedNodesTest {
                 .map(warning -> warning.replaceFirst("^f:[0-9]+:[0-9]+", "f"))
                 .sorted()
                 .map(Object.class::cast);
-        Stream<Object> manifest = Stream.of(reading).filter(Reading::good).map(Reading::manifest);
+        Stream<Object> manifest = Stream.of(reading).filter(ReadResult::good).map(ReadResult::manifest);
         return Stream.of(problems, warnings, manifest).flatMap(all -> all).toList();
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.model.manifest.fields.ClusterFields;
 import dev.kubeone.model.manifest.fields.UpstreamFields;
 import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import dev.kubeone.model.schema.Findings;
 import dev.kubeone.model.schema.YamlPath;
 import dev.kubeone.model.schema.YamlTree;
@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class ManifestExampleTest {
     @Test
     void theLeastManifestIsGood() {
-        Reading reading = ManifestReader.of(ManifestExample.least()).named("f").read();
+        ReadResult reading =
+                ManifestReader.of(ManifestExample.least()).named("f").read();
 
         assertThat(reading.problems()).isEmpty();
         assertThat(reading.warnings()).isEmpty();
@@ -23,7 +24,8 @@ class ManifestExampleTest {
 
     @Test
     void theFullManifestIsTheSameUntilItsCommentsAreTakenAway() {
-        Reading reading = ManifestReader.of(ManifestExample.full()).named("f").read();
+        ReadResult reading =
+                ManifestReader.of(ManifestExample.full()).named("f").read();
 
         assertThat(reading.problems()).isEmpty();
         assertThat(reading.manifest())

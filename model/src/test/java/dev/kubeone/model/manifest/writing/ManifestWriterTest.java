@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.kubeone.model.golden.ReadingCases;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.Reading;
+import dev.kubeone.model.manifest.reading.ReadResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class ManifestWriterTest {
     void aManifestThatIsWrittenAndReadAgainIsTheSame(Path file) {
         KubeOneCluster first = ReadingCases.read(file).manifest();
         String written = ManifestWriter.yaml(first);
-        Reading again = ManifestReader.of(written).named("f").read();
+        ReadResult again = ManifestReader.of(written).named("f").read();
 
         assertThat(again.problems()).as(written).isEmpty();
         assertThat(again.manifest()).as(written).isEqualTo(first);

@@ -5,7 +5,7 @@ import dev.kubeone.catalog.components.Component;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.model.secret.SecretSigns;
+import dev.kubeone.model.secret.SecretHeuristics;
 import dev.kubeone.steps.secrets.CloudConfig;
 import dev.kubeone.steps.secrets.CloudCredentials;
 import dev.kubeone.steps.secrets.Secrets;
@@ -63,7 +63,7 @@ record CloudValues(Map<String, String> credentials, Map<CloudInput, Secret> text
     List<Secret> hidden() {
         return Stream.concat(
                         credentials.entrySet().stream()
-                                .filter(value -> SecretSigns.shown(value.getKey(), value.getValue()))
+                                .filter(value -> SecretHeuristics.shown(value.getKey(), value.getValue()))
                                 .map(value -> new Secret(value.getValue())),
                         texts.values().stream())
                 .toList();

@@ -145,7 +145,7 @@ public final class Components {
         var data = new TemplateData(
                 manifest, files.templateSecrets(), parameter, wantsAuthority(texts) ? authority.get() : "");
         var sets = new ArrayList<ObjectSet>();
-        for (var addon : OwnAddon.of(manifest.addons(), texts)) {
+        for (var addon : UserAddon.of(manifest.addons(), texts)) {
             sets.add(new ObjectSet(
                     addon.name(), true, objects(addon.files(), addon.templated(), data.ofAddon(addon.name()))));
         }

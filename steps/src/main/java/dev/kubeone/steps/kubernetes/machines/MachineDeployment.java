@@ -14,7 +14,7 @@ import java.util.List;
 public record MachineDeployment(
         String name,
         String namespace,
-        MachineMaker maker,
+        MachineProvisioner maker,
         boolean ours,
         boolean autoscaled,
         Wanted wanted,

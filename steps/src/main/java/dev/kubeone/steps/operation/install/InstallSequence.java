@@ -6,8 +6,8 @@ import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.network.CheckPodNetwork;
 import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.OwnSteps;
 import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.SequenceSteps;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.sequence.ClusterFindings;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Makes hosts a cluster, or finishes doing so: what they get stands in the features, here stands in which order. */
 public final class InstallSequence implements Sequence {
-    private final OwnSteps own = new OwnSteps();
+    private final SequenceSteps own = new SequenceSteps();
     private final JoiningHosts joining = new JoiningHosts(own);
     private final CheckControlPlane gate = own.add(new CheckControlPlane());
     private final CheckCloudNodes cloudNodes = own.add(new CheckCloudNodes());

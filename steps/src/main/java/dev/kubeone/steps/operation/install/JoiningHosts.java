@@ -6,7 +6,7 @@ import dev.kubeone.steps.join.JoinControlPlane;
 import dev.kubeone.steps.join.JoinWorker;
 import dev.kubeone.steps.join.KubeadmInit;
 import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.OwnSteps;
+import dev.kubeone.steps.operation.SequenceSteps;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.HostStep;
@@ -23,7 +23,7 @@ final class JoiningHosts {
     private final JoinControlPlane joinControlPlane;
     private final JoinWorker joinWorker;
 
-    JoiningHosts(OwnSteps own) {
+    JoiningHosts(SequenceSteps own) {
         init = own.add(new KubeadmInit());
         joinControlPlane = own.add(new JoinControlPlane());
         joinWorker = own.add(new JoinWorker());

@@ -12,8 +12,8 @@ import dev.kubeone.steps.kubelet.RecordFiles;
 import dev.kubeone.steps.network.RenewPodRange;
 import dev.kubeone.steps.nodes.WorkerGroups;
 import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.OwnSteps;
 import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.SequenceSteps;
 import dev.kubeone.steps.packages.ConfigureRepositories;
 import dev.kubeone.steps.packages.UpgradeKubeadm;
 import dev.kubeone.steps.packages.UpgradeKubelet;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * manifest wants.
  */
 public final class UpgradeSequence implements Sequence {
-    private final OwnSteps own = new OwnSteps();
+    private final SequenceSteps own = new SequenceSteps();
     private final ConfigureRepositories repositories = own.add(new ConfigureRepositories());
     private final UpgradeKubeadm kubeadm = own.add(new UpgradeKubeadm());
     private final RenewPodRange podRange = own.add(new RenewPodRange());

@@ -1,0 +1,235 @@
+package dev.kubeone.activities.kubernetes;
+
+import dev.kubeone.hosts.Redactor;
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.NodeAffinity;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Says in a few words why pods of a workload do not run or are not ready, as "kubectl describe" and "kubectl logs" would. */
+final class PodDiagnosis {
+    /** A pod that is not ready for less is only starting. */
+    private static final Duration STARTS = Duration.ofSeconds(15);
+
+    private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
+    private static final int LONGEST = 300;
+    private static final int BEGINNING = 100;
+
+    private final KubernetesClient client;
+    private final Duration starts;
+
+    PodDiagnosis(KubernetesClient client) {
+        this(client, STARTS);
+    }
+
+    /** @param starts how long a pod may be not ready before anything is said of it */
+    PodDiagnosis(KubernetesClient client, Duration starts) {
+        this.client = client;
+        this.starts = starts;
+    }
+
+    /** Of the first pod that has a reason; empty while all of them only start. */
+    Optional<String> of(String namespace, LabelSelector selector) {
+        return first(client.pods().inNamespace(namespace).withLabelSelector(selector).list().getItems().stream());
+    }
+
+    /** The same of a node's pods in the host's network. They need no pod network, and one of them brings it. */
+    Optional<String> inHostNetwork(String node) {
+        return first(client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems().stream()
+                .filter(pod -> Boolean.TRUE.equals(pod.getSpec().getHostNetwork()) && !ProbePods.ended(pod)));
+    }
+
+    /** The same of the given pods. */
+    Optional<String> first(Stream<Pod> pods) {
+        var started = Instant.now().minus(starts);
+        return pods.filter(pod -> !ready(pod) && notReadySince(pod).isBefore(started))
+                .flatMap(pod -> why(pod).stream())
+                .findFirst()
+                .map(PodDiagnosis::brief);
+    }
+
+    private Optional<String> why(Pod pod) {
+        return unschedulable(pod)
+                .or(() -> statuses(pod)
+                        .flatMap(status -> stopped(pod, status).stream())
+                        .findFirst())
+                .or(() -> warning(pod));
+    }
+
+    static boolean ready(Pod pod) {
+        return condition(pod, "Ready", "True").isPresent();
+    }
+
+    private static Instant notReadySince(Pod pod) {
+        return Instant.parse(pod.getStatus().getConditions().stream()
+                .filter(condition -> condition.getType().equals("Ready"))
+                .map(PodCondition::getLastTransitionTime)
+                .filter(time -> time != null)
+                .findFirst()
+                .orElse(pod.getMetadata().getCreationTimestamp()));
+    }
+
+    private static Optional<String> unschedulable(Pod pod) {
+        return condition(pod, "PodScheduled", "False")
+                .map(why -> pod.getMetadata().getName() + ": " + why);
+    }
+
+    /** The message of a condition that has this status. */
+    private static Optional<String> condition(Pod pod, String type, String status) {
+        return pod.getStatus().getConditions().stream()
+                .filter(condition -> condition.getType().equals(type)
+                        && condition.getStatus().equals(status))
+                .findFirst()
+                .map(condition -> String.valueOf(condition.getMessage()));
+    }
+
+    private static Stream<ContainerStatus> statuses(Pod pod) {
+        var status = pod.getStatus();
+        return Stream.of(status.getInitContainerStatuses(), status.getContainerStatuses())
+                .flatMap(List::stream);
+    }
+
+    /** Why a container does not run: its image, its configuration, or how it ended. */
+    private Optional<String> stopped(Pod pod, ContainerStatus status) {
+        var name = pod.getMetadata().getName();
+        var waiting = status.getState() == null ? null : status.getState().getWaiting();
+        var last = status.getLastState() == null ? null : status.getLastState().getTerminated();
+        if (last != null && !Boolean.TRUE.equals(status.getReady())) {
+            return Optional.of(name + " has ended " + status.getRestartCount() + " times, with exit code "
+                    + last.getExitCode() + lastWords(pod, status.getName()));
+        }
+        return waiting == null || waiting.getReason() == null || STARTING.contains(waiting.getReason())
+                ? Optional.empty()
+                : Optional.of(name + ": " + waiting.getReason()
+                        + (waiting.getMessage() == null ? "" : ": " + waiting.getMessage()));
+    }
+
+    /** The last line that a container logged before it ended. One that knows secrets may have logged them. */
+    private String lastWords(Pod pod, String container) {
+        var metadata = pod.getMetadata();
+        var where = "; see kubectl -n " + metadata.getNamespace() + " logs " + metadata.getName() + " -c " + container
+                + " --previous";
+        if (knowsSecrets(pod, container)) {
+            return where;
+        }
+        try {
+            var log = client.pods()
+                    .inNamespace(metadata.getNamespace())
+                    .withName(metadata.getName())
+                    .inContainer(container)
+                    .terminated()
+                    .tailingLines(1)
+                    .getLog();
+            // The kubelet answers with that where it has removed the container.
+            return log.isBlank() || log.startsWith("unable to retrieve container logs")
+                    ? where
+                    : ": " + Redactor.ofPatterns().redact(log.strip());
+        } catch (KubernetesClientException e) {
+            // The API server asks the kubelet, which may be away or have removed the container.
+            return where;
+        }
+    }
+
+    static boolean knowsSecrets(Pod pod, String container) {
+        return pod.getSpec().getVolumes().stream().anyMatch(volume -> volume.getSecret() != null)
+                || Stream.of(pod.getSpec().getInitContainers(), pod.getSpec().getContainers())
+                        .flatMap(List::stream)
+                        .filter(each -> each.getName().equals(container))
+                        .anyMatch(PodDiagnosis::getsSecrets);
+    }
+
+    private static boolean getsSecrets(Container container) {
+        return container.getEnvFrom().stream().anyMatch(source -> source.getSecretRef() != null)
+                || container.getEnv().stream()
+                        .anyMatch(variable -> variable.getValueFrom() != null
+                                && variable.getValueFrom().getSecretKeyRef() != null);
+    }
+
+    private Optional<String> warning(Pod pod) {
+        return lastWarning(pod).map(event -> titled(pod) + ": " + event.getReason() + ": " + event.getMessage());
+    }
+
+    /**
+     * The last warning about a pod that neither runs nor has ended: no network yet, no volume, a probe that fails. What was
+     * in the way of containers that have started since is over.
+     */
+    private Optional<Event> lastWarning(Pod pod) {
+        var started = statuses(pod)
+                .map(ContainerStatus::getState)
+                .filter(state -> state != null && state.getRunning() != null)
+                .map(state -> state.getRunning().getStartedAt())
+                .max(Comparator.naturalOrder())
+                .orElse("");
+        return lastWarning(pod, started);
+    }
+
+    /** @param since a time as the API writes it, or "" */
+    Optional<Event> lastWarning(HasMetadata object, String since) {
+        var metadata = object.getMetadata();
+        return client
+                .v1()
+                .events()
+                .inNamespace(metadata.getNamespace())
+                .withField("involvedObject.uid", metadata.getUid())
+                .withField("type", "Warning")
+                .list()
+                .getItems()
+                .stream()
+                .filter(event -> when(event).compareTo(since) >= 0)
+                .max(Comparator.comparing(PodDiagnosis::when));
+    }
+
+    /** A pod that waits to be scheduled is on no node. */
+    static String titled(Pod pod) {
+        var node = pod.getSpec().getNodeName();
+        return pod.getMetadata().getName() + (node == null ? "" : " on " + node);
+    }
+
+    /** The node that a pod runs on. A DaemonSet's pod names it in its affinity until it is scheduled. */
+    static Optional<String> nodeOf(Pod pod) {
+        return Optional.ofNullable(pod.getSpec().getNodeName())
+                .or(() -> Optional.ofNullable(pod.getSpec().getAffinity())
+                        .map(Affinity::getNodeAffinity)
+                        .map(NodeAffinity::getRequiredDuringSchedulingIgnoredDuringExecution)
+                        .stream()
+                        .flatMap(selector -> selector.getNodeSelectorTerms().stream())
+                        .flatMap(term -> term.getMatchFields().stream())
+                        .flatMap(field -> field.getValues().stream())
+                        .findFirst());
+    }
+
+    private static String when(Event event) {
+        return Stream.of(
+                        event.getLastTimestamp(),
+                        event.getEventTime() == null
+                                ? null
+                                : event.getEventTime().getTime(),
+                        event.getMetadata().getCreationTimestamp())
+                .filter(time -> time != null)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** What went wrong first stands last: each program puts its own words in front of those of the one that it called. */
+    static String brief(String text) {
+        var line = text.replaceAll("\\s+", " ")
+                .replaceAll("rpc error: code = \\w+ desc = |( for)? sandbox \"\\w{64}\"", "");
+        return line.length() <= LONGEST
+                ? line
+                : line.substring(0, BEGINNING) + " … " + line.substring(line.length() - LONGEST + BEGINNING);
+    }
+}

@@ -1,5 +1,0 @@
-/** Observers: what is, seen over SSH and the Kubernetes API. */
-@NullMarked
-package dev.kubeone.activities.look;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,213 @@
+package dev.kubeone.activities.observe;
+
+import dev.kubeone.activities.notices.Notices;
+import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.facts.ApiFacts;
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.facts.ClosedPorts;
+import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.facts.Symptom;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.messages.ApiRequest;
+import dev.kubeone.model.messages.ConnectionsRequest;
+import dev.kubeone.model.messages.FindingsRequest;
+import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.KubeconfigAnswer;
+import dev.kubeone.model.messages.KubeconfigRequest;
+import dev.kubeone.model.messages.MachinesAnswer;
+import dev.kubeone.model.messages.MachinesRequest;
+import dev.kubeone.model.messages.PlanRequest;
+import dev.kubeone.model.messages.RunNotice;
+import dev.kubeone.model.messages.WorkerFacts;
+import dev.kubeone.model.plan.Plan;
+import dev.kubeone.model.plan.RunKind.Facts;
+import dev.kubeone.sealing.Sealer;
+import dev.kubeone.steps.addons.objects.Components;
+import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.kubernetes.ClusterApis;
+import dev.kubeone.steps.machines.MachineCommands;
+import dev.kubeone.steps.machines.MachineObserver;
+import dev.kubeone.steps.observe.AddonDrift;
+import dev.kubeone.steps.observe.HostObserver;
+import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.DesiredCluster;
+import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.step.StepServices;
+import dev.kubeone.workflows.contract.FailureCodec;
+import dev.kubeone.workflows.contract.ObservationActivities;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The activities that observe and plan. */
+public final class ObservationActivitiesImpl implements ObservationActivities {
+    private static final Logger LOG = LoggerFactory.getLogger(ObservationActivitiesImpl.class);
+
+    /** Nothing that the API has to do with: templates that cannot be rendered, parameters that nobody has. */
+    private static final Set<FailureKind> ASKED_WRONGLY = Set.of(FailureKind.MANIFEST, FailureKind.CREDENTIALS);
+
+    private final WorkerFacts worker;
+    private final HostObserver observer;
+    private final ClusterApis apis;
+    private final OsCatalog catalog;
+    private final Notices notices;
+    private final Secrets secrets;
+    private final Components components;
+
+    /**
+     * @param services what it reads clusters with, and opens what their secrets are compared with
+     * @param notices who is told of findings
+     */
+    public ObservationActivitiesImpl(
+            WorkerFacts worker, HostObserver observer, StepServices services, OsCatalog catalog, Notices notices) {
+        this.worker = worker;
+        this.observer = observer;
+        this.apis = services.apis();
+        this.secrets = services.secrets();
+        this.components = services.components();
+        this.catalog = catalog;
+        this.notices = notices;
+    }
+
+    @Override
+    public WorkerFacts observeWorker() {
+        return worker;
+    }
+
+    @Override
+    public HostFacts observeHost(HostRequest request) {
+        return observer.observe(request.manifest(), request.host());
+    }
+
+    @Override
+    public ClosedPorts observeConnections(ConnectionsRequest request) {
+        return observer.connections().observe(request);
+    }
+
+    @Override
+    public ApiFacts observeApi(ApiRequest request) {
+        var holders = request.manifest().controlPlane().hosts().stream()
+                .filter(host -> request.hosts().stream()
+                        .anyMatch(facts -> facts.host().equals(host.displayName())
+                                && facts.cluster().adminConf()
+                                && facts.cluster().complete()))
+                .toList();
+        if (holders.isEmpty()) {
+            return ApiFacts.NONE;
+        }
+        try (var api = apis.connect(healthyFirst(holders, request))) {
+            var machines = new MachineObserver(api, request.manifest(), secrets);
+            var facts = api.facts().toBuilder()
+                    .machineDeployments(machines.observe(request.kind().needs(Facts.OBJECTS)))
+                    .build();
+            var compared = request.kind().needs(Facts.OBJECTS) ? drift(api, facts, request) : facts;
+            return request.kind().needs(Facts.SAFETY)
+                    ? compared.with(observer.safety()
+                            .observe(
+                                    api,
+                                    facts.nodes(),
+                                    holders,
+                                    request.manifest().drain()))
+                    : compared;
+        } catch (OperatorException e) {
+            if (ASKED_WRONGLY.contains(e.failure().kind())) {
+                throw FailureCodec.encode(e.failure(), e);
+            }
+            // An API that does not answer is a fact; a guard decides what it means.
+            var down = ApiFacts.NONE.toBuilder().problem(e.failure().sentence()).build();
+            return request.kind().needs(Facts.SAFETY)
+                    ? down.with(observer.safety().withoutApi(holders))
+                    : down;
+        }
+    }
+
+    /** One API server that is down does not hide what the others know. */
+    private static List<HostConfig> healthyFirst(List<HostConfig> controlPlanes, ApiRequest request) {
+        var healthy = request.hosts().stream()
+                .filter(facts -> facts.cluster().apiHealthy())
+                .map(HostFacts::host)
+                .toList();
+        return controlPlanes.stream()
+                .sorted(Comparator.comparing(host -> !healthy.contains(host.displayName())))
+                .toList();
+    }
+
+    private ApiFacts drift(ClusterApi api, ApiFacts facts, ApiRequest request) {
+        var ready = facts.nodes().stream()
+                .filter(NodeFacts::ready)
+                .map(NodeFacts::name)
+                .toList();
+        var tried = request.kind().needs(Facts.PROBE_PODS)
+                ? observer.pods().observe(api, facts.nodes(), request)
+                : List.<Symptom>of();
+        return AddonDrift.observe(api, facts, request, components, secrets).toBuilder()
+                .symptoms(Stream.concat(api.workloads().symptoms(ready).stream(), tried.stream())
+                        .toList())
+                .build();
+    }
+
+    @Override
+    public Plan plan(PlanRequest request) {
+        try {
+            var desired = new DesiredCluster(request.manifest(), components, request.files(), request.options());
+            var view = ClusterView.of(desired, request.facts(), catalog);
+            return Planner.plan(request.kind(), view);
+        } catch (OperatorException e) {
+            throw FailureCodec.encode(e.failure(), e);
+        }
+    }
+
+    @Override
+    public void rememberFindings(FindingsRequest request) {
+        try (var api = apis.connect(request.manifest().controlPlane().hosts())) {
+            new FindingStore(api, notices)
+                    .remember(request.manifest().name(), request.findings(), System.currentTimeMillis());
+        } catch (OperatorException e) {
+            // The API that does not answer is a finding itself; since when is then not known.
+            LOG.info("Findings are not remembered: {}", e.getMessage());
+        }
+    }
+
+    @Override
+    public void tell(RunNotice notice) {
+        try {
+            notices.run(notice);
+        } catch (IOException e) {
+            throw FailureCodec.encode(
+                    new Failure(
+                            FailureKind.RUNTIME,
+                            "notify \"" + notice.event() + "\"",
+                            "",
+                            "the webhook did not accept it: " + e.getMessage(),
+                            "check KUBEONE_WEBHOOK_URL of the worker"),
+                    null);
+        }
+    }
+
+    @Override
+    public MachinesAnswer machines(MachinesRequest request) {
+        try (var api = apis.connect(request.manifest().controlPlane().hosts())) {
+            return new MachineCommands(api.machines()).answer(request);
+        } catch (OperatorException e) {
+            throw FailureCodec.encode(e.failure(), e);
+        }
+    }
+
+    @Override
+    public KubeconfigAnswer readKubeconfig(KubeconfigRequest request) {
+        var kubeconfig = apis.kubeconfig(request.manifest().controlPlane().hosts());
+        return new KubeconfigAnswer(Sealer.seal(
+                request.publicKeyset(),
+                kubeconfig.reveal().getBytes(StandardCharsets.UTF_8),
+                request.manifest().name()));
+    }
+}

@@ -1,0 +1,149 @@
+package dev.kubeone.catalog.components;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Reads the folders of components. A fault in one is a fault of the build. */
+final class ComponentDirectory {
+    private static final String ROOT = "catalog/components/";
+
+    /** Names the folders: those of a jar cannot be listed. */
+    private static final String INDEX = ROOT + "index.txt";
+
+    private static final YAMLMapper YAML = YAMLMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    private ComponentDirectory() {}
+
+    /** What {@code component.yaml} says; {@code manifests} are files of the same folder. */
+    private record Description(
+            String name,
+            String kubeone,
+            String title,
+            String gives,
+            String wanted,
+            List<String> after,
+            List<String> needs,
+            List<CloudInput> reads,
+            boolean enforcesNetworkPolicies,
+            String namespace,
+            List<String> ready,
+            Map<String, VersionedImage> images,
+            List<String> manifests,
+            Upstream upstream) {
+        @SuppressWarnings("UnusedMethod") // Jackson calls it
+        Description {
+            kubeone = kubeone == null ? name : kubeone;
+            after = after == null ? List.of() : after;
+            needs = needs == null ? List.of() : needs;
+            reads = reads == null ? List.of() : reads;
+        }
+    }
+
+    static List<Component> all() {
+        try {
+            var names = new TreeSet<String>();
+            for (var index :
+                    Collections.list(ComponentDirectory.class.getClassLoader().getResources(INDEX))) {
+                lines(index).forEach(names::add);
+            }
+            return ordered(names.stream().map(ComponentDirectory::read).toList());
+        } catch (IOException e) {
+            throw new UncheckedIOException(INDEX + " cannot be read", e);
+        }
+    }
+
+    /** Each behind those that it comes after; else in the order of their names. */
+    private static List<Component> ordered(List<Component> components) {
+        var ordered = new LinkedHashMap<String, Component>();
+        while (ordered.size() < components.size()) {
+            var next = components.stream()
+                    .filter(each -> !ordered.containsKey(each.name()))
+                    .filter(each -> ordered.keySet().containsAll(each.after()))
+                    .filter(each -> ordered.keySet().containsAll(each.needs()))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException("components wait for each other, or for one that is"
+                            + " not in this build: " + missing(components, ordered.keySet())));
+            ordered.put(next.name(), next);
+        }
+        return List.copyOf(ordered.values());
+    }
+
+    private static List<String> missing(List<Component> components, Set<String> ordered) {
+        return components.stream()
+                .map(Component::name)
+                .filter(name -> !ordered.contains(name))
+                .toList();
+    }
+
+    private static Component read(String name) {
+        var folder = ROOT + name + "/";
+        try {
+            var description = YAML.readValue(text(folder + "component.yaml"), Description.class);
+            require(name.equals(description.name()), folder + "component.yaml names another component");
+            return new Component(
+                    name,
+                    description.kubeone(),
+                    description.title(),
+                    description.gives(),
+                    description.wanted(),
+                    description.after(),
+                    description.needs(),
+                    description.reads(),
+                    description.enforcesNetworkPolicies(),
+                    description.namespace(),
+                    description.ready(),
+                    description.images(),
+                    manifests(folder, description.manifests()),
+                    Objects.requireNonNull(description.upstream(), "the field upstream is missing"));
+        } catch (IOException | NullPointerException e) {
+            throw new IllegalStateException(folder + "component.yaml cannot be read, or has not all fields", e);
+        }
+    }
+
+    private static Map<String, String> manifests(String folder, List<String> names) {
+        var texts = new TreeMap<String, String>();
+        names.forEach(name -> texts.put(name, text(folder + name)));
+        return texts;
+    }
+
+    private static String text(String resource) {
+        try (var stream = ComponentDirectory.class.getClassLoader().getResourceAsStream(resource)) {
+            require(stream != null, resource + " is missing in this build");
+            return text(stream);
+        } catch (IOException e) {
+            throw new UncheckedIOException(resource + " cannot be read", e);
+        }
+    }
+
+    private static Stream<String> lines(URL index) throws IOException {
+        try (var stream = index.openStream()) {
+            return text(stream).lines().map(String::strip).filter(line -> !line.isEmpty());
+        }
+    }
+
+    private static String text(InputStream stream) throws IOException {
+        return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalStateException(otherwise);
+        }
+    }
+}

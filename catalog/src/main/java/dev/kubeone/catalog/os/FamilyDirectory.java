@@ -1,0 +1,116 @@
+package dev.kubeone.catalog.os;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The folder of one family: {@code family.yaml}, and a script for each thing that is done in the family's own way.
+ * {@code <Step>.sh} comes before what the step does on any host, {@code functions.sh} before all scripts of the family.
+ */
+public final class FamilyDirectory {
+    private static final String FOLDERS = "/catalog/os/";
+    private static final String DATA = "family.yaml";
+    private static final List<String> HEADER = List.of("# Purpose:", "# Inputs:", "# Effect:");
+
+    /** The scripts of every family. */
+    private static final List<String> SCRIPTS = List.of("InstallContainerd");
+
+    /** The scripts that a package manager takes. */
+    private static final List<String> PACKAGE_SCRIPTS = List.of(
+            "ConfigureRepositories",
+            "InstallContainerd",
+            "FindVersion",
+            "InstallKubernetes",
+            "PrefetchUpgrade",
+            "observe",
+            "ResetHost");
+
+    /** Functions that the script for any host calls, by the script that has to define them. */
+    private static final Map<String, String> FUNCTIONS =
+            Map.of("observe", "held_packages", "ResetHost", "remove_packages");
+
+    private final String name;
+    private final Function<String, Optional<String>> files;
+
+    /**
+     * @param name the family's
+     * @param files the text of a file of the folder, or empty where there is none
+     */
+    FamilyDirectory(String name, Function<String, Optional<String>> files) {
+        this.name = name;
+        this.files = files;
+    }
+
+    /** A folder on the class path. */
+    public static FamilyDirectory shipped(String name) {
+        return new FamilyDirectory(name, file -> resource(name + "/" + file));
+    }
+
+    /** Whether there is such a family. */
+    public boolean exists() {
+        return files.apply(DATA).isPresent();
+    }
+
+    /** The family's own script for a step, or for the look at a host ("observe"), or what all of them share ("functions"). */
+    public Optional<String> script(String step) {
+        return files.apply(step + ".sh");
+    }
+
+    /** @throws IllegalStateException naming everything that the folder lacks */
+    public OsFamily family() {
+        var read = read();
+        var lacks = lacks(read);
+        if (!lacks.isEmpty()) {
+            throw new IllegalStateException("OS family " + name + " lacks: " + String.join("; ", lacks));
+        }
+        return read.family();
+    }
+
+    /** Everything that has to come before the family is supported. */
+    public List<String> lacks() {
+        return lacks(read());
+    }
+
+    private FamilyFile read() {
+        return new FamilyFile(name, files.apply(DATA).orElse(""));
+    }
+
+    private List<String> lacks(FamilyFile data) {
+        var lacks = new ArrayList<>(exists() ? data.problems() : List.of(DATA));
+        var scripts = data.hasPackages() ? PACKAGE_SCRIPTS : SCRIPTS;
+        scripts.forEach(script -> lacks.addAll(lacksOfScript(script)));
+        return lacks;
+    }
+
+    private List<String> lacksOfScript(String script) {
+        var text = script(script).orElse("");
+        if (text.isEmpty()) {
+            var function = FUNCTIONS.get(script);
+            return List.of(script + ".sh" + (function == null ? "" : " with the function " + function));
+        }
+        var lacks = new ArrayList<String>();
+        HEADER.stream()
+                .filter(part -> !text.contains(part))
+                .forEach(part -> lacks.add(script + ".sh: the line \"" + part + "\""));
+        if (FUNCTIONS.containsKey(script) && !text.contains("\n" + FUNCTIONS.get(script) + "() {")) {
+            lacks.add(script + ".sh: the function " + FUNCTIONS.get(script));
+        }
+        return lacks;
+    }
+
+    static Optional<String> resource(String path) {
+        try (var resource = FamilyDirectory.class.getResourceAsStream(FOLDERS + path)) {
+            return resource == null
+                    ? Optional.empty()
+                    : Optional.of(new String(resource.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(FOLDERS + path, e);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.kubeone.client.manifest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.sealing.Sealer;
+import dev.kubeone.sealing.SealingException;
+import dev.kubeone.sealing.WorkerKey;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Secrets that stand in a manifest file itself. They are kept until they are sealed, and shown nowhere. */
+final class InlineSecrets {
+    static final InlineSecrets NONE = new InlineSecrets(0, sealer -> {
+        throw new IllegalStateException("there is no secret to seal");
+    });
+
+    private final int count;
+    private final Function<UnaryOperator<String>, KubeOneCluster> manifest;
+
+    /** @param manifest the manifest with what the sealer makes of each secret */
+    InlineSecrets(int count, Function<UnaryOperator<String>, KubeOneCluster> manifest) {
+        this.count = count;
+        this.manifest = manifest;
+    }
+
+    boolean none() {
+        return count == 0;
+    }
+
+    KubeOneCluster sealed(String publicKeyset) {
+        try {
+            return manifest.apply(secret -> Sealer.seal(publicKeyset, secret.getBytes(UTF_8), WorkerKey.PURPOSE));
+        } catch (SealingException cause) {
+            throw new OperatorException(
+                    new Failure(
+                            FailureKind.CREDENTIALS,
+                            "seal the manifest's secrets for the worker",
+                            "",
+                            cause.getMessage(),
+                            "name the worker's worker-key.pub.json with --worker-key, or leave it away"),
+                    cause);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return count + " secrets";
+    }
+}

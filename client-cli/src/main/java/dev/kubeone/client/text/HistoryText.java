@@ -1,0 +1,73 @@
+package dev.kubeone.client.text;
+
+import dev.kubeone.model.plan.Count;
+import dev.kubeone.model.run.Decision;
+import dev.kubeone.model.run.RunStatus;
+import dev.kubeone.model.run.StepState;
+import dev.kubeone.model.run.StepStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** A run told in the order in which things happened: steps and people's decisions. */
+public final class HistoryText {
+    private record Event(long atMs, String text) {}
+
+    private HistoryText() {}
+
+    /** @param tries of steps that did not end with their first one */
+    public static List<String> lines(RunStatus status, List<Retry> tries) {
+        var events = new ArrayList<Event>();
+        events.add(new Event(
+                status.startedAtMs(), StatusText.headline(status) + ", requested by " + status.requestedBy()));
+        status.steps().stream().filter(step -> !neverBegun(step)).forEach(step -> events.addAll(step(step)));
+        tries.forEach(again -> events.add(new Event(again.atMs(), text(again))));
+        status.decisions().forEach(decision -> events.add(decision(decision)));
+        if (status.endedAtMs() > 0) {
+            var rest = status.steps().stream().filter(HistoryText::neverBegun).count();
+            events.add(new Event(
+                    status.endedAtMs(),
+                    Words.of(status.state())
+                            + failure(status)
+                            + (rest == 0 ? "" : "; " + Count.of(rest, "step") + " not started")));
+        }
+        return events.stream()
+                .sorted(Comparator.comparingLong(Event::atMs))
+                .map(event -> UtcTime.text(event.atMs()) + "  " + event.text())
+                .toList();
+    }
+
+    private static boolean neverBegun(StepStatus step) {
+        return step.state() == StepState.CANCELLED && step.startedAtMs() == 0;
+    }
+
+    private static List<Event> step(StepStatus step) {
+        var events = new ArrayList<Event>();
+        var what = step.host() + ": " + step.title();
+        if (step.startedAtMs() > 0) {
+            events.add(new Event(step.startedAtMs(), what + " started"));
+        }
+        if (step.endedAtMs() > 0) {
+            var message = step.message().isEmpty() ? "" : " (" + step.message() + ")";
+            var took = step.startedAtMs() > 0 ? " after " + Durations.text(step.endedAtMs() - step.startedAtMs()) : "";
+            events.add(new Event(step.endedAtMs(), what + " " + Words.of(step.state()) + took + message));
+        } else if (step.state() == StepState.PARKED) {
+            events.add(new Event(step.startedAtMs(), what + " waits for a decision: " + step.message()));
+        }
+        return events;
+    }
+
+    private static String text(Retry again) {
+        var why = again.before().isEmpty() ? "" : ", after: " + again.before();
+        return again.what() + ": attempt " + again.attempt() + why;
+    }
+
+    private static Event decision(Decision decision) {
+        var about = decision.about().isEmpty() ? "" : " " + decision.about();
+        return new Event(decision.atMs(), decision.who() + " decided: " + decision.what() + about);
+    }
+
+    private static String failure(RunStatus status) {
+        return status.failure() == null ? "" : ": " + status.failure().sentence();
+    }
+}

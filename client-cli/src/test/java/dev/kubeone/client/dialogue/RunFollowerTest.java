@@ -1,0 +1,95 @@
+package dev.kubeone.client.dialogue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.client.Samples;
+import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.console.TerminalSize;
+import dev.kubeone.client.output.OutputFormat;
+import dev.kubeone.client.run.RunSnapshot;
+import dev.kubeone.client.run.RunSource;
+import dev.kubeone.client.watch.LiveView;
+import dev.kubeone.model.plan.Plan;
+import dev.kubeone.model.run.RunState;
+import dev.kubeone.model.run.RunStatus;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** On a terminal the lines of a run change in place as long as nothing else is said. */
+final class RunFollowerTest {
+    private static final String IN_PLACE = "\u001b[";
+
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private final PrintStream out = new PrintStream(bytes, true, UTF_8);
+
+    @Test
+    void whatPassesIsReplacedByWhatFollows() {
+        var follow = follow(Samples.running(), Samples.done());
+        follow.passing(status -> status.state() == RunState.RUNNING);
+        var before = text();
+
+        follow.until(status -> false);
+
+        assertThat(text().substring(before.length())).startsWith(IN_PLACE);
+    }
+
+    @Test
+    void whatSomethingIsSaidAfterStays() {
+        var follow = follow(Samples.running(), Samples.running(), Samples.done());
+        follow.until(status -> status.state() == RunState.RUNNING);
+        follow.passing(status -> status.state() == RunState.RUNNING);
+        follow.endBlock();
+
+        follow.until(status -> false);
+
+        assertThat(text()).doesNotContain(IN_PLACE);
+    }
+
+    private String text() {
+        return bytes.toString(UTF_8);
+    }
+
+    private RunFollower follow(RunStatus... looks) {
+        var around = new ConsoleContext(
+                out,
+                out,
+                new BufferedReader(new StringReader("")),
+                true,
+                true,
+                Map.of(),
+                Path.of(""),
+                Clock.systemUTC());
+        var screen = new Screen(around, Colors.PLAIN, OutputFormat.text);
+        var view = new LiveView(out, Colors.PLAIN, new TerminalSize(24, 80));
+        return new RunFollower(screen, null, new Told(new ArrayDeque<>(List.of(looks))), view);
+    }
+
+    /** A run that is looked at as often as there are looks. */
+    private record Told(Deque<RunStatus> looks) implements RunSource {
+        @Override
+        public RunSnapshot look() {
+            return new RunSnapshot(looks.remove(), "", null);
+        }
+
+        @Override
+        public void rest(Duration longest) {}
+
+        @Override
+        public Optional<Plan> plan() {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.kubeone.steps.machines;
+
+import dev.kubeone.steps.step.StepTime;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Looks at what costs a cluster something, with a rest between two looks; meanwhile the last answer stands. */
+final class CachedProbe {
+    private static final Duration REST = Duration.ofSeconds(2);
+
+    private final StepTime time;
+    private final Supplier<Optional<String>> obstacle;
+    private long restsUntil = Long.MIN_VALUE;
+    private Optional<String> last = Optional.empty();
+
+    CachedProbe(StepTime time, Supplier<Optional<String>> obstacle) {
+        this.time = time;
+        this.obstacle = obstacle;
+    }
+
+    Optional<String> look() {
+        if (last.isEmpty() || time.nanos() >= restsUntil) {
+            last = obstacle.get();
+            restsUntil = time.nanos() + REST.toNanos();
+        }
+        return last;
+    }
+}

@@ -1,8 +1,0 @@
-package dev.kubeone.steps.machines;
-
-/**
- * What does not end by waiting.
- *
- * @param next what a person can do
- */
-public record Stuck(String why, String next) {}

@@ -1,0 +1,20 @@
+package dev.kubeone.steps.operation;
+
+import dev.kubeone.steps.step.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Collects the steps of a sequence that belong to no feature, each where it is made: nobody writes them down twice. */
+public final class SequenceSteps {
+    private final List<Step<?>> steps = new ArrayList<>();
+
+    public <S extends Step<?>> S add(S step) {
+        steps.add(step);
+        return step;
+    }
+
+    public Stream<Step<?>> stream() {
+        return steps.stream();
+    }
+}

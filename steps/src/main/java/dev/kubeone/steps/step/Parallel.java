@@ -1,0 +1,49 @@
+package dev.kubeone.steps.step;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+
+/** Asks several questions at a time, where nearly all of each is waiting for the answer. */
+public final class Parallel {
+    private Parallel() {}
+
+    /**
+     * The answers, in the order of the questions.
+     *
+     * @param most questions at a time
+     * @throws RuntimeException of the first question that failed, after all have ended
+     */
+    public static <T, R> List<R> map(int most, Collection<T> questions, Function<T, R> ask)
+            throws InterruptedException {
+        if (questions.size() < 2) {
+            return questions.stream().map(ask).toList();
+        }
+        var threads = Executors.newFixedThreadPool(Math.min(most, questions.size()), task -> {
+            var thread = new Thread(task, "side-by-side");
+            thread.setDaemon(true);
+            return thread;
+        });
+        try {
+            var asked = questions.stream()
+                    .<Callable<R>>map(question -> () -> ask.apply(question))
+                    .toList();
+            var answers = new ArrayList<R>();
+            for (var answer : threads.invokeAll(asked)) {
+                answers.add(answer.get());
+            }
+            return answers;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException failed) {
+                throw failed;
+            }
+            throw new IllegalStateException(e.getCause());
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+}

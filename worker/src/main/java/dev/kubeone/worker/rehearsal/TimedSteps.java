@@ -1,0 +1,40 @@
+package dev.kubeone.worker.rehearsal;
+
+import dev.kubeone.activities.run.StepActivity;
+import dev.kubeone.model.messages.StepInput;
+import dev.kubeone.model.run.StepTimes;
+import dev.kubeone.steps.step.StepTime;
+import io.temporal.activity.DynamicActivity;
+import io.temporal.common.converter.EncodedValues;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Steps that take at least as long as they usually do on the real cluster, where that is known. */
+final class TimedSteps implements DynamicActivity {
+    private final StepActivity steps;
+    private final StepTime time;
+    private final StepTimes usual;
+    private final AtomicBoolean begun;
+
+    /** @param begun becomes true with the first step */
+    TimedSteps(StepActivity steps, StepTime time, StepTimes usual, AtomicBoolean begun) {
+        this.steps = steps;
+        this.time = time;
+        this.usual = usual;
+        this.begun = begun;
+    }
+
+    @Override
+    public Object execute(EncodedValues arguments) {
+        begun.set(true);
+        var started = time.nanos();
+        var result = steps.execute(arguments);
+        var step = arguments.get(0, StepInput.class).step();
+        var takes = usual.of(step.name(), step.subject()).orElse(0);
+        var left = Duration.ofMillis(takes).minusNanos(time.nanos() - started);
+        if (left.compareTo(Duration.ZERO) > 0) {
+            time.pause(left);
+        }
+        return result;
+    }
+}

@@ -1,0 +1,185 @@
+package dev.kubeone.workflows.orchestration;
+
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.plan.Count;
+import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.model.plan.Finding;
+import dev.kubeone.model.plan.Plan;
+import dev.kubeone.model.plan.PlanBuilder;
+import dev.kubeone.model.run.RunState;
+import dev.kubeone.model.run.StepState;
+import io.temporal.failure.ActivityFailure;
+import io.temporal.workflow.Workflow;
+
+/** The straight line of a run: observe, plan, approve, walk, observe again. */
+final class RunLifecycle {
+    private final RunRecord run;
+    private final Runnable publish;
+    private final Targets targets;
+    private final ClusterObservation observation;
+    private final Continuation continuation;
+    private final ClusterSchedule schedule;
+
+    RunLifecycle(RunRecord run, Runnable publish, Continuation continuation) {
+        this.continuation = continuation;
+        this.run = run;
+        this.publish = publish;
+        this.targets = new Targets(run.request().manifest());
+        targets.leaving(run.leaving());
+        this.observation = new ClusterObservation(run, targets);
+        this.schedule = new ClusterSchedule(run);
+    }
+
+    /** Ends with the run's record in a state that is over. */
+    void walk() {
+        try {
+            if (run.shown().isEmpty()) {
+                begin();
+            }
+            if (!run.walking() && !run.state().over()) {
+                prepare();
+            }
+            if (!run.state().over()) {
+                execute();
+            }
+        } catch (ActivityFailure observationFailed) {
+            // Steps never get here, they park. What fails here is observing or planning.
+            var why = StepFailure.read(observationFailed, run.phase().text(), "");
+            run.end(run.decisions().cancelRequested() ? RunState.CANCELLED : RunState.FAILED, why);
+        }
+        schedule.ended();
+    }
+
+    /** Returns with an approved plan or with the run over. */
+    private void prepare() {
+        var plan = run.shown().orElseGet(this::observe);
+        var change = run.planChange();
+        while (!ended(plan)) {
+            run.show(plan, change);
+            if (run.request().autoApprove()) {
+                return;
+            }
+            // In a new history the answer may be there before the question.
+            if (!run.decisions().approvedHash().equals(plan.hash())) {
+                enter(RunState.AWAITING_APPROVAL, "approval of plan " + plan.hash());
+                continuation.safePoint();
+                Workflow.await(() -> run.decisions().cancelRequested() || run.state() != RunState.AWAITING_APPROVAL);
+            }
+            if (cancelled()) {
+                return;
+            }
+            var now = observe();
+            if (now.hash().equals(run.decisions().approvedHash())) {
+                return;
+            }
+            change = PlanDifference.of(plan, now);
+            plan = now;
+        }
+        run.show(plan, change);
+    }
+
+    private void begin() {
+        enter(RunState.OBSERVING, "the worker's answer");
+        run.carriedOutBy(observation.worker());
+        schedule.refusal().ifPresent(outdated -> run.end(RunState.REFUSED, outdated));
+    }
+
+    private Plan observe() {
+        enter(
+                RunState.OBSERVING,
+                "facts of " + Count.of(run.request().manifest().hosts().size(), "host"));
+        var facts = observation.cluster();
+        enter(RunState.PLANNING, "the plan");
+        return observation.plan(facts);
+    }
+
+    private boolean ended(Plan plan) {
+        var problem = targets.problem(plan);
+        if (cancelled()) {
+            return true;
+        }
+        if (!plan.blockers().isEmpty()) {
+            run.end(RunState.REFUSED, Outcome.refused(plan));
+        } else if (plan.nothingToDo() && !plan.quarantined().isEmpty()) {
+            run.end(RunState.DONE_IN_PART, Outcome.left(plan, FailureKind.DONE_IN_PART, plan.quarantined()));
+        } else if (plan.nothingToDo()) {
+            endOr(RunState.NOTHING_TO_DO, plan);
+        } else if (problem.isPresent()) {
+            run.end(RunState.FAILED, Outcome.unforeseen(plan, problem.get()));
+        } else if (run.request().planOnly()) {
+            run.end(RunState.DONE, null);
+        }
+        return run.state().over();
+    }
+
+    private void execute() {
+        enter(RunState.RUNNING, "the first step");
+        var runner = new PlanRunner(run, targets, publish, continuation);
+        if (run.walking()) {
+            runner.walkWhatIsLeft();
+        } else {
+            run.startWalking();
+            run.plan().quarantined().forEach(run.steps()::quarantine);
+            schedule.beforeChanges();
+            runner.walk();
+        }
+        var readmission = new Readmission(run, targets, publish, continuation);
+        while (readmission.oneIsBack()) {
+            enter(RunState.RUNNING, "the first step of a re-admitted worker");
+            runner.walkWhatIsLeft();
+        }
+        if (cancelled()) {
+            return;
+        }
+        continuation.safePoint();
+        run.enterStage("Observe again");
+        enter(RunState.RUNNING, "a last observation: nothing must be left to do");
+        var left = settled(observation.whatIsLeft());
+        if (left.nothingToDo() && run.steps().quarantined().isEmpty()) {
+            endOr(RunState.DONE, left);
+        } else {
+            var skipped = !run.steps().inState(StepState.SKIPPED).isEmpty()
+                    || !run.plan().quarantined().isEmpty();
+            run.end(
+                    skipped ? RunState.DONE_IN_PART : RunState.FAILED,
+                    Outcome.left(
+                            left,
+                            skipped ? FailureKind.DONE_IN_PART : FailureKind.RUNTIME,
+                            run.steps().quarantined()));
+        }
+    }
+
+    /** What runs in a cluster that was just brought back may still be starting. What was down before is told. */
+    private Plan settled(Plan left) {
+        var before = run.plan().findings().stream().map(Finding::id).toList();
+        var found = left.findings().stream()
+                .filter(finding -> finding.kind() != DriftKind.system || before.contains(finding.id()))
+                .toList();
+        return PlanBuilder.builder(left).findings(found).build();
+    }
+
+    /** Ends well, unless something was found that is left as it is. */
+    private void endOr(RunState well, Plan plan) {
+        if (plan.kind().repairsDrift() && !run.request().planOnly()) {
+            observation.remember(plan);
+        }
+        schedule.succeeded(plan);
+        if (plan.findings().isEmpty()) {
+            run.end(well, null);
+        } else {
+            run.end(RunState.DRIFT_FOUND, Outcome.found(plan));
+        }
+    }
+
+    private boolean cancelled() {
+        if (run.decisions().cancelRequested() && !run.state().over()) {
+            run.end(RunState.CANCELLED, null);
+        }
+        return run.state() == RunState.CANCELLED;
+    }
+
+    private void enter(RunState state, String text) {
+        run.phase().enter(state, text);
+        publish.run();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.kubeone.steps.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.Example;
+import dev.kubeone.steps.plan.Guard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class TroubleshootingPageTest {
+    @Test
+    void hasOneEntryForEachGuard() throws IOException {
+        var page = Files.readString(Path.of("../docs/troubleshooting.md"));
+        var entries =
+                Pattern.compile("(?m)^\\| `(\\w+)`").matcher(page).results().map(match -> match.group(1));
+        var guards = Arrays.stream(RunKind.values())
+                .flatMap(kind -> Operations.of(kind).guards(Example.bareCluster()).stream())
+                .map(Guard::name)
+                .distinct();
+
+        assertThat(entries).containsExactlyInAnyOrderElementsOf(guards.toList());
+    }
+}

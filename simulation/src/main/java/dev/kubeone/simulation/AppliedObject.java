@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** An object of a manifest, as far as a model cares. */
+/** The fields of a Kubernetes object that the simulation uses. */
 record AppliedObject(KubeObject object) {
     private static final Set<String> WORKLOADS = Set.of("Deployment", "DaemonSet", "StatefulSet");
 
@@ -22,7 +22,7 @@ record AppliedObject(KubeObject object) {
         return ManagedFiles.digest(object.json());
     }
 
-    /** What puts a network on a node writes its configuration there. */
+    /** A pod network is recognized by the CNI configuration that it writes to nodes. */
     private boolean podNetwork() {
         return object.kind().equals("DaemonSet") && object.json().contains("/etc/cni/net.d");
     }
@@ -31,7 +31,7 @@ record AppliedObject(KubeObject object) {
         return (object.namespace().isEmpty() ? "default" : object.namespace()) + "/" + object.name();
     }
 
-    /** A record with these objects in it. */
+    /** Returns the record with these objects added. */
     static ClusterRecord into(ClusterRecord record, List<AppliedObject> objects, long nowMs) {
         var all = new TreeMap<>(record.objects());
         var deployments = new TreeMap<>(record.deployments());

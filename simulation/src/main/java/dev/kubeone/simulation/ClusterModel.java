@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A cluster as it is by now: its hosts, and what was asked of its API. Looks only. */
+/** A read-only view of a simulated cluster's current hosts and API state. */
 final class ClusterModel {
     private static final Duration NODE_READY = Duration.ofSeconds(5);
     private static final Duration PODS_READY = Duration.ofSeconds(4);
@@ -30,7 +30,6 @@ final class ClusterModel {
     private final SimulatedWorld world;
     private final String name;
 
-    /** A host that is a node of the cluster. */
     record Member(SimulatedHost host, HostModel model, Membership membership) {
         String node() {
             return membership.config().nodeName();
@@ -106,11 +105,11 @@ final class ClusterModel {
         return members.stream()
                 .filter(member -> member.membership().first())
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the cluster " + name + " was never initialised"));
+                .orElseThrow(() -> new IllegalStateException("the cluster " + name + " was never initialized"));
     }
 
     Optional<Member> node(String node) {
-        // Nearly always the host that is called so: the others need not be asked.
+        // The host with the same name almost always matches, which avoids reading the others.
         var named = world.folder().hostsNamed(node).stream()
                 .flatMap(key -> member(world.host(key)).stream())
                 .filter(member -> member.node().equals(node))
@@ -146,7 +145,7 @@ final class ClusterModel {
                 : others;
     }
 
-    /** One of the catalog's, or one that somebody brings. */
+    /** Whether a built-in or user-provided pod network is applied. */
     private boolean cloudControllerRuns(ClusterRecord record) {
         var now = world.clock().nowMs() - world.clock().scaledMs(PODS_READY);
         return record.deployments().entrySet().stream()
@@ -154,7 +153,7 @@ final class ClusterModel {
                         workload -> CLOUD_CONTROLLER.matcher(workload.getKey()).find() && workload.getValue() <= now);
     }
 
-    /** What was set, or what the node registered with. */
+    /** The stored metadata, or the metadata that the node registered with. */
     NodeSettings settings(Member member, ClusterRecord record) {
         var set = record.nodes().get(member.node());
         return set != null
@@ -177,7 +176,7 @@ final class ClusterModel {
                 && member.host().reachable();
     }
 
-    /** Some time after node and pod network are both there. */
+    /** A node becomes Ready shortly after both it and the pod network exist. */
     private long readyAtMs(Member member, ClusterRecord record) {
         if (record.podNetworkSinceMs() == 0) {
             return Long.MAX_VALUE;
@@ -196,7 +195,7 @@ final class ClusterModel {
                 : Optional.of("pod etcd-" + member.node() + " is not ready");
     }
 
-    /** Deployments run when they were applied and a node has been there for a while. */
+    /** A Deployment becomes available shortly after it is applied and a node exists. */
     Optional<String> whyNotAvailable(String key) {
         var record = record();
         var members = members();

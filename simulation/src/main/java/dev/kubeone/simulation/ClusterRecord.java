@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * What of a cluster is not on its hosts: what was asked of its API.
+ * The API state of a simulated cluster.
  *
- * @param applied digest of what was recorded as applied, by addon
- * @param objects digest of each object applied, by kind, namespace and name
- * @param deployments when each was made, by namespace and name
+ * @param applied the last applied digest, by addon
+ * @param objects object digests, by kind, namespace and name
+ * @param deployments creation times, by namespace and name
  * @param podNetworkSinceMs when a pod network was applied, or 0
- * @param nodes labels, annotations and taints that were set, by node
- * @param tokens until when each join token holds, by its digest
- * @param probes probe pods by node
- * @param sets keys of the objects of each set
- * @param releases what each Helm release was made of, by namespace and name
+ * @param nodes labels, annotations and taints, by node
+ * @param tokens expiry times of join tokens, by digest
+ * @param probes probe pods, by node
+ * @param sets object keys, by set
+ * @param releases input digests of Helm releases, by namespace and name
  */
 record ClusterRecord(
         Map<String, String> applied,

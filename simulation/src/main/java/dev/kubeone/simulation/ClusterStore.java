@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Everything that was asked of a simulated cluster's API: read by all of its parts, and changed by one at a time. */
+/** Stores the API state of a simulated cluster and serializes changes to it. */
 record ClusterStore(SimulatedWorld world, ClusterModel cluster) {
 
     ClusterRecord record() {
@@ -30,7 +30,7 @@ record ClusterStore(SimulatedWorld world, ClusterModel cluster) {
         return world.clock().nowMs();
     }
 
-    /** When something is over that takes this long on real hosts and begins now. */
+    /** The end time of an action that starts now and takes this long on real hosts. */
     long endMs(Duration takes) {
         return nowMs() + world.clock().scaledMs(takes);
     }
@@ -47,8 +47,8 @@ record ClusterStore(SimulatedWorld world, ClusterModel cluster) {
         return changed;
     }
 
-    /** What a real API says no with. */
+    /** The error that a real API server would return. */
     static OperatorException refused(String what, String why) {
-        return new OperatorException(FailureKind.KUBERNETES_API, what, "", why, "look at the cluster");
+        return new OperatorException(FailureKind.KUBERNETES_API, what, "", why, "check the cluster");
     }
 }

@@ -12,11 +12,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Lets one thread of one process at a time change what lies in a folder. A process that dies lets go. Not re-entrant,
- * and nobody may hold two: so nobody waits in a circle.
+ * An exclusive lock on a directory, across threads and processes. It is released when the process exits. It is not
+ * reentrant, and a thread must not acquire two, which prevents deadlocks.
  */
 final class DirectoryLock {
-    /** A file lock holds between processes only; these hold between the threads of this one. */
+    /** File locks only exclude other processes. These locks exclude other threads. */
     private static final ConcurrentMap<Path, ReentrantLock> THREADS = new ConcurrentHashMap<>();
 
     private final Path folder;

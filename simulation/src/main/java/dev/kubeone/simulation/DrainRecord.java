@@ -5,10 +5,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * What was asked of a cluster's nodes so that they be empty.
+ * The drain state of a simulated cluster.
  *
- * @param closed nodes that take no new pods
- * @param gone when each pod that was asked to leave is gone, by its uid
+ * @param closed cordoned nodes
+ * @param gone termination times of evicted pods, by UID
  */
 record DrainRecord(Map<String, Boolean> closed, Map<String, Long> gone) {
     static final DrainRecord EMPTY = new DrainRecord(Map.of(), Map.of());
@@ -38,7 +38,7 @@ record DrainRecord(Map<String, Boolean> closed, Map<String, Long> gone) {
         return new DrainRecord(changed, gone);
     }
 
-    /** Its pods come back, or others like them. */
+    /** Uncordons the node and restores its pods. */
     DrainRecord opening(String node) {
         var open = new TreeMap<>(closed);
         open.remove(node);

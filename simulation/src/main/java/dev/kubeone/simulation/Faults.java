@@ -10,22 +10,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What goes wrong on a host, as somebody wrote it to {@code faults/<host>.yaml}, or with the cluster as a whole, in {@code
- * faults/cluster.yaml}. It holds from the moment the file is
- * there; nothing is remembered of it but what it did to jobs.
+ * Faults injected through {@code faults/<host>.yaml} or {@code faults/cluster.yaml}. They apply as long as the file
+ * exists.
  *
- * @param unreachableUntil epoch milliseconds until which nobody reaches the host; 0 for reachable
- * @param reboots moments, in epoch milliseconds, at which it reboots: running jobs are cut off and it is away for a while
- * @param slow factor on the duration of jobs that start from now on; 0 is taken for 1
- * @param atLeastMs how long jobs that start from now on take at least, in milliseconds, whatever the world's speed
- * @param reachedAfterMs how long everybody waits before a command or a job begins on the host, or, of a cluster, before its
- *     API can be asked; in milliseconds, whatever the world's speed
- * @param failing by job name: how its attempts fail; of a cluster {@code service shop/web}, which answers the exit code,
- *     {@code job shop/smoke}, {@code deployment shop/web}, which has no replica available, {@code pod kube-system/canal},
- *     whose workload never rolls out, or {@code network policies}, which are not enforced
- * @param podsHeld whether a disruption budget keeps the pods of the node
- * @param podsHeldBy the budget's namespace and name; the model's own if there is none
- * @param facts lines of an observation that are other than the model says, by key: {@code machine.cpus: "1"}
+ * @param unreachableUntil epoch milliseconds until which the host is unreachable, or 0
+ * @param reboots reboot times in epoch milliseconds; a reboot interrupts jobs and makes the host briefly unreachable
+ * @param slow multiplies the duration of new jobs; 0 means 1
+ * @param atLeastMs minimum duration of new jobs, regardless of the simulation speed
+ * @param reachedAfterMs delay before each command, job or API connection, regardless of the simulation speed
+ * @param failing failures by job name. For a cluster the keys are {@code service shop/web} (responds with the exit code
+ *     as its status), {@code job shop/smoke}, {@code deployment shop/web} (no available replica), {@code pod
+ *     kube-system/canal} (never rolls out) and {@code network policies} (not enforced)
+ * @param podsHeld whether a disruption budget blocks evictions from the node
+ * @param podsHeldBy the budget's namespace and name; defaults to the simulation's budget
+ * @param facts overrides of observed facts: {@code machine.cpus: "1"}
  */
 record Faults(
         long unreachableUntil,
@@ -49,9 +47,9 @@ record Faults(
     }
 
     /**
-     * @param attempts how many first attempts of each such job fail; 0 is taken for all
-     * @param exitCode what they end with; 0 is taken for 1
-     * @param text the last line of their output
+     * @param attempts how many attempts of each job fail; 0 means all
+     * @param exitCode 0 means 1
+     * @param text the last line of output
      */
     record Failing(int attempts, int exitCode, String text) {
         Failing {
@@ -61,7 +59,7 @@ record Faults(
         }
     }
 
-    /** @throws UncheckedIOException that names the file if it cannot be understood */
+    /** @throws UncheckedIOException if the file cannot be parsed */
     static Faults read(Path file) {
         if (Files.notExists(file)) {
             return NONE;

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What a host is by now: a bare machine and everything that the jobs that are over have made of it. */
+/** The state of a simulated host: a bare machine plus the effects of its finished jobs. */
 final class HostModel {
     private static final OsCatalog CATALOG = OsCatalog.shipped();
     private static final List<String> CONTROL_PLANE_PODS =
@@ -42,12 +42,10 @@ final class HostModel {
     private boolean halfMade;
 
     /**
-     * Being a node.
+     * A host's membership in a cluster.
      *
-     * @param cluster its name
-     * @param config what kubeadm was told
-     * @param first whether the cluster began here
-     * @param sinceMs since when, in epoch milliseconds
+     * @param first whether this host initialized the cluster
+     * @param sinceMs the join time in epoch milliseconds
      */
     record Membership(String cluster, KubeadmDocuments config, boolean first, long sinceMs) {}
 
@@ -55,7 +53,7 @@ final class HostModel {
         this.identity = identity;
     }
 
-    /** @param entries in the order in which they ended */
+    /** @param entries in order of completion */
     static HostModel of(Identity identity, List<LedgerEntry> entries, long nowMs) {
         var model = new HostModel(identity);
         entries.stream().filter(entry -> entry.over(nowMs)).forEach(entry -> {
@@ -68,7 +66,7 @@ final class HostModel {
         return model;
     }
 
-    /** All that it is, to be compared; since when it is a node says nothing of what it is. */
+    /** The state for equality checks, without the join time. */
     List<Object> state() {
         return List.of(
                 files,
@@ -170,7 +168,7 @@ final class HostModel {
         recorded = version(entry);
     }
 
-    /** The version that files of Kubernetes are on record of, or "". */
+    /** The version of the recorded Kubernetes files, or "". */
     String recorded() {
         return recorded;
     }
@@ -210,7 +208,7 @@ final class HostModel {
         active.add("kubelet");
     }
 
-    /** Programs stay unless they were to go; everything of the cluster goes. */
+    /** Removes all cluster state, and the binaries if requested. */
     void reset(LedgerEntry entry) {
         var repositories = CATALOG.families().stream()
                 .flatMap(family -> family.packages().stream())
@@ -235,7 +233,7 @@ final class HostModel {
         }
     }
 
-    /** kubeadm leaves its traces when it is stopped in the middle. */
+    /** An interrupted kubeadm leaves partial state. */
     private void failed(LedgerEntry entry) {
         if (entry.environment().containsKey("KUBEADM_CONFIG") && membership == null) {
             halfMade = true;
@@ -251,7 +249,7 @@ final class HostModel {
                 ManagedFiles.digest(entry.environment().getOrDefault("MARKER", "")));
     }
 
-    /** Empty content means that there is no file. */
+    /** Empty content removes the file. */
     private void file(String path, String content) {
         if (content.isEmpty()) {
             files.remove(path);
@@ -260,7 +258,7 @@ final class HostModel {
         }
     }
 
-    /** What a host is called that was given no name: its address in other words. */
+    /** A host without a name is named after its address. */
     String hostname() {
         var name = identity.name();
         return name.matches("[0-9a-fA-F.:]+") ? "host-" + name.replaceAll("[.:]+", "-") : name;
@@ -312,12 +310,12 @@ final class HostModel {
         return kubeadm;
     }
 
-    /** Version of API server, controller manager and scheduler, or "" where there are none. */
+    /** Version of the control plane components, or "". */
     String controlPlaneVersion() {
         return controlPlane;
     }
 
-    /** The version that an upgrade which was stopped in the middle leads to, or "". */
+    /** The target version of an interrupted upgrade, or "". */
     String unfinished() {
         return unfinished;
     }
@@ -326,7 +324,7 @@ final class HostModel {
         return owner;
     }
 
-    /** Whether its kubelet was told that a cloud controller manager knows its node. */
+    /** Whether the kubelet uses an external cloud provider. */
     boolean awaitsCloud() {
         return membership != null && awaitsCloud;
     }

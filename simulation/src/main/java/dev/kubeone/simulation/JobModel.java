@@ -11,12 +11,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * How a job of a name goes on a simulated host.
+ * The simulated behavior of one kind of job.
  *
- * @param duration about how long it takes on a real host
- * @param obstacle why it would fail, as the last line of its output, or empty
- * @param output what it says, given its environment
- * @param effect what it makes of the host when it has succeeded
+ * @param duration the typical duration on a real host
+ * @param obstacle the last output line if the job would fail, or empty
+ * @param output the output for a given environment
+ * @param effect the change to the host on success
  */
 record JobModel(
         Duration duration,
@@ -24,7 +24,7 @@ record JobModel(
         Function<Map<String, String>, List<String>> output,
         BiConsumer<HostModel, LedgerEntry> effect) {
 
-    /** Of jobs that leave nothing which a model knows. */
+    /** For jobs whose effect is not simulated. */
     private static final BiConsumer<HostModel, LedgerEntry> NOTHING = JobModel::leaveNothing;
 
     private static final Map<String, JobModel> BY_NAME = new TreeMap<>(Map.of(
@@ -80,7 +80,7 @@ record JobModel(
                             "[control-plane] Creating static Pod manifests",
                             "[wait-control-plane] Waiting for the kubelet to boot up the control plane",
                             "[addons] Applied essential addon: CoreDNS",
-                            "kubeone: changed control plane initialised"),
+                            "kubeone: changed control plane initialized"),
                     HostModel::initialise),
             "JoinControlPlane",
             new JobModel(
@@ -146,7 +146,7 @@ record JobModel(
                 new JobModel(
                         Duration.ofSeconds(1),
                         JobPreconditions::noObstacle,
-                        environment -> List.of("kubeone: changed 8 files on record"),
+                        environment -> List.of("kubeone: changed 8 files recorded"),
                         HostModel::recordFiles));
         BY_NAME.put(
                 "RecordCompletion",
@@ -174,7 +174,7 @@ record JobModel(
                 new JobModel(
                         Duration.ofSeconds(20),
                         JobPreconditions::noObstacle,
-                        environment -> List.of("kubeone: changed files put back"),
+                        environment -> List.of("kubeone: changed files restored"),
                         NOTHING));
         BY_NAME.put(
                 "TrustCertificates",
@@ -202,14 +202,14 @@ record JobModel(
                 new JobModel(
                         Duration.ofSeconds(30),
                         JobPreconditions::noObstacle,
-                        environment -> List.of("kubeone: changed secrets are written plain"),
+                        environment -> List.of("kubeone: changed Secrets decrypted"),
                         NOTHING));
         BY_NAME.put(
                 "EncryptSecrets",
                 new JobModel(
                         Duration.ofSeconds(30),
                         JobPreconditions::noObstacle,
-                        environment -> List.of("kubeone: changed secrets are written encrypted"),
+                        environment -> List.of("kubeone: changed Secrets encrypted"),
                         NOTHING));
         BY_NAME.put(
                 "RestorePackages",
@@ -224,7 +224,7 @@ record JobModel(
                         Duration.ofSeconds(9),
                         JobPreconditions::cannotPull,
                         environment -> List.of(
-                                "kubeone: packages of " + environment.get("KUBERNETES_VERSION") + " can be had"),
+                                "kubeone: packages of " + environment.get("KUBERNETES_VERSION") + " are available"),
                         NOTHING));
         BY_NAME.put("KubeadmUpgradeApply", kubeadmUpgrade(Duration.ofSeconds(75)));
         BY_NAME.put("KubeadmUpgradeNode", kubeadmUpgrade(Duration.ofSeconds(60)));
@@ -253,17 +253,17 @@ record JobModel(
         return effect == NOTHING;
     }
 
-    /** @throws IllegalArgumentException for a name that no model knows: a step was added, or mistyped */
+    /** @throws IllegalArgumentException if the job has no simulation */
     static JobModel of(String name) {
         var model = BY_NAME.get(name);
         if (model == null) {
             throw new IllegalArgumentException(
-                    "simulated hosts know no job " + name + ", only " + String.join(", ", BY_NAME.keySet()));
+                    "job " + name + " is not simulated; known jobs: " + String.join(", ", BY_NAME.keySet()));
         }
         return model;
     }
 
-    /** A little different from host to host, always the same on the same host. */
+    /** Varies the duration slightly and deterministically by host. */
     double durationMs(String name, SimulatedHost host) {
         var spread = Math.floorMod((name + host.key()).hashCode(), 401) / 1000.0;
         return duration.toMillis() * (0.8 + spread) * host.faults().slow();

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What a job finds when it starts: enough to fail where a real one would. */
+/** Makes a simulated job fail in the conditions in which a real one would. */
 record JobPreconditions(
         SimulatedHost host,
         HostModel model,
@@ -19,7 +19,7 @@ record JobPreconditions(
 
     Optional<String> cannotPull() {
         if (!model.active().contains("containerd")) {
-            return failed("containerd does not run", "look at its log: journalctl -u containerd");
+            return failed("containerd is not running", "check its log: journalctl -u containerd");
         }
         return model.kubeadm().isEmpty() ? Optional.of("kubeadm: command not found") : Optional.empty();
     }
@@ -28,14 +28,17 @@ record JobPreconditions(
         return preflight()
                 .or(() -> cluster.members().isEmpty() || model.membership().isPresent()
                         ? Optional.empty()
-                        : Optional.of("[ERROR] the cluster " + cluster.name() + " was initialised on another host"));
+                        : Optional.of("[ERROR] the cluster " + cluster.name() + " was initialized on another host"));
     }
 
     Optional<String> cannotJoin() {
         return preflight().or(this::wrongCredentials).or(this::etcdIsChanging);
     }
 
-    /** kubeadm takes kubelets of three minor releases before. It upgrades to its own minor release and from the one before it; the first control plane goes first. */
+    /**
+     * kubeadm upgrades from the previous minor release to its own, starting with the first control plane, and accepts
+     * kubelets up to three minor releases older.
+     */
     Optional<String> cannotUpgrade() {
         var target = variable("KUBERNETES_VERSION");
         if (!model.kubeadm().equals(target)) {
@@ -70,7 +73,7 @@ record JobPreconditions(
                 .findFirst();
     }
 
-    /** As prelude.sh says it. */
+    /** Uses the format of {@code fail} in prelude.sh. */
     private static Optional<String> failed(String why, String next) {
         return Optional.of("kubeone: failed " + why + "\nkubeone: next " + next);
     }
@@ -86,7 +89,7 @@ record JobPreconditions(
     Optional<String> podCannotAnswer() {
         return cluster.probeRuns(variable("POD_UID"))
                 ? Optional.empty()
-                : failed("the pod has no process on this node", "look at the kubelet's log: journalctl -u kubelet");
+                : failed("the pod has no process on this node", "check the kubelet's log: journalctl -u kubelet");
     }
 
     private Optional<String> preflight() {
@@ -115,7 +118,7 @@ record JobPreconditions(
                 : Optional.empty();
     }
 
-    /** etcd takes one new member at a time. */
+    /** etcd accepts one new member at a time. */
     private Optional<String> etcdIsChanging() {
         var config = KubeadmDocuments.of(environment);
         return config.controlPlane() && cluster.controlPlaneJoinsBeside(host)

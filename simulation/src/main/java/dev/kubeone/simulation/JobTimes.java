@@ -2,15 +2,15 @@ package dev.kubeone.simulation;
 
 import java.util.OptionalLong;
 
-/** How long jobs take on hosts, from outside of the models. */
+/** Supplies measured job durations that override the simulation's defaults. */
 public interface JobTimes {
-    /** Nothing is known but what the models say. */
+    /** Uses only the defaults. */
     JobTimes OF_MODELS = (job, host) -> OptionalLong.empty();
 
     /**
-     * Milliseconds; empty where only the model knows it.
+     * Returns milliseconds, or empty to use the default.
      *
-     * @param host its display name
+     * @param host the host's display name
      */
     OptionalLong of(String job, String host);
 }

@@ -4,7 +4,7 @@ import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.OutputListener;
 
-/** Follows an attempt to its end, passing on its output as it comes. */
+/** Waits for a job attempt to finish and streams its output. */
 final class JobWatch {
     private static final long SIGN_OF_LIFE_MS = 1000;
 
@@ -20,7 +20,7 @@ final class JobWatch {
         this.entry = entry;
     }
 
-    /** @return the attempt as it ended */
+    /** @return the finished attempt */
     LedgerEntry untilOver(OutputListener output) {
         var clock = world.clock();
         var told = 0;
@@ -47,7 +47,7 @@ final class JobWatch {
         });
     }
 
-    /** As the ledger has it by now: a reboot may have cut it off. */
+    /** Reads the attempt again, because a reboot may have interrupted it. */
     private LedgerEntry current() {
         return host.job(entry.id()).orElse(entry);
     }
@@ -65,7 +65,7 @@ final class JobWatch {
                 HostException.Kind.UNREACHABLE,
                 address.name(),
                 "following " + entry.name() + " was interrupted",
-                "retry: the job goes on",
+                "retry; the job is still running",
                 null);
     }
 }

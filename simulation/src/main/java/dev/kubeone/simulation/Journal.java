@@ -10,11 +10,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What was started and what ended on a host, one line each, in the form of a real host's journal: {@code <epoch-ms>
- * start|end <job id> <attempt> <exit code, "-" or "cut">}. Only ever appended to.
+ * An append-only log in the format of a real host's journal: {@code <epoch-ms> start|end <job id> <attempt> <exit code,
+ * "-" or "cut">}.
  *
- * <p>It is written after the ledger and from it, so a process that dies between the two leaves nothing wrong: the
- * missing line is added by whoever looks next.
+ * <p>It is derived from the ledger. If a process dies between the two writes, the next reader adds the missing line.
  */
 final class Journal {
     private final Path file;
@@ -23,7 +22,7 @@ final class Journal {
         this.file = folder.resolve("journal");
     }
 
-    /** Adds what is missing about an attempt. Only under the host's lock. */
+    /** Appends the missing lines of an attempt. Requires the host's lock. */
     void catchUp(LedgerEntry entry, long nowMs) {
         var known = known();
         var what = entry.id() + " " + entry.attempt() + " ";

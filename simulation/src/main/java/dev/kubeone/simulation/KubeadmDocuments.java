@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Reads from a kubeadm configuration what a model needs to know. */
+/** Reads the fields that the simulation needs from a kubeadm configuration. */
 final class KubeadmDocuments {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final Taint CONTROL_PLANE = new Taint("node-role.kubernetes.io/control-plane", "", "NoSchedule");
@@ -20,7 +20,7 @@ final class KubeadmDocuments {
         this.documents = documents;
     }
 
-    /** What a job was given: the configuration, and how a joining host finds the cluster. */
+    /** Reads a job's kubeadm configuration and discovery file. */
     static KubeadmDocuments of(Map<String, String> environment) {
         return parse(environment.get("KUBEADM_CONFIG") + environment.getOrDefault("DISCOVERY", ""));
     }
@@ -41,7 +41,7 @@ final class KubeadmDocuments {
         return kubeletArgument("node-ip");
     }
 
-    /** Whether the node registers with the taint that a cloud controller manager takes away. */
+    /** Whether the node registers with the cloud provider's "uninitialized" taint. */
     boolean awaitsCloud() {
         return kubeletArgument("cloud-provider").equals("external");
     }
@@ -60,7 +60,7 @@ final class KubeadmDocuments {
                 || kind("JoinConfiguration").path("controlPlane").isObject();
     }
 
-    /** Those given; a control plane that gives none at all gets kubeadm's own. */
+    /** The configured taints. A control plane without any gets kubeadm's default. */
     List<Taint> taints() {
         var given = registration().path("taints");
         if (given.isMissingNode()) {
@@ -82,12 +82,12 @@ final class KubeadmDocuments {
                 : kind("Config").at("/clusters/0/cluster/server").asText().replaceFirst("^https://", "");
     }
 
-    /** Without a leading v; of an initialisation only. */
+    /** Without a leading v. Only set for {@code kubeadm init}. */
     String version() {
         return kind("ClusterConfiguration").path("kubernetesVersion").asText().replaceFirst("^v", "");
     }
 
-    /** Of an initialisation only. */
+    /** Only set for {@code kubeadm init}. */
     String serviceSubnet() {
         return kind("ClusterConfiguration")
                 .path("networking")

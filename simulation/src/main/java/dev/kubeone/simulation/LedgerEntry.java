@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The last attempt of a job on a simulated host. How it ends is settled when it starts; nobody sees it before it is
- * over.
+ * The last attempt of a job on a simulated host. Its result is determined at the start but is only visible once it
+ * finishes.
  *
- * @param environment the job's environment, as on a real host's ledger: no secrets
- * @param attempt counts from 1
- * @param durationMs by this world's clock
- * @param exitCode of the script, {@link #TIMED_OUT}, or {@link #CUT}
- * @param lines its output, spread evenly over its duration
+ * @param environment without secrets, as in a real ledger
+ * @param attempt starts at 1
+ * @param durationMs in simulated time
+ * @param exitCode the script's exit code, {@link #TIMED_OUT} or {@link #CUT}
+ * @param lines the output, spread evenly over the duration
  */
 record LedgerEntry(
         String id,
@@ -27,7 +27,7 @@ record LedgerEntry(
         List<String> lines) {
     static final int TIMED_OUT = 124;
 
-    /** A reboot cut it off; there is no exit code. */
+    /** Interrupted by a reboot, without an exit code. */
     static final int CUT = -1;
 
     LedgerEntry {
@@ -35,7 +35,7 @@ record LedgerEntry(
         lines = List.copyOf(lines);
     }
 
-    /** One that the job cannot do without. */
+    /** Returns a required variable. */
     String variable(String variable) {
         return Objects.requireNonNull(environment.get(variable), () -> name + " has no variable " + variable);
     }
@@ -61,7 +61,7 @@ record LedgerEntry(
         return new LedgerEntry(id, name, scope, environment, attempt, startedAtMs, momentMs - startedAtMs, CUT, lines);
     }
 
-    /** When a line of the output is there. */
+    /** The time at which an output line appears. */
     long lineAtMs(int index) {
         return startedAtMs + durationMs * (index + 1) / (lines.size() + 1);
     }

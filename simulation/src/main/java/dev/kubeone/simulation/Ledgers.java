@@ -13,20 +13,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * The ledgers of all hosts of a world, each read again only when something in its folder was replaced: a question about a
- * cluster costs a look at the time of one folder a host, whatever the hosts have been through. Other processes may write
- * to the same folders.
+ * Caches the ledgers of all simulated hosts. A ledger is reread only if its directory's modification time changes,
+ * because other processes can write to it.
  */
 final class Ledgers {
-    /** Times of files move in steps: what was replaced a moment ago may be replaced again without showing. */
+    /** Modification times are coarse, so a recently changed directory is always reread. */
     private static final long STEP_MS = 50;
 
     private final ConcurrentMap<Path, Ledger> known = new ConcurrentHashMap<>();
 
     /**
-     * @param jobs the last attempt of each, in the order in which they end
-     * @param lastEndMs when the last of them ends
-     * @param model what they make of the host once all are over
+     * @param jobs the last attempt of each job, in order of completion
+     * @param lastEndMs when the last job finishes
+     * @param model the host's state after all jobs
      */
     record Ledger(long changedMs, List<LedgerEntry> jobs, long lastEndMs, Optional<HostModel> model) {
         private static final Ledger NONE = new Ledger(0, List.of(), 0, Optional.empty());
@@ -36,7 +35,7 @@ final class Ledgers {
         return ledger(folder).jobs();
     }
 
-    /** What the jobs of a ledger have made of a host by now. */
+    /** The host's current state according to its ledger. */
     HostModel model(Path folder, Identity identity, long nowMs) {
         var ledger = ledger(folder);
         if (ledger.model().isPresent() && nowMs >= ledger.lastEndMs()) {
@@ -74,7 +73,7 @@ final class Ledgers {
         } catch (NoSuchFileException none) {
             return Ledger.NONE.changedMs();
         } catch (IOException e) {
-            throw new UncheckedIOException("look at " + folder, e);
+            throw new UncheckedIOException("read " + folder, e);
         }
     }
 

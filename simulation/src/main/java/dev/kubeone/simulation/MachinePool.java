@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A MachineDeployment, and what a controller makes of it as time goes by: one event after the other, with one machine more
- * than wanted while old ones are replaced. Nothing is derived from when somebody looks.
+ * Simulates a MachineDeployment and its controller, with a surge of one machine. The result does not depend on when it
+ * is queried.
  *
- * @param atMs the moment of which it is
- * @param template digest of what its machines are made of
- * @param numbered how many machines it ever had
+ * @param atMs the time of this state
+ * @param template digest of the machine template
+ * @param numbered the total number of machines created
  */
 record MachinePool(long atMs, Spec spec, String template, int numbered, boolean deleted, List<Made> machines) {
     static final Duration JOINS = Duration.ofSeconds(90);
@@ -33,9 +33,9 @@ record MachinePool(long atMs, Spec spec, String template, int numbered, boolean 
             String kubelet,
             boolean paused,
             String digest) {
-        /** It differs from its manifest then. */
+        /** Scales it, which makes it differ from the manifest. */
         Spec scaled(int other) {
-            return new Spec(name, ours, autoscaled, generation + 1, other, kubelet, paused, "scaled by hand");
+            return new Spec(name, ours, autoscaled, generation + 1, other, kubelet, paused, "scaled manually");
         }
 
         Spec paused(boolean whether) {
@@ -44,9 +44,9 @@ record MachinePool(long atMs, Spec spec, String template, int numbered, boolean 
     }
 
     /**
-     * @param template digest of what it was made of
+     * @param template digest of the machine's template
      * @param readyMs when it became Ready, or 0
-     * @param deletedMs when its end was asked for, or 0
+     * @param deletedMs when its deletion was requested, or 0
      */
     record Made(String name, String template, String kubelet, long madeMs, long readyMs, long deletedMs) {
         @JsonIgnore
@@ -84,7 +84,7 @@ record MachinePool(long atMs, Spec spec, String template, int numbered, boolean 
         return decided.isPresent() ? decided : later(clock, joins);
     }
 
-    /** What the controller does at once. */
+    /** The controller's immediate actions. */
     private Optional<MachinePool> decided() {
         var staying = select(machine -> !machine.leaving());
         if (deleted) {
@@ -104,7 +104,7 @@ record MachinePool(long atMs, Spec spec, String template, int numbered, boolean 
                 : Optional.empty();
     }
 
-    /** What takes its time. */
+    /** The next event that takes time. */
     private Optional<MachinePool> later(SimulatedClock clock, boolean joins) {
         var events = new ArrayList<MachinePool>();
         for (var machine : machines) {

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** The MachineDeployments of a cluster, by their names. */
+/** The MachineDeployments of a simulated cluster, by name. */
 record MachineRecord(Map<String, MachinePool> pools) {
     MachineRecord {
         pools = pools == null ? Map.of() : Map.copyOf(pools);
@@ -15,7 +15,7 @@ record MachineRecord(Map<String, MachinePool> pools) {
                 .orElse(new MachineRecord(Map.of()));
     }
 
-    /** @return what it became */
+    /** @return the updated record */
     static MachineRecord change(StateDirectory folder, String cluster, UnaryOperator<MachineRecord> change) {
         var home = folder.cluster(cluster);
         return new DirectoryLock(home).locked(() -> {
@@ -34,7 +34,7 @@ record MachineRecord(Map<String, MachinePool> pools) {
         return new MachineRecord(changed);
     }
 
-    /** Every pool as it is by now; one that is deleted and empty is gone. */
+    /** The current state of all pools. Deleted pools are omitted once they are empty. */
     MachineRecord at(UnaryOperator<MachinePool> now) {
         var changed = new TreeMap<>(pools);
         changed.replaceAll((name, pool) -> now.apply(pool));

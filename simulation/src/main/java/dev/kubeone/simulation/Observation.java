@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Prints what the observing script prints on a real host, made from the model. */
+/** Generates the collectors' output for a simulated host. */
 final class Observation {
     private static final String ETCD = "3.5.24-0";
 

@@ -10,7 +10,7 @@ import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import java.util.List;
 
-/** Ways to the APIs of simulated clusters; like the real ones, they lead through a control plane that is there. */
+/** Connects to simulated clusters. As with real ones, that requires a reachable control plane. */
 final class SimulatedApis implements ClusterApis {
     private final SimulatedWorld world;
 
@@ -44,8 +44,8 @@ final class SimulatedApis implements ClusterApis {
                         FailureKind.KUBERNETES_API,
                         what,
                         "",
-                        "no control plane that can be reached has admin credentials",
-                        "check that the first control plane was initialised"));
+                        "no reachable control plane has admin credentials",
+                        "check that the first control plane was initialized"));
     }
 
     private SimulatedHost host(HostConfig config) {

@@ -5,7 +5,7 @@ import dev.kubeone.steps.sequence.FindingTimes;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a simulated cluster keeps of what was done to it. */
+/** The record of applied digests in a simulated cluster. */
 record SimulatedApplied(ClusterStore store) implements AppliedRecord {
     @Override
     public void add(String name, String digest) {

@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** The one certificate that all simulated clusters have for their CA. There is no key to it. */
+/** The CA certificate that all simulated clusters share. It has no private key. */
 final class SimulatedCa {
     private SimulatedCa() {}
 
@@ -25,7 +25,7 @@ final class SimulatedCa {
         return sha256(pem().getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** The certificate as kubeconfigs hold it. */
+    /** The certificate encoded for a kubeconfig. */
     static String base64() {
         return Base64.getEncoder().encodeToString(pem().getBytes(StandardCharsets.US_ASCII));
     }
@@ -34,7 +34,7 @@ final class SimulatedCa {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is unavailable", e);
         }
     }
 }

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
-/** The time of simulated hosts, and the only place that waits for it. */
+/** The clock of simulated hosts. All simulated waits go through it. */
 final class SimulatedClock {
-    /** How soon a change that came from elsewhere, such as an injected fault, is noticed. */
+    /** The polling interval for external changes, such as injected faults. */
     private static final long LOOK_MS = 200;
 
     private final Clock clock;
@@ -20,12 +20,12 @@ final class SimulatedClock {
         this(clock, speed, left -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(left)));
     }
 
-    /** @param pause lets so many milliseconds pass */
+    /** @param pause waits for the given number of milliseconds */
     SimulatedClock(Clock clock, double speed, LongConsumer pause) {
         this(clock, speed, LOOK_MS, pause);
     }
 
-    /** @param lookMs how soon a change that came from elsewhere is noticed */
+    /** @param lookMs the polling interval for external changes */
     SimulatedClock(Clock clock, double speed, long lookMs, LongConsumer pause) {
         this.lookMs = lookMs;
         if (!(speed > 0)) {
@@ -40,7 +40,7 @@ final class SimulatedClock {
         return clock.millis();
     }
 
-    /** How long something takes here that takes this long on a real host; at least a millisecond. */
+    /** Scales a real duration to simulated time, with a minimum of one millisecond. */
     long scaledMs(Duration real) {
         return scaledMs((double) real.toMillis());
     }
@@ -50,7 +50,7 @@ final class SimulatedClock {
     }
 
     /**
-     * Pauses until a moment, or for a short while if it is further away.
+     * Waits until the given time, but at most for one polling interval.
      *
      * @return false if the thread was interrupted; its flag stays set
      */
@@ -63,7 +63,7 @@ final class SimulatedClock {
     }
 
     /**
-     * Pauses for so long by everybody's time, not by that of the models.
+     * Waits for an unscaled duration.
      *
      * @return false if the thread was interrupted; its flag stays set
      */

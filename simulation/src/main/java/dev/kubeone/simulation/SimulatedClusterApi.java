@@ -18,7 +18,7 @@ import dev.kubeone.steps.kubernetes.pods.Probes;
 import dev.kubeone.steps.kubernetes.pods.Workloads;
 import java.util.stream.Stream;
 
-/** The API of a cluster that is a model: views of one store. */
+/** The Kubernetes API of a simulated cluster, backed by a {@link ClusterStore}. */
 final class SimulatedClusterApi implements ClusterApi {
     private final ClusterStore store;
 
@@ -110,6 +110,6 @@ final class SimulatedClusterApi implements ClusterApi {
 
     @Override
     public void close() {
-        // Nothing is open between two calls.
+        // No resources stay open between calls.
     }
 }

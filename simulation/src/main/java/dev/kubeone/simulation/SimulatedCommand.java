@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.stream.Collectors;
 
-/** Answers the short commands that look at a host. */
+/** Simulates the short commands that run on a host outside jobs. */
 final class SimulatedCommand {
     private final SimulatedWorld world;
     private final SimulatedHost host;
@@ -18,11 +18,11 @@ final class SimulatedCommand {
         this.command = command;
     }
 
-    /** @throws IllegalArgumentException for a command that no model knows */
+    /** @throws IllegalArgumentException if the command has no simulation */
     CommandResult result() {
         return switch (command.name()) {
             case "observe" -> observe();
-            // Nothing is between simulated hosts.
+            // Simulated hosts have no firewalls between them.
             case "serves-on" -> said("yes");
             case "hello", "listen", "connect" -> said("");
             case "RemoveLedger" -> removeLedger();
@@ -45,11 +45,11 @@ final class SimulatedCommand {
             case "etcd-snapshot" -> said(SimulatedSnapshot.taken(revision()));
             case "read-snapshot" -> said(SimulatedSnapshot.content(revision()));
             case "remove-snapshot" -> said("");
-            default -> throw new IllegalArgumentException("simulated hosts know no command " + command.name());
+            default -> throw new IllegalArgumentException("command " + command.name() + " is not simulated");
         };
     }
 
-    /** With its last host, a cluster is gone; what of it is not on hosts was in its etcd. */
+    /** Removing the last host also removes the API state, as it would with etcd. */
     private CommandResult removeLedger() {
         var scopes = host.jobs().stream().map(LedgerEntry::scope).distinct().toList();
         host.forgetJobs();
@@ -70,7 +70,7 @@ final class SimulatedCommand {
         return said(new Observation(host, command.environment(), world.clock().nowMs()).text());
     }
 
-    /** It has the form of a real one and opens nothing. */
+    /** A well-formed kubeconfig without valid credentials. */
     static String kubeconfig(HostModel model) {
         var membership = model.membership().orElseThrow();
         var ca = SimulatedCa.base64();
@@ -123,7 +123,7 @@ final class SimulatedCommand {
                 + "\nstatus={\"dbSize\":\"4194304\"}\nalarms={\"header\":{}}\n";
     }
 
-    /** As many as were written to the cluster, so that it stays the same as long as nobody does. */
+    /** Derived from the number of objects, so that it is stable while the cluster is unchanged. */
     private long revision() {
         var cluster = world.cluster(host.model().membership().orElseThrow().cluster());
         return 1000L + cluster.record().objects().size();

@@ -18,7 +18,7 @@ record SimulatedControlPlanes(ClusterStore store) implements ControlPlanes {
         return Optional.of(component + " at " + store.nowMs());
     }
 
-    /** Nobody edits a simulated cluster's. */
+    /** The configuration of a simulated cluster is never edited manually. */
     @Override
     public String kubeadmConfiguration() {
         return "";

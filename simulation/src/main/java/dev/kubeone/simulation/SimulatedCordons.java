@@ -6,13 +6,13 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
-/** Which nodes of a simulated cluster take no new pods, and since when they are drained. */
+/** Tracks which simulated nodes are cordoned and when their drains started. */
 record SimulatedCordons(ClusterStore store) {
     boolean closed(String node) {
         return store.drains().closed().containsKey(node);
     }
 
-    /** What closing a node with these annotations amounts to. */
+    /** Applies a cordon with these annotations. */
     Cordon cordon(String node, String drain, Map<String, String> annotations) {
         var ours = !closed(node) || annotations.containsKey(Cordon.CORDONED);
         return new Cordon(ours, !closed(node), began(annotations.getOrDefault(Cordon.DRAINING, ""), drain));
@@ -36,7 +36,7 @@ record SimulatedCordons(ClusterStore store) {
                     ? Instant.parse(note.substring(drain.length() + 1))
                     : Instant.ofEpochMilli(store.nowMs()).truncatedTo(ChronoUnit.SECONDS);
         } catch (DateTimeParseException e) {
-            throw new IllegalStateException("the note \"" + note + "\" is ours and must hold a time", e);
+            throw new IllegalStateException("the annotation \"" + note + "\" must contain a time", e);
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Pods of simulated nodes and how they leave: every worker has two of the same Deployment, and one of a DaemonSet. */
+/** Simulates pods and evictions. Each worker node has two pods of one Deployment and one DaemonSet pod. */
 record SimulatedDrains(ClusterStore store) implements Drains {
     private static final Duration TIME_TO_END = Duration.ofSeconds(3);
     private static final int PODS = 2;
@@ -61,13 +61,13 @@ record SimulatedDrains(ClusterStore store) implements Drains {
                 : List.of(new Budget(NAMESPACE, "web", "maxUnavailable 1", selector, 1, PODS, PODS - 1, PODS, null));
     }
 
-    /** No pod of the model is unhealthy for a reason of its own. */
+    /** Simulated pods are always healthy. */
     @Override
     public Optional<String> whyUnhealthy(Budget budget) {
         return Optional.empty();
     }
 
-    /** Whether pods are kept by a budget that the model knows nothing of but its name. */
+    /** Whether a budget that is known only by name blocks evictions. */
     private boolean heldElsewhere() {
         return store.cluster().members().stream()
                 .map(member -> member.host().faults())
@@ -89,7 +89,7 @@ record SimulatedDrains(ClusterStore store) implements Drains {
         return budget.isEmpty()
                 ? "The disruption budget web needs " + PODS + " healthy pods and has " + PODS
                         + " currently (an injected fault)"
-                : "the disruption budget " + budget + " has no room (assumed; the pods are models)";
+                : "the disruption budget " + budget + " allows no disruption (assumed in the simulation)";
     }
 
     @Override
@@ -102,7 +102,7 @@ record SimulatedDrains(ClusterStore store) implements Drains {
         return node + "/" + name;
     }
 
-    /** Nobody manages simulated pods. */
+    /** Simulated pods have no controller to report on. */
     @Override
     public void warnOwners(String node, List<NodePod> pods, String why) {}
 }

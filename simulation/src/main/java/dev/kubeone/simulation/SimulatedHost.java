@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** One host's files: who it is, its ledger, its journal, its faults. */
+/** The files of one simulated host: identity, ledger, journal and faults. */
 final class SimulatedHost {
     private static final Duration BOOT = Duration.ofSeconds(20);
 
-    /** Its display name and the address that was dialled. */
+    /** The host's display name and address. */
     record Identity(String name, String address) {}
 
     private final StateDirectory root;
@@ -34,7 +34,7 @@ final class SimulatedHost {
         return key;
     }
 
-    /** Writes down who the host is when somebody first talks to it. */
+    /** Stores the host's identity on the first connection. */
     void meet(String name, String address) {
         if (StateDirectory.read(identityFile(), Identity.class).isEmpty()) {
             locked(() -> {
@@ -44,20 +44,20 @@ final class SimulatedHost {
         }
     }
 
-    /** Written once, and never changed. */
+    /** Immutable once written. */
     Identity identity() {
         return root.identities()
                 .computeIfAbsent(
                         key,
                         any -> StateDirectory.read(identityFile(), Identity.class)
-                                .orElseThrow(() -> new IllegalStateException("nobody has met the host " + key)));
+                                .orElseThrow(() -> new IllegalStateException("unknown simulated host " + key)));
     }
 
     Faults faults() {
         return Faults.read(root.faults(identity().name()));
     }
 
-    /** Until when nobody reaches the host, in epoch milliseconds; past if it can be reached. */
+    /** The epoch milliseconds until which the host is unreachable; in the past if it is reachable. */
     long awayUntilMs() {
         var faults = faults();
         var now = clock.nowMs();
@@ -79,7 +79,7 @@ final class SimulatedHost {
         return StateDirectory.read(jobFile(id), LedgerEntry.class).map(entry -> asCut(entry, faults()));
     }
 
-    /** The last attempt of every job, in the order in which they end. */
+    /** The last attempt of each job, in order of completion. */
     List<LedgerEntry> jobs() {
         var jobs = root.ledgers().jobs(folder.resolve("jobs"));
         var faults = faults();
@@ -91,13 +91,13 @@ final class SimulatedHost {
                         .toList();
     }
 
-    /** Writes down a new attempt. Only under the lock. */
+    /** Stores a new attempt. Requires the lock. */
     void write(LedgerEntry entry) {
         StateDirectory.write(jobFile(entry.id()), entry);
         new Journal(folder).catchUp(entry, clock.nowMs());
     }
 
-    /** Brings ledger and journal up to what has happened by now. Only under the lock. */
+    /** Updates the ledger and journal to the current time. Requires the lock. */
     void settle() {
         for (var entry : jobs()) {
             if (entry.isCut()) {
@@ -107,17 +107,17 @@ final class SimulatedHost {
         }
     }
 
-    /** The greatest fence seen in a scope. */
+    /** The highest fencing number seen in a scope. */
     long fence(String scope) {
         return StateDirectory.read(fenceFile(scope), Long.class).orElse(0L);
     }
 
-    /** Only under the lock. */
+    /** Requires the lock. */
     void raiseFence(String scope, long fence) {
         StateDirectory.write(fenceFile(scope), fence);
     }
 
-    /** As after the removal of a real ledger: no job and no fence is known. The journal stays, for tests to read. */
+    /** Removes all jobs and fences. The journal is kept for tests. */
     void forgetJobs() {
         locked(() -> {
             StateDirectory.empty(folder.resolve("jobs"));
@@ -138,7 +138,7 @@ final class SimulatedHost {
                 .count();
     }
 
-    /** A job that a reboot has cut off, as such. */
+    /** Marks a job as interrupted if the host rebooted while it ran. */
     private LedgerEntry asCut(LedgerEntry entry, Faults faults) {
         return faults.reboots().stream()
                 .filter(reboot -> reboot >= entry.startedAtMs() && reboot < entry.endsAtMs() && reboot <= clock.nowMs())

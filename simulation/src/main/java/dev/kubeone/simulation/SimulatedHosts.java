@@ -4,7 +4,7 @@ import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostSession;
 import dev.kubeone.hosts.Hosts;
 
-/** Sessions with hosts that are models. */
+/** Opens sessions with simulated hosts. */
 final class SimulatedHosts implements Hosts {
     private final SimulatedWorld world;
 
@@ -19,6 +19,6 @@ final class SimulatedHosts implements Hosts {
 
     @Override
     public void close() {
-        // The models are files; nothing is open between two calls.
+        // No resources stay open between calls.
     }
 }

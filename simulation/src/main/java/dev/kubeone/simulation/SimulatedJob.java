@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Starts a job, attaches to it, or returns its recorded result: the promise of a real host, kept in files. */
+/** Starts a job, attaches to it or returns its recorded result, as a real host does. */
 final class SimulatedJob {
     private static final int TAIL = 40;
     private static final String CHANGED = "kubeone: changed ";
@@ -35,7 +35,7 @@ final class SimulatedJob {
     JobResult run(OutputListener output) {
         var found = host.locked(this::look);
         if (found.filter(this::goesOn).isEmpty()) {
-            // Gathered without the lock: to do so may mean to talk to hosts, this one among them.
+            // Resolve secrets without the lock, because that can require a connection to this host.
             var secrets = job.secrets().get();
             found = Optional.of(host.locked(() -> look().filter(this::goesOn).orElseGet(() -> start(secrets))));
         }
@@ -45,7 +45,7 @@ final class SimulatedJob {
                 : ended(new JobWatch(world, host, address, entry).untilOver(output));
     }
 
-    /** The job's last attempt, with everything brought up to now, unless somebody newer has worked here. */
+    /** Returns the job's last attempt, or fails if a newer run has fenced this one. */
     private Optional<LedgerEntry> look() {
         host.settle();
         var seen = host.fence(job.scope());
@@ -53,9 +53,9 @@ final class SimulatedJob {
             throw new HostException(
                     HostException.Kind.FENCED,
                     address.name(),
-                    "a newer run (" + seen + ") of cluster " + job.scope() + " has worked on the host, ours is "
+                    "a newer run (" + seen + ") of cluster " + job.scope() + " has used the host; this run is "
                             + job.fence(),
-                    "look at the newer run",
+                    "check the status of the newer run",
                     null);
         }
         if (job.fence() > seen) {
@@ -64,7 +64,7 @@ final class SimulatedJob {
         return host.job(job.id());
     }
 
-    /** Whether an attempt runs, or has succeeded, so that none is started. */
+    /** Whether the attempt is running or has succeeded, so that no new one is needed. */
     private boolean goesOn(LedgerEntry entry) {
         return !entry.over(world.clock().nowMs()) || entry.exitCode() == 0;
     }
@@ -101,7 +101,7 @@ final class SimulatedJob {
         return entry;
     }
 
-    /** Whether the host is already what the job would make of it: a script says nothing of changes then. */
+    /** Whether the host is already up to date, in which case the script reports no changes. */
     private boolean wasRight() {
         var now = world.clock().nowMs();
         var jobs = host.jobs();
@@ -118,7 +118,7 @@ final class SimulatedJob {
                 .equals(host.model().state());
     }
 
-    /** A fault that was injected, or what the model says stands in the way. */
+    /** An injected fault or a failed precondition. */
     private Optional<Faults.Failing> obstacle(int attempt, Map<String, Secret> secrets) {
         var fault = host.faults().failing().get(job.name());
         if (fault != null && attempt <= fault.attempts()) {
@@ -135,7 +135,7 @@ final class SimulatedJob {
                     HostException.Kind.UNREACHABLE,
                     address.name(),
                     "the host rebooted while " + job.name() + " ran",
-                    "retry: the job starts again",
+                    "retry to start the job again",
                     null);
         }
         if (entry.exitCode() == LedgerEntry.TIMED_OUT) {
@@ -143,7 +143,7 @@ final class SimulatedJob {
                     HostException.Kind.TIMED_OUT,
                     address.name(),
                     job.name() + " was stopped after " + job.timeout().toSeconds() + " s",
-                    "look at what it waited for, then retry",
+                    "check what it waited for, then retry",
                     null);
         }
         return result(entry, false);

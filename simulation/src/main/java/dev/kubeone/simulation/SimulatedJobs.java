@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Jobs of a simulated cluster: every CronJob is there and its Jobs take a while. */
+/** Simulates Kubernetes Jobs. Every CronJob exists, and its Jobs finish after a delay. */
 record SimulatedJobs(ClusterStore store) implements GateJobs {
     private static final Duration TAKES = Duration.ofSeconds(6);
     private static final int MOST = 100;
 
-    /** @param why how it will fail, or "" */
+    /** @param why the failure message, or "" */
     record Started(long atMs, String why) {}
 
     /** By namespace and name. */
@@ -32,7 +32,7 @@ record SimulatedJobs(ClusterStore store) implements GateJobs {
         }
     }
 
-    /** As the real one: the first of a row of names whose Job has not failed. */
+    /** Like the real implementation, uses the first name in a series whose Job has not failed. */
     @Override
     public JobRun start(String namespace, String cronJob, String name) {
         for (var n = 1; n <= MOST; n++) {
@@ -55,7 +55,7 @@ record SimulatedJobs(ClusterStore store) implements GateJobs {
             return new JobRun(name, State.FAILED, "it was deleted");
         }
         if (store.nowMs() < job.atMs() + store.world().clock().scaledMs(TAKES)) {
-            return new JobRun(name, State.RUNNING, "1 pod at work");
+            return new JobRun(name, State.RUNNING, "1 pod running");
         }
         return new JobRun(name, job.why().isEmpty() ? State.SUCCEEDED : State.FAILED, job.why());
     }

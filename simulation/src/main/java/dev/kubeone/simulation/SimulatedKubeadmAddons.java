@@ -5,7 +5,7 @@ import dev.kubeone.steps.kubernetes.KubeadmAddons;
 import java.util.List;
 import java.util.Map;
 
-/** Nobody edits what kubeadm deploys into a model, and it is as the manifest says. */
+/** kubeadm's addons in a simulated cluster, which never drift. */
 record SimulatedKubeadmAddons() implements KubeadmAddons {
     @Override
     public List<Difference> differences() {

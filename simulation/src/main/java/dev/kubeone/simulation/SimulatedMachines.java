@@ -21,9 +21,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * MachineDeployments of a simulated cluster, and a controller that makes machines of them. Faults of the cluster: {@code
- * machines pool-a} lets the provider refuse with the fault's text, {@code join pool-a} keeps new machines from joining, {@code
- * cluster-api} means that the cluster does not know it.
+ * Simulates MachineDeployments and their controller. Cluster faults: {@code machines pool-a} makes the provider fail
+ * with the fault's text, {@code join pool-a} stops new machines from joining, and {@code cluster-api} removes that API.
  */
 record SimulatedMachines(ClusterStore store) implements Machines {
     @Override
@@ -95,7 +94,7 @@ record SimulatedMachines(ClusterStore store) implements Machines {
                         : null);
     }
 
-    /** Machines that have joined, as the cluster lists them among its nodes. */
+    /** The nodes of machines that have joined. */
     List<NodeFacts> nodes() {
         return now().pools().values().stream()
                 .flatMap(pool -> pool.machines().stream())

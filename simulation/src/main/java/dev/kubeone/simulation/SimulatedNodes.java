@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes of a simulated cluster: its members. */
+/** The Node objects of a simulated cluster. */
 record SimulatedNodes(ClusterStore store) implements Nodes {
     @Override
     public boolean setMetadata(
@@ -35,7 +35,7 @@ record SimulatedNodes(ClusterStore store) implements Nodes {
         return !after.equals(before);
     }
 
-    /** One that was reset is no member any more. */
+    /** A host that was reset has no node. */
     @Override
     public boolean remove(String node) {
         var there = store.cluster().node(node).isPresent();
@@ -43,7 +43,7 @@ record SimulatedNodes(ClusterStore store) implements Nodes {
         return there;
     }
 
-    /** Kubelets of models give no signs of life. */
+    /** Node leases are not simulated. */
     @Override
     public Map<String, Instant> silentBeside(String node, Duration longest) {
         return Map.of();
@@ -57,7 +57,7 @@ record SimulatedNodes(ClusterStore store) implements Nodes {
                 : Optional.of("the node is not Ready");
     }
 
-    /** Kubelets of models serve nobody. */
+    /** Serving certificates are not simulated. */
     @Override
     public ServingCertificate approveServing(String node, Set<String> names) {
         return store.cluster().node(node).isPresent()
@@ -75,7 +75,7 @@ record SimulatedNodes(ClusterStore store) implements Nodes {
             notes.put(Cordon.CORDONED, before.getOrDefault(Cordon.CORDONED, drain));
         }
         setMetadata(node, Map.of(), notes, null);
-        // The note first, so that a worker that dies in between is still known as the one who closed it.
+        // Write the annotation first, so that the cordon is attributed to kubeone even if the worker dies in between.
         cordons.close(node);
         return cordon;
     }

@@ -5,7 +5,7 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.kubernetes.ClusterObjects;
 import java.util.List;
 
-/** Objects of a simulated cluster: their digests alone. */
+/** The objects of a simulated cluster, stored as digests. */
 record SimulatedObjects(ClusterStore store) implements ClusterObjects {
     @Override
     public int apply(List<KubeObject> given) {
@@ -33,7 +33,7 @@ record SimulatedObjects(ClusterStore store) implements ClusterObjects {
             return Difference.missing(object.key());
         }
         return object.object().kind().equals("Secret")
-                ? Difference.because(object.key() + " has other values")
+                ? Difference.because(object.key() + " has different values")
                 : Difference.content(object.key(), is, object.digest());
     }
 }

@@ -17,7 +17,7 @@ record SimulatedProbes(ClusterStore store) implements Probes {
         store.change(record -> record.probes().containsKey(node)
                 ? record
                 : record.withProbes(ClusterStore.with(record.probes(), node, fresh)));
-        return Objects.requireNonNull(store.record().probes().get(node), "it was started just now")
+        return Objects.requireNonNull(store.record().probes().get(node), "the probe pod was not stored")
                 .uid();
     }
 
@@ -36,7 +36,7 @@ record SimulatedProbes(ClusterStore store) implements Probes {
         return new SimulatedPolicyProbe(store, node);
     }
 
-    /** What keeps a pod from starting on a Ready node is on real hosts only. */
+    /** Pods always start on a Ready simulated node. */
     @Override
     public ProbeSet startOn(List<String> nodes, String image) {
         return ProbeSet.NONE;

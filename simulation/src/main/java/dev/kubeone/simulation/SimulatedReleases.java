@@ -5,7 +5,7 @@ import dev.kubeone.steps.kubernetes.Releases;
 import java.util.Optional;
 import java.util.Set;
 
-/** Helm releases of a simulated cluster: that they are there, and what they were made of. */
+/** The Helm releases of a simulated cluster, stored as digests of their inputs. */
 record SimulatedReleases(ClusterStore store) implements Releases {
     @Override
     public Optional<String> heldBy(String namespace, String name) {

@@ -4,7 +4,7 @@ import dev.kubeone.steps.kubernetes.ServiceQueries;
 import dev.kubeone.steps.kubernetes.ServiceUrl;
 import java.util.List;
 
-/** Services of a simulated cluster: every one answers, and two have an address. */
+/** The Services of a simulated cluster, all of which respond. */
 record SimulatedServiceQueries(ClusterStore store) implements ServiceQueries {
     private static final int OK = 200;
 
@@ -14,7 +14,7 @@ record SimulatedServiceQueries(ClusterStore store) implements ServiceQueries {
         return fault == null ? OK : fault.exitCode();
     }
 
-    /** The two that every cluster has, where kubeadm puts them: first and tenth of the subnet. */
+    /** Only the API and DNS have addresses: the first and the tenth of the subnet, as with kubeadm. */
     @Override
     public String address(String namespace, String service) {
         var cluster = store.cluster();

@@ -14,7 +14,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** One simulated host. */
+/** A session with one simulated host. */
 final class SimulatedSession implements HostSession {
     private final SimulatedWorld world;
     private final HostAddress address;
@@ -51,11 +51,11 @@ final class SimulatedSession implements HostSession {
         return new SimulatedJob(world, host, address, job).run(output);
     }
 
-    /** Simulated hosts have no network to lead into; whoever asks for one has mixed up real and simulated parts. */
+    /** Always fails: a request for a tunnel means that real and simulated parts were mixed. */
     @Override
     public Tunnel openTunnel(String remoteHost, int remotePort) {
         throw new UnsupportedOperationException(
-                "simulated hosts have no tunnels: ask the simulated APIs instead of " + remoteHost + ":" + remotePort);
+                "simulated hosts have no tunnels; use the simulated APIs instead of " + remoteHost + ":" + remotePort);
     }
 
     private SimulatedHost reached() {
@@ -76,7 +76,7 @@ final class SimulatedSession implements HostSession {
                     HostException.Kind.UNREACHABLE,
                     address.name(),
                     "no route to " + address.host() + ":" + address.port() + " (an injected fault)",
-                    "wait until it is back, or end the fault",
+                    "wait for the host, or remove the fault",
                     null);
         }
     }

@@ -16,8 +16,8 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Sets of objects of a simulated cluster. Its user data are volumes and the contents of namespaces; it has no custom resources
- * of users.
+ * The object sets of a simulated cluster. Volumes and namespace contents count as user data; custom resources are not
+ * simulated.
  */
 record SimulatedSets(ClusterStore store) implements ObjectSets {
     @Override
@@ -66,7 +66,7 @@ record SimulatedSets(ClusterStore store) implements ObjectSets {
         return (set, key) -> sets.containsKey(set) && !wanted.contains(key);
     }
 
-    /** @param selected by set and key; the set of an object that is in none is "" */
+    /** @param selected by set and key; the set is "" for an object that belongs to none */
     private Map<String, Leftover> leftovers(BiPredicate<String, String> selected, Set<String> deleteData) {
         var record = store.record();
         var owners = new TreeMap<String, String>();
@@ -98,7 +98,7 @@ record SimulatedSets(ClusterStore store) implements ObjectSets {
         return key.startsWith("PersistentVolume");
     }
 
-    /** Keys put every object without a namespace into "default". */
+    /** Objects without a namespace are in "default". */
     private static String id(String key) {
         var kind = key.substring(0, key.indexOf(' '));
         var clusterWide = List.of("Namespace", "PersistentVolume", "CustomResourceDefinition")

@@ -2,11 +2,11 @@ package dev.kubeone.simulation;
 
 import java.nio.charset.StandardCharsets;
 
-/** The snapshot of an etcd that is none: of the real one's form where anybody looks, and without content. */
+/** A placeholder etcd snapshot with valid metadata and no data. */
 final class SimulatedSnapshot {
     private SimulatedSnapshot() {}
 
-    /** What the snapshot's script prints. */
+    /** The output of the snapshot script. */
     static String taken(long revision) {
         var content = content(revision).getBytes(StandardCharsets.UTF_8);
         return "bytes=" + content.length + "\nsha256=" + SimulatedCa.sha256(content) + "\nstatus={\"hash\":"

@@ -10,7 +10,7 @@ import java.time.Duration;
 record SimulatedTokens(ClusterStore store) implements JoinTokens {
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** Of the real form, so that the same redaction holds. */
+    /** Uses the real format, so that redaction applies. */
     @Override
     public Secret create(Duration lifetime) {
         var letters = "0".repeat(22) + new BigInteger(110, RANDOM).toString(36);

@@ -42,13 +42,13 @@ record SimulatedWorkloads(ClusterStore store) implements Workloads {
                 .orElse(Readiness.READY);
     }
 
-    /** Models that only start are well, and so are those whose fault no pod would show. */
+    /** Workloads that are starting, or whose fault would not show on a pod, have no symptoms. */
     @Override
     public List<Symptom> symptoms(List<String> nodes) {
         return List.of();
     }
 
-    /** Models have no pods that could be others. */
+    /** Simulated workloads have no such pods. */
     @Override
     public void restart(String namespace, String workload) {}
 

@@ -10,14 +10,13 @@ import java.time.Clock;
 import java.time.Duration;
 
 /**
- * Hosts and clusters that are models. Everything they are is in files under one folder, so they outlive the process
- * that uses them, as hosts do, and any number of processes may use them at once.
+ * Simulated hosts and clusters. Their state is stored in one directory, so it outlives the process and can be shared by
+ * several processes.
  *
- * <p>What every job changes is derived from when it was started and how long it takes: it goes on by its clock whether
- * or not anybody watches.
+ * <p>A job's effect follows from its start time and duration, so it progresses without an observer.
  */
 public final class SimulatedWorld {
-    /** Where nothing comes from elsewhere there is little to look for. */
+    /** Without external changes, polling can be infrequent. */
     private static final Duration LONGEST_LOOK = Duration.ofSeconds(30);
 
     private final StateDirectory folder;
@@ -25,17 +24,17 @@ public final class SimulatedWorld {
     private final JobTimes usual;
 
     /**
-     * @param folder where the models are kept; made if it is not there
-     * @param speed how many times faster than on real hosts everything goes
+     * @param folder the state directory, created if necessary
+     * @param speed how many times faster than real hosts the simulation runs
      */
     public SimulatedWorld(Path folder, double speed) {
         this(folder, new SimulatedClock(Clock.systemUTC(), speed));
     }
 
     /**
-     * A world that goes by somebody else's time, at the speed of real hosts.
+     * Creates a simulation that follows an external clock at the speed of real hosts.
      *
-     * @param usual how long jobs take, as far as it is known
+     * @param usual measured job durations
      */
     public SimulatedWorld(Path folder, StepTime time, JobTimes usual) {
         this(
@@ -55,17 +54,17 @@ public final class SimulatedWorld {
         this.usual = usual;
     }
 
-    /** Sessions with simulated hosts; any address is a host that was always there. */
+    /** Sessions with simulated hosts. Every address is a host. */
     public Hosts hosts() {
         return new SimulatedHosts(this);
     }
 
-    /** Ways to the APIs of the clusters that were made of simulated hosts. */
+    /** Connections to the APIs of simulated clusters. */
     public ClusterApis apis() {
         return new SimulatedApis(this);
     }
 
-    /** Changes models past what steps do to them. */
+    /** Changes the simulated state directly, without running steps. */
     public WorldChanges changes() {
         return new WorldChanges(this);
     }
@@ -86,7 +85,7 @@ public final class SimulatedWorld {
         return host(SimulatedHost.key(address.name(), address.host()));
     }
 
-    /** What goes wrong with clusters rather than with a host. */
+    /** The cluster-wide faults. */
     Faults clusterFaults() {
         return Faults.read(folder.faults("cluster"));
     }
@@ -95,7 +94,7 @@ public final class SimulatedWorld {
         return new ClusterModel(this, name);
     }
 
-    /** How long a job takes on a host of this world. */
+    /** The duration of a job on a simulated host. */
     double durationMs(String job, JobModel model, SimulatedHost host) {
         var known = usual.of(job, host.identity().name());
         return known.isEmpty()

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Stream;
 
-/** Files that models are kept in. A file is replaced as a whole, so a reader never sees half of one. */
+/** Stores the simulation's state. Files are replaced atomically. */
 final class StateDirectory {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
@@ -37,7 +37,7 @@ final class StateDirectory {
         return ledgers;
     }
 
-    /** Who hosts are, by key, as far as somebody has asked. */
+    /** Caches host identities by key. */
     ConcurrentMap<String, Identity> identities() {
         return identities;
     }
@@ -54,12 +54,12 @@ final class StateDirectory {
         return root.resolve("faults").resolve(safe(host) + ".yaml");
     }
 
-    /** Keys of all hosts that somebody ever talked to, in their order. */
+    /** The sorted keys of all known hosts. */
     List<String> hostKeys() {
         return names(root.resolve("hosts"));
     }
 
-    /** Keys of the hosts that are known to have this display name. */
+    /** The keys of the hosts with this display name. */
     List<String> hostsNamed(String name) {
         return identities.entrySet().stream()
                 .filter(host -> host.getValue().name().equals(name))
@@ -67,7 +67,7 @@ final class StateDirectory {
                 .toList();
     }
 
-    /** Names of what lies in a folder, in their order; nothing for a folder that is not there. */
+    /** The sorted names in a directory; empty if it does not exist. */
     static List<String> names(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.map(entry -> entry.getFileName().toString())
@@ -91,7 +91,7 @@ final class StateDirectory {
         }
     }
 
-    /** Removes the files of a folder, if it is there. */
+    /** Removes the files in a directory, if it exists. */
     static void empty(Path folder) {
         for (var name : names(folder)) {
             try {
@@ -102,7 +102,7 @@ final class StateDirectory {
         }
     }
 
-    /** To be called by one at a time for each file. */
+    /** Calls for the same file must not be concurrent. */
     static void write(Path file, Object value) {
         var fresh = file.resolveSibling("." + file.getFileName() + ".new");
         try {
@@ -114,7 +114,7 @@ final class StateDirectory {
         }
     }
 
-    /** A name that is a file's name too. */
+    /** Converts a name to a valid file name. */
     static String safe(String name) {
         var safe = name.replaceAll("[^A-Za-z0-9._-]", "_");
         return safe.startsWith(".") ? "_" + safe : safe;

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 
-/** Changes models past what steps do to them: what was done before, and what goes wrong. */
+/** Changes the simulated state directly, to set up earlier progress and faults. */
 public final class WorldChanges {
     private static final YAMLMapper YAML = new YAMLMapper();
 
@@ -18,12 +18,12 @@ public final class WorldChanges {
         this.world = world;
     }
 
-    /** Makes a node one that an earlier run has moved to this version already: its control plane, if it has one. */
+    /** Marks a node's control plane, if any, as already upgraded to this version. */
     public void moveControlPlane(HostAddress address, String cluster, String version) {
         done(address, cluster, version, List.of("UpgradeKubeadm", "KubeadmUpgradeNode"));
     }
 
-    /** The same for its kubelet. */
+    /** Marks a node's kubelet as already upgraded to this version. */
     public void moveKubelet(HostAddress address, String cluster, String version) {
         done(address, cluster, version, List.of("UpgradeKubelet"));
     }
@@ -48,12 +48,12 @@ public final class WorldChanges {
         }
     }
 
-    /** Lets a disruption budget keep the pods of a node until somebody fixes it. */
+    /** Makes a disruption budget block evictions from a node until the fault is removed. */
     public void holdPods(HostAddress address, String budget) {
         fault(address, Map.of("podsHeld", true, "podsHeldBy", budget));
     }
 
-    /** Ends everything that goes wrong on a host. */
+    /** Removes all faults of a host. */
     public void repair(HostAddress address) {
         fault(address, Map.of());
     }

@@ -1,4 +1,4 @@
-/** Hosts and clusters that are models, kept in files, behind the interfaces of the real ones. */
+/** Simulated hosts and clusters, stored in files, that implement the interfaces of the real ones. */
 @NullMarked
 package dev.kubeone.simulation;
 

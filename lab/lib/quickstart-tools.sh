@@ -9,8 +9,8 @@ show() { printf '%s\n' "$*"; }
 
 stamp() { printf '%d:%02d' $(((SECONDS - began) / 60)) $(((SECONDS - began) % 60)); }
 
-# step TITLE USUAL_TIME COMMAND…: the command's output goes to the log; here its time is counted, and
-# its last words are shown when it fails.
+# step TITLE USUAL_TIME COMMAND…: logs the command's output, shows the elapsed time, and prints
+# the end of the log if it fails.
 step() {
   local title=$1 usual=$2 start=$SECONDS pid code=0 said
   shift 2
@@ -24,7 +24,7 @@ step() {
       printf '\r\033[K[%s] %s (usually %s), %d s …' "$(stamp)" "$title" "$usual" $((SECONDS - start))
     elif ((SECONDS - said >= 30)); then
       said=$SECONDS
-      show "[$(stamp)]   still at it after $((SECONDS - start)) s: $(tail -n 1 "$log" | cut -c 1-100)"
+      show "[$(stamp)]   still running after $((SECONDS - start)) s: $(tail -n 1 "$log" | cut -c 1-100)"
     fi
     sleep 0.5
   done
@@ -53,7 +53,7 @@ install_java() {
 ensure_java() {
   if java_is_there; then return; fi
   if [[ $EUID != 0 ]] || ! command -v apt-get >/dev/null; then
-    show "A JDK 17 or newer is needed and was not found. Install one (Debian and Ubuntu: apt-get install openjdk-17-jdk-headless) and start again." >&2
+    show "JDK 17 or newer was not found. Install one (Debian and Ubuntu: apt-get install openjdk-17-jdk-headless) and retry." >&2
     exit 1
   fi
   step "Installing a JDK" "1 min" install_java
@@ -82,7 +82,7 @@ wait_for() {
 versions() {
   show "Kubernetes            $kubernetes (mirror: $("$here/lab/lib/mirror.sh" check "v$kubernetes" >/dev/null 2>&1 && echo complete || echo not complete))"
   show "Java                  $( (java -version 2>&1 || echo none) | head -n 1)"
-  show "Docker                $(docker version -f '{{.Server.Version}}' 2>/dev/null || echo 'none answers')"
-  show "Temporal server       $( ("${XDG_CACHE_HOME:-$HOME/.cache}/kubeone/bin/temporal" --version 2>/dev/null || temporal --version 2>/dev/null || echo 'not here yet') | head -n 1)"
+  show "Docker                $(docker version -f '{{.Server.Version}}' 2>/dev/null || echo 'not running')"
+  show "Temporal server       $( ("${XDG_CACHE_HOME:-$HOME/.cache}/kubeone/bin/temporal" --version 2>/dev/null || temporal --version 2>/dev/null || echo 'not installed') | head -n 1)"
   show "kubeone-client        $("$client" version 2>/dev/null </dev/null | head -n 1 || echo 'not built yet')"
 }

@@ -26,6 +26,9 @@ abstract class StartRunCommand implements Callable<Integer> {
     @Mixin
     private OutputOption output;
 
+    @Mixin
+    private TimingsOption timings;
+
     @Option(
             names = {"-y", "--auto-approve"},
             description = "Let the plan run without asking.")
@@ -48,7 +51,7 @@ abstract class StartRunCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        var screen = output.screen(root);
+        var screen = timings.applyTo(output.screen(root));
         var dialogue = new RunDialogue(kind, screen, approved, detach, options());
         check();
         var file = manifest.load(root.around());

@@ -25,11 +25,14 @@ final class WatchCommand implements Callable<Integer> {
     @Mixin
     private OutputOption output;
 
+    @Mixin
+    private TimingsOption timings;
+
     @Override
     public Integer call() {
         var name = cluster.name();
         try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
-            return new WatchDialogue(output.screen(root)).run(name, server);
+            return new WatchDialogue(timings.applyTo(output.screen(root))).run(name, server);
         }
     }
 }

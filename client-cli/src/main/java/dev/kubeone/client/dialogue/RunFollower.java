@@ -95,12 +95,18 @@ final class RunFollower {
     private List<String> lines(RunSnapshot look, String link) {
         return look.status()
                 .map(status -> status.state().over()
-                        ? SummaryText.lines(status, stages(status), link, screen.ink())
+                        ? summary(status, link)
                         : NextActions.lines(status, screen.ink()))
                 .orElse(List.of());
     }
 
-    /** Times are told by stage; a run without steps took none. */
+    private List<String> summary(RunStatus status, String link) {
+        return screen.timings()
+                ? SummaryText.withTimings(status, stages(status), link, screen.ink())
+                : SummaryText.lines(status, link, screen.ink());
+    }
+
+    /** Timings are grouped by stage; a run without steps has none. */
     private List<Stage> stages(RunStatus status) {
         return status.steps().isEmpty()
                 ? List.of()

@@ -12,27 +12,31 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * Where a command's words go: with a document asked for, standard output carries the document alone and everything said
- * to a person goes to standard error.
+ * The output streams of a command. With JSON or YAML output, standard output contains only the document, and all
+ * messages go to standard error.
  *
- * @param all whether every host is named, however many there are
+ * @param all whether to list every host, regardless of their number
+ * @param timings whether to print the timing table when a run finishes
  */
-public record Screen(ConsoleContext around, Colors ink, OutputFormat format, boolean all) {
-    /** A screen on which many hosts are told together. */
+public record Screen(ConsoleContext around, Colors ink, OutputFormat format, boolean all, boolean timings) {
     public Screen(ConsoleContext around, Colors ink, OutputFormat format) {
-        this(around, ink, format, false);
+        this(around, ink, format, false, false);
     }
 
-    /** The same; asked for all, it names every host, however many there are. */
+    /** Returns a copy that lists every host if {@code everyHost} is true. */
     public Screen naming(boolean everyHost) {
-        return new Screen(around, ink, format, everyHost);
+        return new Screen(around, ink, format, everyHost, timings);
+    }
+
+    public Screen withTimings(boolean enabled) {
+        return new Screen(around, ink, format, all, enabled);
     }
 
     public boolean document() {
         return format != OutputFormat.text;
     }
 
-    /** The stream for words to a person. */
+    /** Returns the stream for human-readable messages. */
     public PrintStream talk() {
         return document() ? around.err() : around.out();
     }
@@ -45,7 +49,7 @@ public record Screen(ConsoleContext around, Colors ink, OutputFormat format, boo
         lines.forEach(this::say);
     }
 
-    /** Writes the answer: the data for programs, or the lines for people. */
+    /** Prints the result: {@code data} as JSON or YAML, or {@code lines} as text. */
     public void answer(Object data, List<String> lines) {
         if (document()) {
             around.out().println(DataWriter.write(data, format));
@@ -54,7 +58,7 @@ public record Screen(ConsoleContext around, Colors ink, OutputFormat format, boo
         }
     }
 
-    /** Whether lines may change in place. */
+    /** Returns whether lines can be updated in place. */
     public boolean live() {
         return !document()
                 && around.outputIsTerminal()

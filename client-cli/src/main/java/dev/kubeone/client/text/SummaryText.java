@@ -15,14 +15,21 @@ import java.util.stream.Collectors;
 public final class SummaryText {
     private SummaryText() {}
 
-    /** @param link where a browser shows the run, or "" */
-    public static List<String> lines(RunStatus status, List<Stage> stages, String link, Colors ink) {
+    /** Returns the timing table followed by the summary. */
+    public static List<String> withTimings(RunStatus status, List<Stage> stages, String link, Colors ink) {
         var lines = new ArrayList<String>();
         var times = TimeReport.lines(status, stages);
         if (!times.isEmpty()) {
             lines.add("");
             lines.addAll(times);
         }
+        lines.addAll(lines(status, link, ink));
+        return List.copyOf(lines);
+    }
+
+    /** @param link the URL of the run in the Web UI, or "" */
+    public static List<String> lines(RunStatus status, String link, Colors ink) {
+        var lines = new ArrayList<String>();
         lines.add("");
         lines.add(sentence(status, ink));
         status.steps().stream()

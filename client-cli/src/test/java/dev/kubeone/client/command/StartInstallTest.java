@@ -15,11 +15,27 @@ final class StartInstallTest extends CommandCase {
 
         assertThat(run("start-install")).isZero();
 
-        assertThat(out()).contains("Plan for prod: install Kubernetes 1.34.4", "! kubeadm init", "WHERE THE TIME WENT");
+        assertThat(out()).contains("Plan for prod: install Kubernetes 1.34.4", "! kubeadm init");
         assertThat(out()).contains("http://ui/namespaces/default/workflows/cluster%2Fprod/");
         assertThat(out().split("Plan for prod", -1)).hasSize(2);
         assertThat(err()).contains("Only 'yes' is a yes");
         assertThat(cluster.ran).containsExactly("PrepareOs", "PrepareOs", "KubeadmInit");
+    }
+
+    @Test
+    void theTimingTableIsPrintedOnlyWithTheFlag() {
+        cluster.plans(Samples.plan(), Samples.nothingToDo());
+
+        assertThat(run("start-install", "-y", "--timings")).isZero();
+        assertThat(out()).contains("HOST TIME", "all stages", "prod: install 1.34.4 done after");
+        forget();
+
+        assertThat(run("watch", "prod")).isZero();
+        assertThat(out()).contains("prod: install 1.34.4 done after").doesNotContain("HOST TIME");
+        forget();
+
+        assertThat(run("watch", "prod", "--timings")).isZero();
+        assertThat(out()).contains("HOST TIME");
     }
 
     @Test

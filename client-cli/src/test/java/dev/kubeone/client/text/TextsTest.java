@@ -24,7 +24,7 @@ final class TextsTest {
                         .build())
                 .toList();
 
-        assertThat(SummaryText.lines(done.with("", steps), List.of(), "", Colors.PLAIN))
+        assertThat(SummaryText.lines(done.with("", steps), "", Colors.PLAIN))
                 .containsOnlyOnce("warning: addon workload Deployment/web is not ready");
     }
 
@@ -87,7 +87,7 @@ final class TextsTest {
 
     @Test
     void theEndTellsWhereTheTimeWentAndWhatIsNext() {
-        var lines = SummaryText.lines(Samples.done(), Samples.plan().stages(), "http://ui/run", Colors.PLAIN);
+        var lines = SummaryText.withTimings(Samples.done(), Samples.plan().stages(), "http://ui/run", Colors.PLAIN);
 
         Golden.check("end-done.txt", lines);
     }

@@ -1,12 +1,12 @@
-# A Temporal server of your own with PostgreSQL, its Web UI and our worker, on one machine.
-# Before the first start: see docs/production.md. Only this machine can reach the ports.
+# Runs a Temporal server with PostgreSQL, the Web UI and a KubeOne worker on one machine.
+# See docs/production.md before the first start. Ports are published on loopback only.
 services:
   postgresql:
     image: docker.io/library/postgres:17.7
     restart: unless-stopped
     environment:
       POSTGRES_USER: temporal
-      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?write a long random one into .env}
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?set a long random password in .env}
     volumes:
       - database:/var/lib/postgresql/data
     healthcheck:
@@ -87,15 +87,15 @@ services:
       TEMPORAL_ADDRESS: temporal:7233
       TEMPORAL_NAMESPACE: ${TEMPORAL_NAMESPACE:-default}
       KUBEONE_KNOWN_HOSTS: /ssh/known_hosts
-      # Whose requests are carried out: lines of `kubeone-client key`.
+      # Keys that may sign requests, as printed by `kubeone-client key`.
       KUBEONE_ALLOWED_SIGNERS: /ssh/allowed_signers
-      # Metrics and health, see "Monitoring" there.
+      # Address of the metrics and health endpoints.
       KUBEONE_MONITORING: 0.0.0.0:9464
-      # Where snapshots of etcd go: see docs/production.md. Empty: the volume below.
+      # Store for etcd snapshots. Defaults to the worker volume.
       KUBEONE_SNAPSHOTS: ${KUBEONE_SNAPSHOTS:-}
       KUBEONE_SNAPSHOTS_ENDPOINT: ${KUBEONE_SNAPSHOTS_ENDPOINT:-}
       KUBEONE_SNAPSHOTS_ENCRYPTION: ${KUBEONE_SNAPSHOTS_ENCRYPTION:-}
-      # Where payloads go that Temporal does not take: see docs/production.md. Clients need the same.
+      # Store for payloads that exceed Temporal's size limit. Clients need the same settings.
       KUBEONE_PAYLOADS: ${KUBEONE_PAYLOADS:-}
       KUBEONE_PAYLOADS_ENDPOINT: ${KUBEONE_PAYLOADS_ENDPOINT:-}
       KUBEONE_PAYLOADS_KEY: ${KUBEONE_PAYLOADS_KEY:-}
@@ -103,7 +103,7 @@ services:
       - "127.0.0.1:9464:9464"
     volumes:
       - worker:/var/lib/kubeone
-      - ${KUBEONE_SSH_FOLDER:?the folder with the SSH keys, in .env}:/ssh:ro
+      - ${KUBEONE_SSH_FOLDER:?set the SSH key directory in .env}:/ssh:ro
 
 volumes:
   database:

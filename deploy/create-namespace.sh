@@ -1,7 +1,7 @@
 #!/bin/sh
-# Purpose: make the Temporal namespace that client and worker use.
+# Purpose: create the Temporal namespace for the client and worker.
 # Inputs:  TEMPORAL_ADDRESS, NAMESPACE, RETENTION (such as 720h)
-# Effect:  the namespace exists; one that exists is left alone.
+# Effect:  creates the namespace if it does not exist.
 set -eu
 until temporal operator cluster health --address "$TEMPORAL_ADDRESS" >/dev/null 2>&1; do
   sleep 1

@@ -1,4 +1,4 @@
-# What the alerts say of made-up numbers: promtool test rules alerts-test.yml
+# Unit tests for the alert rules. Run with: promtool test rules alerts-test.yml
 rule_files: [alerts.yml]
 evaluation_interval: 1m
 tests:
@@ -16,7 +16,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: prod}
             exp_annotations:
-              summary: "prod: 2 steps have stopped, and wait for retry, skip or cancel."
+              summary: "prod: 2 steps are parked and waiting for retry, skip or cancel."
               next: kubeone-client status prod
       - {eval_time: 60m, alertname: KubeOneRunWaits, exp_alerts: []}
       - eval_time: 90m
@@ -24,7 +24,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, cluster: prod, kind: upgrade, state: needs_attention}
             exp_annotations:
-              summary: "prod: the upgrade has waited for a person for 1h 20m 0s."
+              summary: "prod: the upgrade has been waiting for an operator for 1h 20m 0s."
               next: kubeone-client status prod
       - eval_time: 30m
         alertname: KubeOneRunFailed
@@ -51,7 +51,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, cluster: prod}
             exp_annotations:
-              summary: "prod: 3 things are not as the manifest wants them."
+              summary: "prod: 3 differences from the manifest were found."
               next: kubeone-client drift, then reconcile
       - {eval_time: 110m, alertname: KubeOneDrift, exp_alerts: []}
       - eval_time: 60m
@@ -59,7 +59,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: prod, host: cp-1}
             exp_annotations:
-              summary: "cp-1 of prod: a certificate ends in 23h 0m 0s."
+              summary: "cp-1 of prod: a certificate expires in 23h 0m 0s."
               next: kubeone-client reconcile renews it; so does every upgrade
       - {eval_time: 110m, alertname: KubeOneCertificateEndsSoon, exp_alerts: []}
       - eval_time: 10m
@@ -67,5 +67,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: No worker runs. Open runs stand still, schedules do nothing.
+              summary: No worker is running. Open runs and schedules cannot progress.
               next: Start kubeone-worker. Its log says why it ended.

@@ -1,4 +1,4 @@
-# Alerts about clusters and workers. Every worker tells the same of open runs; of what it saw itself, only the latest counts.
+# Cluster and worker alerts. All workers report the same values for open runs. For observations, the latest one is used.
 groups:
   - name: kubeone
     rules:
@@ -17,7 +17,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: No worker runs. Open runs stand still, schedules do nothing.
+          summary: No worker is running. Open runs and schedules cannot progress.
           next: Start kubeone-worker. Its log says why it ended.
 
       - alert: KubeOneStepStopped
@@ -25,18 +25,18 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.cluster }}: {{ $value }} steps have stopped, and wait for retry, skip or cancel."
+          summary: "{{ $labels.cluster }}: {{ $value }} steps are parked and waiting for retry, skip or cancel."
           next: "kubeone-client status {{ $labels.cluster }}"
 
       - alert: KubeOneRunWaits
         expr: time() - min by (cluster, kind, state) (kubeone_run_waiting_since_timestamp_seconds) > 3600
         labels: {severity: info}
         annotations:
-          summary: "{{ $labels.cluster }}: the {{ $labels.kind }} has waited for a person for {{ $value | humanizeDuration }}."
+          summary: "{{ $labels.cluster }}: the {{ $labels.kind }} has been waiting for an operator for {{ $value | humanizeDuration }}."
           next: "kubeone-client status {{ $labels.cluster }}"
 
       - alert: KubeOneRunFailed
-        # A counter that is new has no increase yet.
+        # increase() misses the first value of a new counter.
         expr: >
           sum by (cluster, kind) (
             increase(kubeone_runs_total{outcome="failed"}[1h]) > 0
@@ -52,12 +52,12 @@ groups:
         for: 1h
         labels: {severity: info}
         annotations:
-          summary: "{{ $labels.cluster }}: {{ $value }} things are not as the manifest wants them."
+          summary: "{{ $labels.cluster }}: {{ $value }} differences from the manifest were found."
           next: "kubeone-client drift, then reconcile"
 
       - alert: KubeOneCertificateEndsSoon
         expr: max by (cluster, host) (kubeone_certificate_end_timestamp_seconds) - time() < 21 * 86400
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.host }} of {{ $labels.cluster }}: a certificate ends in {{ $value | humanizeDuration }}."
+          summary: "{{ $labels.host }} of {{ $labels.cluster }}: a certificate expires in {{ $value | humanizeDuration }}."
           next: "kubeone-client reconcile renews it; so does every upgrade"

@@ -1,4 +1,4 @@
-# A Prometheus beside docker-compose.yml: scrapes the worker and knows the alerts. Take what you need into your own.
+# Example Prometheus configuration for docker-compose.yml. Scrapes the worker and loads the alert rules.
 global:
   scrape_interval: 15s
 rule_files: [alerts.yml]

@@ -1,4 +1,4 @@
-# Every addon that the product brings and that only its name asks for. Take those that you need.
+# All optional built-in addons. Keep only those that you need.
 apiVersion: kubeone.k8c.io/v1beta2
 kind: KubeOneCluster
 name: production
@@ -23,9 +23,9 @@ controlPlane:
 
 addons:
   addons:
-    # As many machines as pods need, of dynamicWorkers whose annotations say between which numbers.
+    # Scales dynamicWorkers between the limits in their annotations.
     - name: cluster-autoscaler
-    # Snapshots of etcd and the cluster's authorities, encrypted with a password of yours.
+    # Backs up etcd and the cluster CAs, encrypted with your password.
     - name: backups-restic
       params:
         s3Bucket: s3:https://s3.eu-central-1.amazonaws.com/backups-of-production
@@ -35,7 +35,7 @@ addons:
       params:
         SCHEDULE: 0 1 * * 0
     - name: unattended-upgrades
-    # Comes with a provider's storage driver; named here for its parameters.
+    # Included with the provider's storage driver; listed here to set its parameters.
     - name: default-storage-class
       params:
         DEFAULT_CLASS: "true"

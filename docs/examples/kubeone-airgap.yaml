@@ -1,4 +1,4 @@
-# Hosts without a way to the internet: packages, binaries and images come from mirrors.
+# An air-gapped cluster. Packages, binaries and images are downloaded from mirrors.
 apiVersion: kubeone.k8c.io/v1beta2
 kind: KubeOneCluster
 name: airgap
@@ -13,7 +13,7 @@ clusterNetwork:
   cni:
     flannel: {}
 
-# Mirrors of the public places, in the same layout.
+# Mirrors must have the same layout as the public repositories.
 packageSources:
   kubernetes:
     method: packages
@@ -25,11 +25,11 @@ packageSources:
   cniPlugins:
     baseURL: https://mirror.example.com/cni-plugins
 
-# All images come from here: registry.example.com:5000/kube-apiserver:v1.36.3 and so on.
+# The registry for all images, for example registry.example.com:5000/kube-apiserver:v1.36.3.
 registryConfiguration:
   overwriteRegistry: registry.example.com:5000
 
-# Images that manifests name with another registry are asked for at the mirror too.
+# Images that reference other registries are also pulled through the mirror.
 containerRuntime:
   containerd:
     registries:

@@ -9,7 +9,7 @@ versions:
 cloudProvider:
   none: {}
 
-# The load balancer passes TCP connections on port 6443 to all control planes.
+# The load balancer forwards TCP connections on port 6443 to all control planes.
 apiEndpoint:
   host: k8s.example.com
   port: 6443
@@ -21,7 +21,7 @@ clusterNetwork:
   cni:
     flannel: {}
 
-# Written once, merged into every host below.
+# The SSH settings are defined once and merged into the other hosts with a YAML anchor.
 controlPlane:
   hosts:
     - &access

@@ -18,4 +18,4 @@ controlPlane:
     - publicAddress: 203.0.113.11
       sshUsername: ubuntu
       sshPrivateKeyFile: ~/.ssh/id_ed25519
-      taints: []     # without the control plane's taint, pods may run here
+      taints: []     # removes the control plane taint so that workloads can run here

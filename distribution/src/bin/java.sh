@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# Purpose: what both launchers share: find Java, build the class path.
+# Purpose: functions shared by both launchers to find Java and build the class path.
 # Inputs:  home (set by the launcher), JAVA_HOME, PATH
-# Effect:  defines functions; no output and no process of its own unless something is wrong.
+# Effect:  defines functions; prints nothing and starts no process unless there is a problem.
 
 : "${home:?}"
 
@@ -10,15 +10,15 @@ fail() {
   exit 1
 }
 
-# Sets java and java_version. The version comes from the file that every JDK and JRE
-# carries, because asking the program costs as long as a whole command.
+# Sets java and java_version. Reads the version from the release file of the JDK or JRE, because running java -version takes as
+# long as a whole command.
 find_java() {
   if [ -n "${JAVA_HOME:-}" ]; then
     java=$JAVA_HOME/bin/java
-    [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no program bin/java in it." \
-      "Set JAVA_HOME to a Java 17 or newer, or unset it to use the java on PATH."
+    [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, but it does not contain an executable bin/java." \
+      "Set JAVA_HOME to an installation of Java 17 or newer, or unset it to use the java on PATH."
   else
-    java=$(command -v java) || fail "Java 17 or newer is needed, and there is no java on PATH." \
+    java=$(command -v java) || fail "Java 17 or newer is required, but java was not found on PATH." \
       "Install it (Debian and Ubuntu: apt-get install openjdk-17-jre-headless) or set JAVA_HOME."
   fi
   java_program=$(readlink -f "$java" 2>/dev/null) || java_program=$java
@@ -37,12 +37,12 @@ find_java() {
   fi
   major=${java_version%%[!0-9]*}
   case $major in
-    '') fail "Cannot tell the version of $java; Java 17 or newer is needed." ;;
+    '') fail "Could not determine the version of $java; Java 17 or newer is required." ;;
     ?) old=1 ;;
     *) if [ "$major" -lt 17 ]; then old=1; else old=; fi ;;
   esac
-  [ -z "$old" ] || fail "$java is Java $java_version; Java 17 or newer is needed." \
-    "Set JAVA_HOME to a newer one (Debian and Ubuntu: apt-get install openjdk-17-jre-headless)."
+  [ -z "$old" ] || fail "$java is Java $java_version; Java 17 or newer is required." \
+    "Set JAVA_HOME to a newer version (Debian and Ubuntu: apt-get install openjdk-17-jre-headless)."
 }
 
 # class_path NAME…: sets class_path from the lists lib/NAME.classpath.

@@ -4,7 +4,7 @@ import dev.kubeone.client.command.Program;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.local.ServerDiscovery;
 
-/** The program {@code kubeone-client}. */
+/** Entry point of {@code kubeone-client}. */
 public final class Main {
     private Main() {}
 

@@ -1,4 +1,4 @@
-/** The command line client: its entry point. */
+/** Entry point of the command-line client. */
 @NullMarked
 package dev.kubeone.client;
 

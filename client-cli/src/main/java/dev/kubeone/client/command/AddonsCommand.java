@@ -9,11 +9,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** What runs in a cluster beside Kubernetes. */
 @Command(
         name = "addons",
-        description = "Tells which addons and components a cluster gets.",
-        footer = {"", "Example:", "  kubeone-client addons list -m kubeone.yaml"})
+        description = "Inspect the addons and built-in components of a cluster.", footer = {"", "Example:", "  kubeone-client addons list -m kubeone.yaml"})
 final class AddonsCommand implements Runnable {
     @ParentCommand
     private RootCommand root;
@@ -23,16 +21,12 @@ final class AddonsCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "list is needed");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: expected list");
     }
 
     @Command(
             name = "list",
-            description = {
-                "Lists your addons and the product's components.",
-                "Where each comes from, its version, whether it is installed, and which field says so.",
-                "Asks no host; plan tells how the cluster differs."
-            })
+            description = {"List addons and built-in components.", "Shows the source, version and desired state of each, and the field that determines the " + "state. Does not contact any host; use plan to compare with the cluster."}, footer = {"", "Example:", "  kubeone-client addons list -m kubeone.yaml"})
     int list(@Mixin ManifestOption manifest, @Mixin OutputOption output) {
         var file = manifest.read(root.around());
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));

@@ -6,23 +6,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Does what a cluster needs to be as its manifest says. */
 @Command(
         name = "apply",
-        description = {
-            "Applies a manifest: makes the cluster as it says.",
-            "Installs it, finishes what was begun, adds hosts that were added, upgrades it, or reconciles what has drifted. "
-                    + "Hosts that were taken out of the manifest are named, and left alone without --remove-hosts. Shows the plan "
-                    + "first, asks for 'yes', runs it and watches."
-        },
-        footer = {"", "Example:", "  kubeone-client apply -m kubeone.yaml"})
+        description = {"Install, upgrade or repair a cluster to match its manifest.", "Also completes interrupted work, joins new hosts and deploys addons. Hosts removed from the " + "manifest are reported and left unchanged unless --remove-hosts is set. Prints the plan, " + "prompts for approval, and watches the run. Ctrl-C detaches without stopping the run."}, footer = {"", "Example:", "  kubeone-client apply -m kubeone.yaml"})
 final class ApplyCommand extends StartRunCommand {
     @Mixin
     private FixOption fix;
 
     @Option(
             names = "--remove-hosts",
-            description = "Take hosts that are not in the manifest any more out of the cluster, and reset them.")
+            description = "Remove hosts that are no longer in the manifest from the cluster, and reset them.")
     private boolean removeHosts;
 
     ApplyCommand() {

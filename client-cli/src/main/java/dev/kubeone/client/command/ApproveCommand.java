@@ -8,11 +8,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Lets a plan run that waits for approval. */
 @Command(
         name = "approve",
-        description = "Lets the plan run that waits for approval: shows it and asks, or takes its hash.",
-        footer = {"", "Example:", "  kubeone-client approve prod --plan 1a2b3c4d5e6f"})
+        description = {"Approve a pending plan.", "Prints the plan and prompts for approval, unless --plan or -y is set. If a control plane " + "host or batch is waiting for separate approval, approves that part."}, footer = {"", "Example:", "  kubeone-client approve prod --plan 1a2b3c4d5e6f"})
 final class ApproveCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -27,12 +25,12 @@ final class ApproveCommand implements Callable<Integer> {
             names = "--plan",
             defaultValue = "",
             paramLabel = "HASH",
-            description = "Beginning of the hash of the plan you have seen; another plan is not approved.")
+            description = "Approve only the plan whose hash starts with this prefix (at least 8 characters).")
     private String hash;
 
     @Option(
             names = {"-y", "--auto-approve"},
-            description = "Do not ask.")
+            description = "Approve without prompting.")
     private boolean sure;
 
     @Override

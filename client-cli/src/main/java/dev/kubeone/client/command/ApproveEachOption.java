@@ -8,16 +8,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code --approve-each}: before what an upgrade waits for a person. */
+/** The {@code --approve-each} flag, which selects the parts of an upgrade that require separate approval. */
 final class ApproveEachOption {
     @Option(
             names = "--approve-each",
             split = ",",
             paramLabel = "WHAT",
-            description = {
-                "control-plane, batch, or both with a comma: wait before each until somebody says",
-                "'kubeone-client approve'. Default: none; the plan's approval is enough."
-            })
+            description = "Wait for 'kubeone-client approve' before each control-plane host, each batch, or both. " + "Values: control-plane, batch, none (default); separate with commas.")
     private List<String> approveEach = List.of();
 
     @Spec(Spec.Target.MIXEE)
@@ -34,7 +31,7 @@ final class ApproveEachOption {
             case "none" -> Stream.empty();
             default ->
                 throw new ParameterException(
-                        spec.commandLine(), "--approve-each is control-plane, batch or none, not '" + word + "'");
+                        spec.commandLine(), "--approve-each must be control-plane, batch or none, not '" + word + "'");
         };
     }
 }

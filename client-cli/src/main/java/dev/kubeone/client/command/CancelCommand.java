@@ -8,21 +8,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Ends a run at the next safe point. */
 @Command(
         name = "cancel",
-        description = {
-            "Ends the run at the next safe point: what has begun ends first.",
-            "A later start-install finishes the work.",
-            "With --now the run is terminated where it stands, also if no worker can carry it on;",
-            "steps that run on hosts go on there, and are named. The next run starts from what it observes."
-        },
-        footer = {
-            "",
-            "Examples:",
-            "  kubeone-client cancel prod",
-            "  kubeone-client cancel prod --now --reason 'the worker of its version is gone'"
-        })
+        description = {"Cancel a run after its running steps finish.", "A drain in progress is interrupted, and drained nodes are uncordoned unless a step failed on " + "them. A later run completes the remaining work.", "With --now, the run is terminated immediately, even if no worker of its version remains or " + "its history cannot be replayed. Steps running on hosts are listed and continue there, and " + "drained nodes remain cordoned. The next run starts from the observed state."}, footer = {"", "Examples:", "  kubeone-client cancel prod", "  kubeone-client cancel prod --now --reason 'no compatible worker is available'"})
 final class CancelCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -30,7 +18,7 @@ final class CancelCommand implements Callable<Integer> {
     @Mixin
     private DecisionOptions decision;
 
-    @Option(names = "--now", description = "Terminate the run; needs --reason.")
+    @Option(names = "--now", description = "Terminate the run immediately. Requires --reason.")
     private boolean now;
 
     @Spec

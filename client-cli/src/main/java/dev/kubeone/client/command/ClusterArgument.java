@@ -2,9 +2,9 @@ package dev.kubeone.client.command;
 
 import picocli.CommandLine.Parameters;
 
-/** {@code CLUSTER}: which cluster. */
+/** The positional {@code CLUSTER} argument. */
 final class ClusterArgument {
-    @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster's name, as in its manifest.")
+    @Parameters(index = "0", paramLabel = "CLUSTER", description = "Cluster name, as set in the manifest.")
     private String cluster;
 
     String name() {

@@ -3,7 +3,7 @@ package dev.kubeone.client.command;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 
-/** Keeps what can be no cluster's name away from the server. */
+/** Validates a cluster name before it is sent to the server. */
 final class ClusterName {
     private ClusterName() {}
 
@@ -15,7 +15,7 @@ final class ClusterName {
                 FailureKind.USAGE,
                 "find the cluster",
                 "",
-                "\"" + name + "\" is not a cluster's name",
-                "see which there are: kubeone-client list");
+                "\"" + name + "\" is not a valid cluster name",
+                "list the clusters: kubeone-client list");
     }
 }

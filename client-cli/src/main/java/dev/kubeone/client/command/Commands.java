@@ -4,63 +4,96 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** All commands by their names, in the order of the help. Only those that a command line can mean are made. */
+/** Registry of top-level commands, in help order. Commands are created lazily to keep startup fast. */
 final class Commands {
     private static final Map<String, Supplier<Object>> ALL = new LinkedHashMap<>();
 
+/** Help headings, keyed by the position of their first command in {@link #ALL}. */
+private static final NavigableMap<Integer, String> HEADINGS = new TreeMap<>();
+
     static {
-        ALL.put("apply", ApplyCommand::new);
-        ALL.put("start-install", StartInstallCommand::new);
-        ALL.put("start-upgrade", StartUpgradeCommand::new);
-        ALL.put("start-reset", StartResetCommand::new);
-        ALL.put("reconcile", ReconcileCommand::new);
-        ALL.put("drift", DriftCommand::new);
-        ALL.put("schedule", ScheduleCommand::new);
-        ALL.put("plan", PlanCommand::new);
-        ALL.put("rehearse", RehearseCommand::new);
-        ALL.put("status", StatusCommand::new);
-        ALL.put("watch", WatchCommand::new);
-        ALL.put("kubeconfig", KubeconfigCommand::new);
-        ALL.put("machines", MachinesCommand::new);
-        ALL.put("machinedeployments", MachineDeploymentsCommand::new);
-        ALL.put("key", KeyCommand::new);
-        ALL.put("sign", SignCommand::new);
-        ALL.put("approve", ApproveCommand::new);
-        ALL.put("pause", PauseCommand::new);
-        ALL.put("resume", ResumeCommand::new);
-        ALL.put("retry", RetryCommand::new);
-        ALL.put("skip", SkipCommand::new);
-        ALL.put("force", ForceCommand::new);
-        ALL.put("set", SetCommand::new);
-        ALL.put("cancel", CancelCommand::new);
-        ALL.put("list", ListCommand::new);
-        ALL.put("history", HistoryCommand::new);
-        ALL.put("init", InitCommand::new);
-        ALL.put("validate", ValidateCommand::new);
-        ALL.put("addons", AddonsCommand::new);
-        ALL.put("config", ConfigCommand::new);
-        ALL.put("mirror-images", MirrorImagesCommand::new);
-        ALL.put("version", VersionCommand::new);
-        ALL.put("completion", CompletionCommand::new);
-        ALL.put("local", LocalCommand::new);
+        heading("Getting started");
+ALL.put("init", InitCommand::new);
+ALL.put("validate", ValidateCommand::new);
+ALL.put("apply", ApplyCommand::new);
+ALL.put("kubeconfig", KubeconfigCommand::new);
+
+heading("Cluster lifecycle");
+ALL.put("plan", PlanCommand::new);
+ALL.put("rehearse", RehearseCommand::new);
+ALL.put("start-install", StartInstallCommand::new);
+ALL.put("start-upgrade", StartUpgradeCommand::new);
+ALL.put("start-reset", StartResetCommand::new);
+
+heading("Cluster maintenance");
+ALL.put("drift", DriftCommand::new);
+ALL.put("reconcile", ReconcileCommand::new);
+ALL.put("schedule", ScheduleCommand::new);
+ALL.put("machines", MachinesCommand::new);
+ALL.put("machinedeployments", MachineDeploymentsCommand::new);
+
+heading("Inspecting runs");
+ALL.put("list", ListCommand::new);
+ALL.put("status", StatusCommand::new);
+ALL.put("watch", WatchCommand::new);
+ALL.put("history", HistoryCommand::new);
+
+heading("Controlling runs");
+ALL.put("approve", ApproveCommand::new);
+ALL.put("pause", PauseCommand::new);
+ALL.put("resume", ResumeCommand::new);
+ALL.put("retry", RetryCommand::new);
+ALL.put("skip", SkipCommand::new);
+ALL.put("force", ForceCommand::new);
+ALL.put("set", SetCommand::new);
+ALL.put("cancel", CancelCommand::new);
+
+heading("Manifests and images");
+ALL.put("config", ConfigCommand::new);
+ALL.put("addons", AddonsCommand::new);
+ALL.put("mirror-images", MirrorImagesCommand::new);
+
+heading("Access control");
+ALL.put("key", KeyCommand::new);
+ALL.put("sign", SignCommand::new);
+
+heading("Other commands");
+ALL.put("local", LocalCommand::new);
+ALL.put("completion", CompletionCommand::new);
+ALL.put("version", VersionCommand::new);
     }
 
     private Commands() {}
+
+/** Starts a help group, which contains every command registered before the next heading. */
+private static void heading(String title) { HEADINGS.put(ALL.size(), title); }
+
+/** Returns the command names under each help heading, without creating any command. */
+static Map<String, List<String>> groups() {
+var names = List.copyOf(ALL.keySet());
+var groups = new LinkedHashMap<String, List<String>>();
+HEADINGS.forEach((first, title) -> groups.put(title, names.subList(first, Objects.requireNonNullElse(HEADINGS.higherKey(first), names.size()))));
+return groups;
+}
 
     static List<Object> all() {
         return ALL.values().stream().map(Supplier::get).toList();
     }
 
-    /** Those whose names are among the words; all where there is none, or the one that tells of all others. */
+    /**
+     * Creates the commands named in the arguments, or all commands if there are none or {@code completion} is named.
+     */
     static List<Object> in(String... words) {
         var named = Arrays.stream(words).filter(ALL::containsKey).distinct().toList();
         return named.isEmpty() || named.contains("completion")
                 ? all()
                 : named.stream()
-                        .map(name -> Objects.requireNonNull(ALL.get(name), "only names of commands are left")
+                        .map(name -> Objects.requireNonNull(ALL.get(name), "names were filtered to registered commands")
                                 .get())
                         .toList();
     }

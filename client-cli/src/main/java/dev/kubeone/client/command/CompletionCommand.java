@@ -8,16 +8,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Writes a script that completes this program's words. */
 @Command(
         name = "completion",
-        description = "Writes a script that completes commands and options.",
-        footer = {
-            "",
-            "Examples:",
-            "  source <(kubeone-client completion bash)",
-            "  kubeone-client completion fish > ~/.config/fish/completions/kubeone-client.fish"
-        })
+        description = "Generate a shell completion script.", footer = {"", "Examples:", "  source <(kubeone-client completion bash)", "  kubeone-client completion fish > ~/.config/fish/completions/kubeone-client.fish"})
 final class CompletionCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -25,10 +18,9 @@ final class CompletionCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "SHELL", description = "One of: ${COMPLETION-CANDIDATES}.")
+    @Parameters(index = "0", paramLabel = "SHELL", description = "Shell: ${COMPLETION-CANDIDATES}.")
     private Shell shell;
 
-    /** Shells that are known. */
     enum Shell {
         bash,
         zsh,
@@ -45,7 +37,7 @@ final class CompletionCommand implements Callable<Integer> {
         var program = spec.root().commandLine();
         return switch (shell) {
             case bash -> AutoComplete.bash(RootCommand.NAME, program);
-            // The generated script loads zsh's own layer for bash completions.
+            // The generated script loads zsh's compatibility layer for bash completions.
             case zsh -> "#compdef " + RootCommand.NAME + "\n" + AutoComplete.bash(RootCommand.NAME, program);
             case fish -> FishCompletion.script(program);
         };

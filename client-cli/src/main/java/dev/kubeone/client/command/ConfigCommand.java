@@ -6,10 +6,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Everything about manifests that asks no host. */
 @Command(
         name = "config",
-        description = {"Works with manifests.", "Asks no host."},
+        description = {"Generate, inspect, compare and migrate manifests.", "These commands do not contact any host."}, footer = {"", "Example:", "  kubeone-client config print > kubeone.yaml"},
         subcommands = {
             ConfigPrintCommand.class,
             ConfigSchemaCommand.class,
@@ -31,7 +30,7 @@ final class ConfigCommand implements Runnable {
         spec.commandLine().usage(root.around().err());
         throw new ParameterException(
                 spec.commandLine(),
-                "one of " + String.join(", ", spec.subcommands().keySet()) + " is needed");
+                "missing subcommand: expected one of " + String.join(", ", spec.subcommands().keySet()));
     }
 
     RootCommand root() {

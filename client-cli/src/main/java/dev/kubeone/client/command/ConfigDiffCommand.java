@@ -11,19 +11,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Tells what the difference of two manifests means for a cluster. */
 @Command(
         name = "diff",
-        description = {
-            "Compares two manifests and tells what each difference means for the cluster.",
-            "They are compared as they are understood. Ends with 0 if there is no difference, with 25 if there are some, "
-                    + "with 21 if one of them cannot be done to a cluster that runs."
-        },
-        footer = {
-            "",
-            "Example:",
-            "  git show HEAD:kubeone.yaml >old.yaml; kubeone-client config diff old.yaml kubeone.yaml"
-        })
+        description = {"Compare two manifests and show the impact of each change.", "Manifests are compared after migration and defaulting, and hosts are matched by " + "publicAddress. Changes are grouped by impact, most severe first. Exits with 0 if there are " + "no differences, 25 if there are, and 21 if a change cannot be applied to a running cluster."}, footer = {"", "Example:", "  git show HEAD:kubeone.yaml >old.yaml; kubeone-client config diff old.yaml kubeone.yaml"})
 final class ConfigDiffCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;
@@ -31,25 +21,24 @@ final class ConfigDiffCommand implements Callable<Integer> {
     @Mixin
     private OutputOption output;
 
-    @Parameters(index = "0", paramLabel = "OLD", description = "The manifest that the cluster was made of.")
+    @Parameters(index = "0", paramLabel = "OLD", description = "Current manifest.")
     private String before;
 
-    @Parameters(index = "1", paramLabel = "NEW", description = "The manifest that is wanted.")
+    @Parameters(index = "1", paramLabel = "NEW", description = "Proposed manifest.")
     private String after;
 
     @Option(
             names = {"-t", "--tfjson", "--terraform"},
             defaultValue = "",
             paramLabel = "SOURCE",
-            description =
-                    "What Terraform or OpenTofu made, laid over both: a file, or the folder where it was applied.")
+            description = "Terraform or OpenTofu output to merge into both manifests: a file or a working directory.")
     private String terraform;
 
     @Option(
             names = {"-c", "--credentials"},
             defaultValue = "",
             paramLabel = "FILE",
-            description = "The provider's credentials, whose configurations belong to both.")
+            description = "Provider credentials file to use for both manifests.")
     private String credentials;
 
     @Override

@@ -6,15 +6,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
-/** Shows a manifest as it is understood. */
 @Command(
         name = "dump",
-        description = {
-            "Prints a manifest as it is understood.",
-            "Migrated, defaults filled, paths absolute, secrets masked; the same text for the same input. Asks no host. "
-                    + "Text is YAML."
-        },
-        footer = {"", "Example:", "  kubeone-client config dump -m kubeone.yaml"})
+        description = {"Print the effective manifest.", "The output is migrated and has defaults applied, absolute paths and masked secrets. It is " + "deterministic, and the text format is YAML. Does not contact any host."}, footer = {"", "Example:", "  kubeone-client config dump -m kubeone.yaml"})
 final class ConfigDumpCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;

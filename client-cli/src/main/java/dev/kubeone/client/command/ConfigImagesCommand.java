@@ -13,11 +13,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Which images a cluster pulls. */
 @Command(
         name = "images",
-        description = "Tells which images a cluster pulls.",
-        footer = {"", "Example:", "  kubeone-client config images list -m kubeone.yaml --filter base"})
+        description = "Inspect the container images that a cluster uses.", footer = {"", "Example:", "  kubeone-client config images list -m kubeone.yaml --filter base"})
 final class ConfigImagesCommand implements Runnable {
     @ParentCommand
     private ConfigCommand config;
@@ -27,31 +25,25 @@ final class ConfigImagesCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "list is needed");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: expected list");
     }
 
     @Command(
             name = "list",
-            description = {
-                "Lists every image that a cluster of this manifest pulls, or one of a version may pull.",
-                "One a line, from the registry that the manifest names. Asks no host and no registry."
-            })
+            description = {"List the images required by a manifest or Kubernetes version.", "Prints one image per line, using registryConfiguration.overwriteRegistry if set. Addon " + "images are listed as written. If the etcd, CoreDNS and pause tags of a patch version are " + "unknown, uses the nearest known version and prints a warning. Does not contact any host or " + "registry."}, footer = {"", "Example:", "  kubeone-client config images list -m kubeone.yaml --filter base"})
     int list(
             @Mixin ManifestOption manifest,
             @Option(
                             names = "--kubernetes-version",
                             defaultValue = "",
                             paramLabel = "VERSION",
-                            description = "The images of this version instead of a manifest's.")
+                            description = "List images for this Kubernetes version instead of a manifest.")
                     String version,
             @Option(
                             names = "--filter",
                             defaultValue = "none",
                             paramLabel = "PART",
-                            description = {
-                                "${COMPLETION-CANDIDATES}: all, those of Kubernetes itself, or those of what is switched",
-                                "on and of your addons; default ${DEFAULT-VALUE}."
-                            })
+                            description = "Image filter: none (all images), base (Kubernetes and the sandbox image), or optional " + "(enabled components and addons). Default: ${DEFAULT-VALUE}.")
                     ImagesDialogue.Filter filter,
             @Mixin OutputOption output) {
         var dialogue = new ImagesDialogue(output.screen(config.root()));
@@ -64,7 +56,7 @@ final class ConfigImagesCommand implements Runnable {
         if (list.getParseResult().hasMatchedOption("-m")
                 || list.getParseResult().hasMatchedOption("-t")) {
             throw new ParameterException(
-                    list, "--kubernetes-version takes the place of a manifest: give one of the two");
+                    list, "--kubernetes-version cannot be combined with --manifest or --tfjson");
         }
         try {
             return dialogue.run(ClusterImages.ofVersion(version), version, filter, List.of());

@@ -10,15 +10,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Brings an old manifest to a newer version of the format. */
 @Command(
         name = "migrate",
-        description = {
-            "Brings an old manifest to a newer version of the format, step by step.",
-            "Comments, order and layout stay. The result goes to standard output; what was changed, what could not be "
-                    + "carried over and what is left to do goes to standard error. Ends with 15 where only you can decide."
-        },
-        footer = {"", "Example:", "  kubeone-client config migrate -m kubeone.yaml --in-place"})
+        description = {"Migrate a manifest to a newer API version.", "Preserves comments, order and layout. Prints the result to standard output, and reports " + "changes, dropped settings and remaining manual work on standard error. Exits with 0 if a " + "manifest was produced, even if manual work remains, and with 15 otherwise."}, footer = {"", "Example:", "  kubeone-client config migrate -m kubeone.yaml --in-place"})
 final class ConfigMigrateCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;
@@ -30,20 +24,17 @@ final class ConfigMigrateCommand implements Callable<Integer> {
             names = {"-m", "--manifest"},
             defaultValue = "kubeone.yaml",
             paramLabel = "FILE",
-            description = "The manifest; default ${DEFAULT-VALUE}.")
+            description = "Path to the manifest. Default: ${DEFAULT-VALUE}.")
     private String manifest;
 
     @Option(
             names = "--to",
             defaultValue = "kubeone.k8c.io/v1beta2",
             paramLabel = "VERSION",
-            description = {
-                "kubeone.io/v1alpha1, kubeone.io/v1beta1, kubeone.k8c.io/v1beta2 or kubeone.k8c.io/v1beta3;",
-                "default ${DEFAULT-VALUE}, the version that is read."
-            })
+            description = "Target API version: kubeone.io/v1alpha1, kubeone.io/v1beta1, kubeone.k8c.io/v1beta2 or " + "kubeone.k8c.io/v1beta3. Default: ${DEFAULT-VALUE}.")
     private String to;
 
-    @Option(names = "--in-place", description = "Write the result into the manifest's file.")
+    @Option(names = "--in-place", description = "Overwrite the manifest file with the result.")
     private boolean inPlace;
 
     @Override

@@ -6,16 +6,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Prints a manifest to start from. */
 @Command(
         name = "print",
-        description = "Prints a manifest to start from, with comments.",
-        footer = {"", "Example:", "  kubeone-client config print > kubeone.yaml"})
+        description = "Print a commented example manifest.", footer = {"", "Example:", "  kubeone-client config print > kubeone.yaml"})
 final class ConfigPrintCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;
 
-    @Option(names = "--full", description = "Every field there is, those that are not needed as comments.")
+    @Option(names = "--full", description = "Include all fields, with optional ones commented out.")
     private boolean full;
 
     @Override

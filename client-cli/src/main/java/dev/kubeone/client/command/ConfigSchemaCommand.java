@@ -5,15 +5,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
-/** Prints the manifest's JSON Schema. */
 @Command(
         name = "schema",
-        description = {
-            "Prints a JSON Schema of the manifest, with which editors complete, explain and check.",
-            "Editors with the YAML language server take it from a first line in the manifest:",
-            "  # yaml-language-server: $schema=kubeone.schema.json"
-        },
-        footer = {"", "Example:", "  kubeone-client config schema > kubeone.schema.json"})
+        description = {"Print the JSON Schema of the manifest.", "To enable completion and validation in editors that use the YAML language server, start the " + "manifest with this line:", "  # yaml-language-server: $schema=kubeone.schema.json"}, footer = {"", "Example:", "  kubeone-client config schema > kubeone.schema.json"})
 final class ConfigSchemaCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;

@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** What all decisions about a run have in common. */
+/** Options shared by the commands that control a run. */
 final class DecisionOptions {
     @Mixin
     private ClusterArgument cluster;
@@ -20,13 +20,13 @@ final class DecisionOptions {
             names = "--reason",
             defaultValue = "",
             paramLabel = "TEXT",
-            description = "Why; recorded in the run's history.")
+            description = "Reason to record in the run history.")
     private String reason;
 
     int terminate(RootCommand root, CommandSpec spec) {
         if (reason.isBlank()) {
             throw new ParameterException(
-                    spec.commandLine(), "--now needs --reason: it is all that the record will say");
+                    spec.commandLine(), "--now requires --reason, which is the only record of why the run was terminated");
         }
         var name = cluster.name();
         try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {

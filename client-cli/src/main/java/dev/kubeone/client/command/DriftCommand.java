@@ -12,15 +12,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Tells how a cluster differs from its manifest. */
 @Command(
         name = "drift",
-        description = {
-            "Tells how a running cluster differs from its manifest.",
-            "For each difference: what is, what should be, since when, and what a fix would do. Tries a pod on each "
-                    + "node, changes nothing else and holds nothing. Exit code 25 if there is drift, 21 if something must be put right first."
-        },
-        footer = {"", "Example:", "  kubeone-client drift prod -o json"})
+        description = {"Show how a running cluster differs from its manifest.", "Reports the actual and desired state of each difference, when it appeared, and how it would " + "be repaired. Runs a probe pod on each node, but makes no other changes and does not lock the " + "cluster. Exits with 25 if there is drift, or 21 if a blocker must be resolved first."}, footer = {"", "Example:", "  kubeone-client drift prod -o json"})
 final class DriftCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -30,7 +24,7 @@ final class DriftCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "",
             paramLabel = "CLUSTER",
-            description = "The cluster's name: the manifest is that of its latest run. Without it, that of -m.")
+            description = "Cluster to compare with the manifest of its latest run. If omitted, -m is used.")
     private String cluster;
 
     @Mixin

@@ -8,7 +8,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/** {@code --fix}: which kinds of drift are brought back. */
+/** The {@code --fix} flag, which selects the kinds of drift to repair. */
 final class FixOption {
     private static final String ALL = "all";
     private static final String NONE = "none";
@@ -17,17 +17,14 @@ final class FixOption {
             names = "--fix",
             defaultValue = "",
             paramLabel = "KINDS",
-            description = {
-                "What to fix, separated by commas: os, repositories, containerd, packages, files, labels,",
-                "addons; or all, or none. The rest is only reported."
-            })
+            description = "Comma-separated kinds of drift to repair: os, repositories, containerd, packages, files, " + "labels, addons; or all or none. Other drift is only reported.")
     private String kinds;
 
     boolean given() {
         return !kinds.isEmpty();
     }
 
-    /** @throws OperatorException of kind USAGE for a word that is none of them */
+    /** @throws OperatorException of kind USAGE if a kind is unknown or cannot be repaired */
     Set<DriftKind> kinds(String otherwise) {
         var text = kinds.isEmpty() ? otherwise : kinds;
         if (text.equals(NONE)) {
@@ -49,7 +46,7 @@ final class FixOption {
                 FailureKind.USAGE,
                 "read --fix",
                 "",
-                "\"" + word + "\" is no kind of drift that can be fixed",
-                "name some of " + DriftKind.fixableNames() + "; or all, or none");
+                "\"" + word + "\" is not a repairable kind of drift",
+                "use all, none, or one or more of " + DriftKind.fixableNames());
     }
 }

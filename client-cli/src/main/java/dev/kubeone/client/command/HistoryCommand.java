@@ -8,11 +8,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Tells what happened to a cluster. */
 @Command(
         name = "history",
-        description = "Lists a cluster's runs and tells one of them: steps, times, and who decided what.",
-        footer = {"", "Example:", "  kubeone-client history prod"})
+        description = "List a cluster's runs and show the steps and decisions of one run.", footer = {"", "Example:", "  kubeone-client history prod"})
 final class HistoryCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -27,7 +25,7 @@ final class HistoryCommand implements Callable<Integer> {
             names = "--run",
             defaultValue = "",
             paramLabel = "ID",
-            description = "Which run to tell; default: the latest.")
+            description = "Run to show. Default: the latest run.")
     private String run;
 
     @Override

@@ -8,14 +8,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Begins a new cluster's folder. */
 @Command(
         name = "init",
-        description = {
-            "Begins a new cluster: writes its manifest, and with --terraform what makes its hosts.",
-            "On a terminal it asks for what is not said. Overwrites nothing; asks no server."
-        },
-        footer = {"", "Example:", "  kubeone-client init --provider hetzner --cluster-name demo --terraform demo"})
+        description = {"Create a manifest and optional Terraform files for a new cluster.", "On a terminal, prompts for missing values. Never overwrites files and does not contact a " + "server."}, footer = {"", "Example:", "  kubeone-client init --provider hetzner --cluster-name demo --terraform demo"})
 final class InitCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -23,25 +18,22 @@ final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--provider",
             paramLabel = "NAME",
-            description = {
-                "Whose hosts they are: aws, azure, digitalocean, gce, hetzner, equinixmetal, openstack,",
-                "vsphere, none, or another that a manifest may name."
-            })
+            description = "Cloud provider: aws, azure, digitalocean, gce, hetzner, equinixmetal, openstack, vsphere, " + "none, or any other provider that the manifest supports.")
     private Optional<String> provider;
 
-    @Option(names = "--cluster-name", paramLabel = "NAME", description = "The cluster's name; default demo.")
+    @Option(names = "--cluster-name", paramLabel = "NAME", description = "Cluster name. Default: demo.")
     private Optional<String> cluster;
 
     @Option(
             names = "--kubernetes-version",
             paramLabel = "VERSION",
-            description = "Version of Kubernetes; default the newest that machine-controller supports.")
+            description = "Kubernetes version. Default: the newest that machine-controller supports.")
     private Optional<String> version;
 
     @Option(
             names = "--terraform",
             negatable = true,
-            description = "With the Terraform example of the provider, which makes the hosts.")
+            description = "Include the provider's Terraform example, which provisions the hosts.")
     private Optional<Boolean> terraform;
 
     @Parameters(
@@ -49,7 +41,7 @@ final class InitCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = ".",
             paramLabel = "DIR",
-            description = "The folder; default this one.")
+            description = "Output directory. Default: the current directory.")
     private String folder;
 
     @Override

@@ -9,18 +9,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
-/** Shows the public key that this user's requests are signed with. */
 @Command(
         name = "key",
-        description = {
-            "Shows the public key that your requests are signed with, as a line for the worker's allowed_signers file.",
-            "The key is the file that KUBEONE_SIGNING_KEY names, else one of your own, made at first use."
-        },
-        footer = {
-            "",
-            "Limit a key to roles with an option before its type:",
-            "  alice@example.org namespaces=\"kubeone:view,kubeone:operate\" ssh-ed25519 AAAA..."
-        })
+        description = {"Print your public signing key in allowed_signers format.", "Uses the key file in KUBEONE_SIGNING_KEY if set, or a personal key generated on first use. " + "To restrict a key to specific roles, add an option before the key type in the worker's " + "allowed_signers file:", "  alice@example.org namespaces=\"kubeone:view,kubeone:operate\" ssh-ed25519 AAAA..."}, footer = {"", "Example:", "  kubeone-client key >> allowed_signers"})
 final class KeyCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

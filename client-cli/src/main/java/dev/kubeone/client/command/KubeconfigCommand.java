@@ -14,15 +14,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Fetches the admin kubeconfig. */
 @Command(
         name = "kubeconfig",
-        description = {
-            "Fetches the cluster's admin kubeconfig.",
-            "It travels encrypted for this process and stands in no history. It makes its holder the cluster's "
-                    + "administrator."
-        },
-        footer = {"", "Example:", "  kubeone-client kubeconfig prod -o prod.kubeconfig"})
+        description = {"Download the admin kubeconfig of a cluster.", "The kubeconfig grants full administrative access. It is encrypted for this process in " + "transit and is never stored in readable form in a workflow history."}, footer = {"", "Example:", "  kubeone-client kubeconfig prod -o prod.kubeconfig"})
 final class KubeconfigCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -34,28 +28,28 @@ final class KubeconfigCommand implements Callable<Integer> {
             names = {"-o", "--output-file"},
             defaultValue = "",
             paramLabel = "FILE",
-            description = "Write it here, readable by you alone; default: standard output.")
+            description = "Write to this file with mode 0600. Default: standard output.")
     private String file;
 
     @Option(
             names = {"-t", "--tfjson", "--terraform"},
             defaultValue = "",
             paramLabel = "SOURCE",
-            description = "With -m: what Terraform made; see plan --help.")
+            description = "Terraform or OpenTofu output to merge into the manifest given by -m.")
     private String terraform;
 
-    /** By name or by manifest. */
+    /** Selects the cluster by name or by manifest. */
     static final class Which {
         @Parameters(
                 index = "0",
                 paramLabel = "CLUSTER",
-                description = "The cluster's name; its hosts are those of its latest run.")
+                description = "Cluster name. Uses the hosts from its latest run.")
         private String cluster;
 
         @Option(
                 names = {"-m", "--manifest"},
                 paramLabel = "FILE",
-                description = "The cluster's manifest, where no run is kept any more.")
+                description = "Path to the manifest. Use this if the server has no run for the cluster.")
         private String manifest;
     }
 

@@ -7,11 +7,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
-/** Lists clusters. */
 @Command(
         name = "list",
-        description = "Lists the clusters that the Temporal server knows, each with its latest run.",
-        footer = {"", "Example:", "  kubeone-client list -o json"})
+        description = {"List clusters and their latest runs.", "Also reports open runs that are unsigned."}, footer = {"", "Example:", "  kubeone-client list -o json"})
 final class ListCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

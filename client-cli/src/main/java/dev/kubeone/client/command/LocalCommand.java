@@ -11,14 +11,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** The local mode: this user's own Temporal server and worker. */
 @Command(
         name = "local",
-        description = {
-            "Your own Temporal server and worker on this machine, used where no server is named.",
-            "Commands start them when they need them; both keep running when a command ends."
-        },
-        footer = {"", "Example:", "  kubeone-client local status"})
+        description = {"Manage the local Temporal server and worker.", "Local mode is used if no server is configured. Commands start both processes on demand and " + "leave them running."}, footer = {"", "Example:", "  kubeone-client local status"})
 final class LocalCommand implements Runnable {
     @ParentCommand
     private RootCommand root;
@@ -28,42 +23,42 @@ final class LocalCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "one of status, start, stop, logs is needed");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: expected one of status, start, stop, logs");
     }
 
     @Command(
             name = "status",
-            description = {"Tells what runs, where, and since when.", "Starts nothing."})
+            description = {"Show the status of the local server and workers.", "Does not start any process."}, footer = {"", "Example:", "  kubeone-client local status"})
     int status(@Mixin OutputOption output) {
         return new LocalDialogue(output.screen(root)).status(LocalMode.of(root.around()));
     }
 
-    @Command(name = "start", description = "Starts server and worker if they do not run.")
+    @Command(name = "start", description = "Start the local server and worker if they are not running.", footer = {"", "Example:", "  kubeone-client local start"})
     int start(@Mixin OutputOption output) {
         return new LocalDialogue(output.screen(root)).start(LocalMode.of(root.around()));
     }
 
     @Command(
             name = "stop",
-            description = {"Stops worker and server.", "Runs stay in the database and continue after the next start."})
+            description = {"Stop the local server and workers.", "Runs remain in the database and resume after the next start."}, footer = {"", "Example:", "  kubeone-client local stop"})
     int stop(@Mixin OutputOption output) {
         return new LocalDialogue(output.screen(root)).stop(LocalMode.of(root.around()));
     }
 
-    @Command(name = "logs", description = "Shows the last lines of the server's or the worker's log.")
+    @Command(name = "logs", description = "Print the last lines of the server or worker log.", footer = {"", "Example:", "  kubeone-client local logs server -n 100"})
     int logs(
             @Mixin OutputOption output,
             @Parameters(
                             arity = "0..1",
                             defaultValue = "worker",
                             paramLabel = "server|worker",
-                            description = "Whose log; default ${DEFAULT-VALUE}.")
+                            description = "Log to print. Default: ${DEFAULT-VALUE}.")
                     LogName which,
             @Option(
                             names = {"-n", "--lines"},
                             defaultValue = "40",
                             paramLabel = "N",
-                            description = "How many lines; default ${DEFAULT-VALUE}.")
+                            description = "Number of lines to print. Default: ${DEFAULT-VALUE}.")
                     int lines) {
         if (lines < 1) {
             throw new ParameterException(spec.commandLine(), "--lines must be at least 1");
@@ -71,7 +66,6 @@ final class LocalCommand implements Runnable {
         return new LocalDialogue(output.screen(root)).logs(LocalMode.of(root.around()), which.name(), lines);
     }
 
-    /** Logs that there are. */
     enum LogName {
         server,
         worker

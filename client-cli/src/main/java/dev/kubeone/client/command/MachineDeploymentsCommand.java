@@ -11,11 +11,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** MachineDeployments of a cluster, beside its manifest. */
 @Command(
         name = "machinedeployments",
-        description = "Lists and changes the MachineDeployments of a cluster.",
-        footer = {"", "Example:", "  kubeone-client machinedeployments scale prod pool-a 5"})
+        description = {"List, scale and roll out MachineDeployments.", "Changes do not modify the manifest. Each change is recorded as a workflow, with the user who " + "requested it."}, footer = {"", "Example:", "  kubeone-client machinedeployments scale prod pool-a 5"})
 final class MachineDeploymentsCommand implements Runnable {
     @ParentCommand
     private RootCommand root;
@@ -23,49 +21,49 @@ final class MachineDeploymentsCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    /** Which one. */
+    /** Positional arguments that identify a MachineDeployment. */
     static final class Which {
-        @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster's name, as in its manifest.")
+        @Parameters(index = "0", paramLabel = "CLUSTER", description = "Cluster name, as set in the manifest.")
         private String cluster;
 
-        @Parameters(index = "1", paramLabel = "NAME", description = "The MachineDeployment's name.")
+        @Parameters(index = "1", paramLabel = "NAME", description = "MachineDeployment name.")
         private String name;
     }
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "list, scale, rollout, pause or resume is needed");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: expected one of list, scale, rollout, pause, resume");
     }
 
-    @Command(name = "list", description = "Lists MachineDeployments, and how far their rollouts are.")
+    @Command(name = "list", description = "List MachineDeployments and their rollout progress.", footer = {"", "Example:", "  kubeone-client machinedeployments list prod"})
     int list(@Mixin ClusterArgument cluster, @Mixin OutputOption output) {
         try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
             return new MachinesDialogue(output.screen(root), cluster.name()).deployments(server);
         }
     }
 
-    @Command(name = "scale", description = "Sets how many machines a MachineDeployment has.")
+    @Command(name = "scale", description = "Set the number of replicas of a MachineDeployment.", footer = {"", "Example:", "  kubeone-client machinedeployments scale prod pool-a 5"})
     int scale(
             @Mixin Which which,
-            @Parameters(index = "2", paramLabel = "REPLICAS", description = "How many machines.") int replicas,
+            @Parameters(index = "2", paramLabel = "REPLICAS", description = "Desired number of machines.") int replicas,
             @Mixin OutputOption output) {
         if (replicas < 0) {
-            throw new ParameterException(spec.commandLine(), "REPLICAS is 0 or more");
+            throw new ParameterException(spec.commandLine(), "REPLICAS must be 0 or greater");
         }
         return change(which, Change.SCALE, replicas, output);
     }
 
-    @Command(name = "rollout", description = "Replaces every machine of a MachineDeployment by a new one.")
+    @Command(name = "rollout", description = "Replace all machines of a MachineDeployment.", footer = {"", "Example:", "  kubeone-client machinedeployments rollout prod pool-a"})
     int rollout(@Mixin Which which, @Mixin OutputOption output) {
         return change(which, Change.ROLLOUT, 0, output);
     }
 
-    @Command(name = "pause", description = "Lets a MachineDeployment make and replace no machines.")
+    @Command(name = "pause", description = "Stop a MachineDeployment from creating or replacing machines.", footer = {"", "Example:", "  kubeone-client machinedeployments pause prod pool-a"})
     int pause(@Mixin Which which, @Mixin OutputOption output) {
         return change(which, Change.PAUSE, 0, output);
     }
 
-    @Command(name = "resume", description = "Lets a paused MachineDeployment go on.")
+    @Command(name = "resume", description = "Resume a paused MachineDeployment.", footer = {"", "Example:", "  kubeone-client machinedeployments resume prod pool-a"})
     int resume(@Mixin Which which, @Mixin OutputOption output) {
         return change(which, Change.RESUME, 0, output);
     }

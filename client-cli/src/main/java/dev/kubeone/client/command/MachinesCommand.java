@@ -9,11 +9,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Machines that the cluster's MachineDeployments make. */
 @Command(
         name = "machines",
-        description = "Lists the machines of a cluster's MachineDeployments.",
-        footer = {"", "Example:", "  kubeone-client machines list prod"})
+        description = "Inspect the machines created by MachineDeployments.", footer = {"", "Example:", "  kubeone-client machines list prod"})
 final class MachinesCommand implements Runnable {
     @ParentCommand
     private RootCommand root;
@@ -23,10 +21,10 @@ final class MachinesCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "list is needed");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: expected list");
     }
 
-    @Command(name = "list", description = "Lists machines, each with its node and what it lacks.")
+    @Command(name = "list", description = "List machines with their nodes and any problems.", footer = {"", "Example:", "  kubeone-client machines list prod"})
     int list(@Mixin ClusterArgument cluster, @Mixin OutputOption output) {
         try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
             return new MachinesDialogue(output.screen(root), cluster.name()).machines(server);

@@ -12,60 +12,54 @@ import dev.kubeone.model.terraform.TerraformFile;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** {@code -m}: which manifest. */
+/** Flags that select the manifest, Terraform output, credentials and worker key. */
 final class ManifestOption {
     @Option(
             names = {"-m", "--manifest"},
             defaultValue = "kubeone.yaml",
             paramLabel = "FILE",
-            description = "The cluster's manifest; default ${DEFAULT-VALUE}.")
+            description = "Path to the manifest. Default: ${DEFAULT-VALUE}.")
     private String file;
 
     @Option(
             names = {"-t", "--tfjson", "--terraform"},
             defaultValue = "",
             paramLabel = "SOURCE",
-            description = {
-                "What Terraform or OpenTofu made: a file (output -json, or a state), - for standard input,",
-                "or the folder where it was applied."
-            })
+            description = "Terraform or OpenTofu output: a file (output -json or a state file), - for standard input, " + "or a working directory.")
     private String terraform;
 
     @Option(
             names = {"-c", "--credentials"},
             defaultValue = "",
             paramLabel = "FILE",
-            description = "The provider's credentials: NAME: value, one a line; else the environment has them.")
+            description = "Provider credentials file with one NAME: value entry per line. Default: environment " + "variables.")
     private String credentials;
 
     @Option(
             names = "--worker-key",
             defaultValue = "",
             paramLabel = "FILE",
-            description = {
-                "Public key of the worker, which secrets in the manifest are sealed for; else KUBEONE_WORKER_KEY,",
-                "else the worker is asked."
-            })
+            description = "Worker public key used to seal secrets in the manifest. Default: KUBEONE_WORKER_KEY, or the " + "key returned by the worker.")
     private String workerKey;
 
     String file() {
         return file;
     }
 
-    /** Terraform's outputs, unread; none without the option. */
+    /** Returns the unparsed Terraform output, or none if the flag is not set. */
     TerraformFile terraform(ConsoleContext around) {
         return TerraformSource.read(terraform, around);
     }
 
-    /** What the credentials file holds; nothing without the option. */
+    /** Returns the entries of the credentials file, or an empty map if the flag is not set. */
     Map<String, String> credentials(ConsoleContext around) {
         var values = CredentialCheck.read(credentials, around.directory());
         CredentialsFile.unused(values.keySet())
-                .forEach(told -> around.err().println("warning: " + credentials + ": " + told));
+                .forEach(warning -> around.err().println("warning: " + credentials + ": " + warning));
         return values;
     }
 
-    /** The manifest with what Terraform made, checked. */
+    /** Reads the manifest, merges the Terraform output and validates the result. */
     ManifestFile read(ConsoleContext around) {
         return read(around, credentials(around));
     }
@@ -77,7 +71,7 @@ final class ManifestOption {
                 .load();
     }
 
-    /** The same for a run, which the provider's credentials must be at hand for. */
+    /** Reads the manifest for a run, which also requires the provider credentials. */
     ManifestFile load(ConsoleContext around) {
         var values = credentials(around);
         var loaded = read(around, values);
@@ -86,7 +80,7 @@ final class ManifestOption {
         return loaded.withCredentials(values, around);
     }
 
-    /** The manifest as it may be sent to the server: its own secrets are sealed for the worker. */
+    /** Seals the manifest's inline secrets for the worker so that it can be sent to the server. */
     ManifestFile sealed(ManifestFile loaded, Server server, ConsoleContext around) {
         var named = workerKey.isEmpty() ? around.environment("KUBEONE_WORKER_KEY") : workerKey;
         return loaded.sealed(() -> named.isEmpty()

@@ -18,20 +18,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** For hosts that reach one registry only. */
+/** Populates a private registry for hosts that cannot reach public registries. */
 @Command(
         name = "mirror-images",
-        description = {
-            "Copies every image that a cluster of this manifest pulls to a registry of yours.",
-            "Its manifest names it then: registryConfiguration.overwriteRegistry. What the registry has is not copied again.",
-            "It logs in as docker login has left it."
-        },
-        footer = {
-            "",
-            "Example:",
-            "  kubeone-client mirror-images registry.example.com/kubernetes -m kubeone.yaml",
-            "  kubeone-client mirror-images registry.example.com --kubernetes-version 1.36.3 --dry-run"
-        })
+        description = {"Copy the images that a cluster needs to a private registry.", "Copies all platforms, preserves digests, and skips content that the registry already has. " + "Uses the credentials stored by docker login. Afterward, set " + "registryConfiguration.overwriteRegistry in the manifest. Exits with 20 if only some images " + "were copied.", "Addon images are copied only if their registry is written as {{ Registry \"docker.io\" }}. " + "Configure proxies and mirrors in $HOME/.config/containers/registries.conf.", "For an air-gapped site, copy to a local registry:2 container, transfer its /var/lib/registry " + "volume, and start a registry with that volume at the site. Component manifests are built " + "in; use packageSources for packages and local chart paths for Helm releases."}, footer = {"", "Examples:", "  kubeone-client mirror-images registry.example.com/kubernetes -m kubeone.yaml", "  kubeone-client mirror-images registry.example.com --kubernetes-version 1.36.3 --dry-run", "  kubeone-client mirror-images localhost:5000/kubernetes --insecure -m kubeone.yaml"})
 final class MirrorImagesCommand implements Callable<Integer> {
     private static final int MOST_AT_ONCE = 50;
 
@@ -43,7 +33,7 @@ final class MirrorImagesCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "REGISTRY",
-            description = "Host, port where it is not 443, and path: registry.example.com/k8s.")
+            description = "Target registry as host[:port][/path], such as registry.example.com/k8s.")
     private String registry;
 
     @Mixin
@@ -53,28 +43,27 @@ final class MirrorImagesCommand implements Callable<Integer> {
             names = "--kubernetes-version",
             defaultValue = "",
             paramLabel = "VERSION",
-            description = "Every image that a cluster of this version may pull, instead of a manifest's.")
+            description = "Copy images for this Kubernetes version instead of a manifest.")
     private String version;
 
     @Option(
             names = "--filter",
             defaultValue = "none",
             paramLabel = "PART",
-            description =
-                    "${COMPLETION-CANDIDATES}: all, those of Kubernetes itself, or the others; default ${DEFAULT-VALUE}.")
+            description = "Image filter: none (all images), base (Kubernetes and the sandbox image), or optional " + "(enabled components and addons). Default: ${DEFAULT-VALUE}.")
     private Filter filter;
 
-    @Option(names = "--dry-run", description = "Only tell what would be copied, and to where.")
+    @Option(names = "--dry-run", description = "Print the source and target of each image without copying.")
     private boolean dryRun;
 
-    @Option(names = "--insecure", description = "The registry speaks plain HTTP.")
+    @Option(names = "--insecure", description = "Use plain HTTP for the target registry.")
     private boolean insecure;
 
     @Option(
             names = "--parallel",
             defaultValue = "4",
             paramLabel = "N",
-            description = "How many images are copied at once; default ${DEFAULT-VALUE}.")
+            description = "Number of images to copy in parallel. Default: ${DEFAULT-VALUE}.")
     private int parallel;
 
     @Mixin
@@ -84,10 +73,10 @@ final class MirrorImagesCommand implements Callable<Integer> {
     public Integer call() {
         if (registry.isBlank() || registry.contains("://") || registry.endsWith("/")) {
             throw new ParameterException(
-                    spec.commandLine(), "a registry is named by host and path alone: registry.example.com/k8s");
+                    spec.commandLine(), "REGISTRY must be a host and optional path, such as registry.example.com/k8s");
         }
         if (parallel < 1 || parallel > MOST_AT_ONCE) {
-            throw new ParameterException(spec.commandLine(), "--parallel takes 1 to " + MOST_AT_ONCE);
+            throw new ParameterException(spec.commandLine(), "--parallel must be between 1 and " + MOST_AT_ONCE);
         }
         if (!root.debug()) {
             Logging.quiet();
@@ -106,7 +95,7 @@ final class MirrorImagesCommand implements Callable<Integer> {
         var given = spec.commandLine().getParseResult();
         if (given.hasMatchedOption("-m") || given.hasMatchedOption("-t")) {
             throw new ParameterException(
-                    spec.commandLine(), "--kubernetes-version takes the place of a manifest: give one of the two");
+                    spec.commandLine(), "--kubernetes-version cannot be combined with --manifest or --tfjson");
         }
         try {
             warnOfUnknownTags(version);

@@ -5,11 +5,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
-/** Stops a run at the next safe point. */
 @Command(
         name = "pause",
-        description = "Stops the run at the next safe point: running steps end, no new ones start.",
-        footer = {"", "Example:", "  kubeone-client pause prod --reason 'business hours'"})
+        description = "Pause a run after its running steps finish.", footer = {"", "Example:", "  kubeone-client pause prod --reason 'business hours'"})
 final class PauseCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

@@ -10,14 +10,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Shows what an install, an upgrade or a reset would do. */
 @Command(
         name = "plan",
-        description = {
-            "Shows what an install, an upgrade or a reset would do and why, per host.",
-            "Holds nothing and changes nothing; --upgrade tries a pod on each node."
-        },
-        footer = {"", "Example:", "  kubeone-client plan -m kubeone.yaml -o json"})
+        description = {"Show the steps that an install, upgrade or reset would run.", "Includes a time estimate if most steps have run on this cluster before. Does not lock or " + "change the cluster, except that --upgrade runs a probe pod on each node."}, footer = {"", "Examples:", "  kubeone-client plan -m kubeone.yaml", "  kubeone-client plan -m kubeone.yaml --upgrade -o json"})
 final class PlanCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -28,23 +23,23 @@ final class PlanCommand implements Callable<Integer> {
     @Mixin
     private OutputOption output;
 
-    @Option(names = "--all", description = "Name every host, and every step that is already right.")
+    @Option(names = "--all", description = "Show all hosts and include steps that are up to date.")
     private boolean all;
 
     @Option(
             names = "--diff",
-            description = "Tell field by field what would change in the objects of components and addons.")
+            description = "Show field-level changes to component and addon objects.")
     private boolean diff;
 
     @ArgGroup
     private final Kind kind = new Kind();
 
-    /** An install, if nothing is said. */
+    /** Mutually exclusive flags that select the operation. The default is an install. */
     static final class Kind {
         @Option(names = "--upgrade", description = "Plan an upgrade to the manifest's version.")
         private boolean upgrade;
 
-        @Option(names = "--reset", description = "Plan a reset: what start-reset would take off the hosts.")
+        @Option(names = "--reset", description = "Plan a reset, showing what start-reset would remove.")
         private boolean reset;
 
         private RunKind kind() {

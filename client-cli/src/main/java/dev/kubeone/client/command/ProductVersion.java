@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/** The version that the build wrote into this program. */
+/** Provides the version recorded at build time. */
 final class ProductVersion implements IVersionProvider {
     @Override
     public String[] getVersion() {
@@ -17,7 +17,7 @@ final class ProductVersion implements IVersionProvider {
         try (var file = ProductVersion.class.getResourceAsStream("version.properties")) {
             properties.load(file);
         } catch (IOException cause) {
-            throw new UncheckedIOException("the program's own version cannot be read", cause);
+            throw new UncheckedIOException("could not read the client version", cause);
         }
         return properties.getProperty("version");
     }

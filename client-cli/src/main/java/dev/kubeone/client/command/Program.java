@@ -9,7 +9,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
-/** Runs one command line and gives its exit code. */
+/** Executes a command line and returns its exit code. */
 public final class Program {
     private Program() {}
 
@@ -28,6 +28,7 @@ public final class Program {
         line.setOut(new PrintWriter(around.out(), true, UTF_8));
         line.setErr(new PrintWriter(around.err(), true, UTF_8));
         line.setUsageHelpWidth(100);
+CommandGroups.install(line);
         line.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setExecutionExceptionHandler(new FailureReport(root));

@@ -5,21 +5,17 @@ import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
 import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Brings back what has drifted. */
 @Command(
         name = "reconcile",
-        description = {
-            "Reconciles a running cluster with its manifest.",
-            "Shows what has drifted and the plan, asks for 'yes', runs it and watches. What it does not fix it reports, "
-                    + "and ends with 25. For scheduled reconciliation see schedule --help."
-        },
-        footer = {"", "Example:", "  kubeone-client reconcile -m kubeone.yaml --fix labels,addons"})
+        description = {"Repair drift between a running cluster and its manifest.", "Prints the drift and the plan, prompts for approval, and watches the run. Reports any drift " + "that remains and exits with 25. To reconcile periodically, see schedule --help."}, footer = {"", "Example:", "  kubeone-client reconcile -m kubeone.yaml --fix labels,addons"})
 final class ReconcileCommand extends StartRunCommand {
     @Mixin
     private FixOption fix;
@@ -27,8 +23,8 @@ final class ReconcileCommand extends StartRunCommand {
     @Option(
             names = "--every",
             defaultValue = "",
-            paramLabel = "LENGTH",
-            description = "With -y: again and again until Ctrl-C, one line each; for servers without schedules.")
+            paramLabel = "DURATION",
+            description = "Repeat at this interval until Ctrl-C, printing one line per run. Requires -y. Use this if " + "the server does not support schedules.")
     private String every;
 
     ReconcileCommand() {
@@ -45,7 +41,7 @@ final class ReconcileCommand extends StartRunCommand {
         if (!every.isEmpty()) {
             DurationOptions.round("--every", every);
             if (!approved()) {
-                throw DurationOptions.wrong("--every", every, "nobody can be asked again and again: add -y");
+                throw new OperatorException(FailureKind.USAGE, "read --every", "", "repeated runs cannot prompt for approval", "add -y");
             }
         }
     }

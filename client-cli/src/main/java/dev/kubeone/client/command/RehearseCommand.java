@@ -17,15 +17,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Tries an install or an upgrade on models. */
 @Command(
         name = "rehearse",
-        description = {
-            "Runs an install or an upgrade on simulated hosts with skipped time.",
-            "Tells the order, waits, questions, and how long it would take. Looks at the real hosts at most, changes and "
-                    + "holds nothing."
-        },
-        footer = {"", "Example:", "  kubeone-client rehearse -m kubeone.yaml --upgrade --at 2026-11-28T22:00:00+01:00"})
+        description = {"Simulate an install or upgrade and estimate its duration.", "Runs on simulated hosts with time skipping, and reports the step order, waits and approval " + "prompts. May observe the real hosts, but does not change or lock the cluster. Exits with the " + "code that the run would return."}, footer = {"", "Example:", "  kubeone-client rehearse -m kubeone.yaml --upgrade --at 2026-11-28T22:00:00+01:00"})
 final class RehearseCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -42,30 +36,27 @@ final class RehearseCommand implements Callable<Integer> {
     @Mixin
     private ApproveEachOption approveEach;
 
-    @Option(names = "--upgrade", description = "Rehearse an upgrade to the manifest's version; else an install.")
+    @Option(names = "--upgrade", description = "Rehearse an upgrade to the manifest's version instead of an install.")
     private boolean upgrade;
 
     @Option(
             names = "--from",
             defaultValue = "",
             paramLabel = "VERSION",
-            description = {
-                "Begin with a simulated cluster of this version, and ask no real host. Default: as the",
-                "hosts are, if all can be looked at; else the minor release before the manifest's."
-            })
+            description = "Start from a simulated cluster of this version without contacting real hosts. Default: the " + "observed state if all hosts are reachable, or else the minor version before the manifest's.")
     private String from;
 
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "As if started then, such as 2026-11-28T22:00:00Z; matters for maintenance windows.")
+            description = "Simulated start time, such as 2026-11-28T22:00:00Z. Affects maintenance windows.")
     private String at;
 
     @Option(
             names = "--held",
             split = ",",
             paramLabel = "HOST",
-            description = "As if a disruption budget without room kept the pods of these static workers.")
+            description = "Simulate a PodDisruptionBudget that blocks draining these static workers.")
     private List<String> held = List.of();
 
     @Override
@@ -86,7 +77,7 @@ final class RehearseCommand implements Callable<Integer> {
 
     private String version() {
         if (!from.isEmpty() && !from.matches("v?1\\.\\d{1,3}\\.\\d{1,3}")) {
-            throw new ParameterException(spec.commandLine(), "--from is a version such as 1.33.13, not '" + from + "'");
+            throw new ParameterException(spec.commandLine(), "--from must be a version such as 1.33.13, not '" + from + "'");
         }
         return from.replaceFirst("^v", "");
     }
@@ -100,7 +91,7 @@ final class RehearseCommand implements Callable<Integer> {
         } catch (DateTimeException e) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--at is a time with its offset such as " + Instant.ofEpochSecond(1_795_903_200) + ", not '" + at
+                    "--at must be a timestamp with a UTC offset, such as " + Instant.ofEpochSecond(1_795_903_200) + ", not '" + at
                             + "'",
                     e);
         }

@@ -5,11 +5,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
-/** Resumes a run after a pause. */
 @Command(
         name = "resume",
-        description = "Resumes a run after a pause.",
-        footer = {"", "Example:", "  kubeone-client resume prod"})
+        description = "Resume a paused run.", footer = {"", "Example:", "  kubeone-client resume prod"})
 final class ResumeCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

@@ -11,25 +11,26 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** The program itself: what every command shares. */
+/** The top-level command, which defines the global flags. */
 @Command(
         name = RootCommand.NAME,
         versionProvider = ProductVersion.class,
         synopsisSubcommandLabel = "COMMAND",
-        description =
-                "Installs and keeps highly available Kubernetes clusters over SSH, as durable Temporal workflows.",
+        description = "Install and maintain highly available Kubernetes clusters over SSH with durable Temporal " + "workflows.",
         footer = {
             "",
-            "First steps:",
+            "Examples:",
             "  kubeone-client validate -m kubeone.yaml",
             "  kubeone-client start-install -m kubeone.yaml",
             "",
-            "Exit codes: 0 done or nothing to do, 2 usage, 10-18 failures by kind, 20 done in part,",
-            "21 refused by a guard, 22 held by another run, 23 waits for a decision, 24 cancelled,",
-            "25 drift, or manifests differ, 130 detached by Ctrl-C (the run continues), 1 unforeseen."
+            "Run 'kubeone-client COMMAND --help' for more information about a command.",
+"",
+"Exit codes: 0 success or nothing to do, 1 internal error, 2 usage error, 10-18 failure by kind,",
+"20 partially completed, 21 refused by a guard, 22 locked by another run, 23 waiting for a decision,",
+"24 canceled, 25 drift found or manifests differ, 130 detached with Ctrl-C (the run continues)."
         })
 public final class RootCommand implements Runnable {
-    /** How the program is called. */
+    /** The name of the executable. */
     public static final String NAME = "kubeone-client";
 
     private final ConsoleContext around;
@@ -43,14 +44,14 @@ public final class RootCommand implements Runnable {
             usageHelp = true,
             scope = ScopeType.INHERIT,
             description = "Show this help.")
-    @SuppressWarnings("UnusedVariable") // its annotation does the work
+    @SuppressWarnings("UnusedVariable") // handled by picocli
     private boolean help;
 
     @Option(
             names = {"-V", "--version"},
             versionHelp = true,
             description = "Show the version.")
-    @SuppressWarnings("UnusedVariable") // its annotation does the work
+    @SuppressWarnings("UnusedVariable") // handled by picocli
     private boolean version;
 
     @Option(
@@ -58,7 +59,7 @@ public final class RootCommand implements Runnable {
             scope = ScopeType.INHERIT,
             defaultValue = "",
             paramLabel = "HOST:PORT",
-            description = "Temporal server; else TEMPORAL_ADDRESS, temporal.toml, or the local mode.")
+            description = "Temporal server address. Default: TEMPORAL_ADDRESS, temporal.toml, or local mode.")
     private String address;
 
     @Option(
@@ -66,7 +67,7 @@ public final class RootCommand implements Runnable {
             scope = ScopeType.INHERIT,
             defaultValue = "",
             paramLabel = "NAME",
-            description = "Temporal namespace; else TEMPORAL_NAMESPACE, or \"default\".")
+            description = "Temporal namespace. Default: TEMPORAL_NAMESPACE, or \"default\".")
     private String namespace;
 
     @Option(
@@ -74,19 +75,19 @@ public final class RootCommand implements Runnable {
             scope = ScopeType.INHERIT,
             defaultValue = "",
             paramLabel = "NAME",
-            description = "Profile of temporal.toml; else TEMPORAL_PROFILE.")
+            description = "Profile in temporal.toml. Default: TEMPORAL_PROFILE.")
     private String profile;
 
     @Option(
             names = "--no-color",
             scope = ScopeType.INHERIT,
-            description = "No colours; NO_COLOR in the environment does the same.")
+            description = "Disable colored output. Equivalent to setting NO_COLOR.")
     private boolean noColor;
 
     @Option(
             names = "--debug",
             scope = ScopeType.INHERIT,
-            description = "Stack traces, and what libraries log, on standard error.")
+            description = "Print stack traces and library logs to standard error.")
     private boolean debug;
 
     public RootCommand(ConsoleContext around, ServerAccess servers) {
@@ -97,7 +98,7 @@ public final class RootCommand implements Runnable {
     @Override
     public void run() {
         spec.commandLine().usage(around.err());
-        throw new ParameterException(spec.commandLine(), "a command is needed");
+        throw new ParameterException(spec.commandLine(), "missing command");
     }
 
     ConsoleContext around() {

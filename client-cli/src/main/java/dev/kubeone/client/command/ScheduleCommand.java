@@ -15,14 +15,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Schedules that look after clusters by themselves. */
 @Command(
         name = "schedule",
-        description = {
-            "Scheduled reconciliation: compares a cluster with its manifest again and again.",
-            "Each time it fixes what it may, and reports the rest. It never runs beside another run of the cluster."
-        },
-        footer = {"", "Example:", "  kubeone-client schedule create -m kubeone.yaml --every 10m --fix labels,addons"})
+        description = {"Manage scheduled reconciliation.", "A schedule periodically compares a cluster with its manifest, repairs the kinds of drift " + "selected by --fix, and reports the rest. It never runs concurrently with another run on the " + "same cluster."}, footer = {"", "Example:", "  kubeone-client schedule create -m kubeone.yaml --every 10m --fix labels,addons"})
 final class ScheduleCommand implements Runnable {
     @ParentCommand
     private RootCommand root;
@@ -33,10 +28,10 @@ final class ScheduleCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "one of create, update, list, describe, pause, resume, trigger, delete is needed");
+                spec.commandLine(), "missing subcommand: expected one of create, update, list, describe, pause, resume, trigger, delete");
     }
 
-    @Command(name = "create", description = "Creates the schedule of the manifest's cluster.")
+    @Command(name = "create", description = {"Create a reconciliation schedule for a cluster.", "Requires --every or --cron. Without --fix, drift is only reported."}, footer = {"", "Examples:", "  kubeone-client schedule create -m kubeone.yaml --every 10m --fix labels,addons", "  kubeone-client schedule create -m kubeone.yaml --cron '0 3 * * *' --time-zone Europe/Berlin"})
     int create(
             @Mixin ManifestOption manifest,
             @Mixin FixOption fix,
@@ -48,11 +43,7 @@ final class ScheduleCommand implements Runnable {
 
     @Command(
             name = "update",
-            description = {
-                "Replace the manifest of a cluster's schedule and sign it with your key.",
-                "Options that are not given keep their values. A successful apply, install or upgrade updates the manifest "
-                        + "automatically."
-            })
+            description = {"Replace the manifest of a schedule and sign it with your key.", "Omitted options keep their current values. A successful apply, install or upgrade updates " + "the manifest automatically."}, footer = {"", "Example:", "  kubeone-client schedule update -m kubeone.yaml --every 1h"})
     int update(
             @Mixin ManifestOption manifest,
             @Mixin FixOption fix,
@@ -83,45 +74,45 @@ final class ScheduleCommand implements Runnable {
         }
     }
 
-    @Command(name = "list", description = "Lists the schedules of all clusters.")
+    @Command(name = "list", description = "List the schedules of all clusters.", footer = {"", "Example:", "  kubeone-client schedule list"})
     int list(@Mixin OutputOption output) {
         return with(output, ScheduleDialogue::list);
     }
 
-    @Command(name = "describe", description = "Shows a cluster's schedule and what it did last.")
-    int describe(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER") String cluster) {
+    @Command(name = "describe", description = "Show a schedule and its most recent result.", footer = {"", "Example:", "  kubeone-client schedule describe prod"})
+    int describe(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
         var name = ClusterName.checked(cluster);
         return with(output, dialogue -> dialogue.show(name));
     }
 
-    @Command(name = "pause", description = "Pauses it until it is resumed; a run that has begun continues.")
+    @Command(name = "pause", description = {"Pause a schedule.", "A run in progress continues."}, footer = {"", "Example:", "  kubeone-client schedule pause prod --reason 'planned maintenance'"})
     int pause(
             @Mixin OutputOption output,
-            @Parameters(paramLabel = "CLUSTER") String cluster,
+            @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster,
             @Option(
                             names = "--reason",
                             defaultValue = "",
                             paramLabel = "TEXT",
-                            description = "Why; recorded with the schedule.")
+                            description = "Reason to record in the schedule.")
                     String reason) {
         var name = ClusterName.checked(cluster);
         return with(output, dialogue -> dialogue.pause(name, note("paused", reason)));
     }
 
-    @Command(name = "resume", description = "Resumes it after a pause.")
-    int resume(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER") String cluster) {
+    @Command(name = "resume", description = "Resume a paused schedule.", footer = {"", "Example:", "  kubeone-client schedule resume prod"})
+    int resume(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
         var name = ClusterName.checked(cluster);
         return with(output, dialogue -> dialogue.resume(name, note("resumed", "")));
     }
 
-    @Command(name = "trigger", description = "Triggers it now, whatever the time.")
-    int trigger(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER") String cluster) {
+    @Command(name = "trigger", description = "Trigger a schedule immediately.", footer = {"", "Example:", "  kubeone-client schedule trigger prod"})
+    int trigger(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
         var name = ClusterName.checked(cluster);
         return with(output, dialogue -> dialogue.trigger(name));
     }
 
-    @Command(name = "delete", description = "Deletes it; a run that it has started continues.")
-    int delete(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER") String cluster) {
+    @Command(name = "delete", description = {"Delete a schedule.", "A run in progress continues."}, footer = {"", "Example:", "  kubeone-client schedule delete prod"})
+    int delete(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
         var name = ClusterName.checked(cluster);
         return with(output, dialogue -> dialogue.delete(name));
     }

@@ -6,10 +6,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Changes how a run goes on. */
 @Command(
         name = "set",
-        description = "Changes the settings of a run, from its next safe point on.",
+        description = {"Change a setting of a run in progress.", "The change takes effect at the next safe point."}, footer = {"", "Example:", "  kubeone-client set max-unavailable prod 3"},
         subcommands = SetMaxUnavailableCommand.class)
 final class SetCommand implements Runnable {
     @ParentCommand
@@ -24,6 +23,6 @@ final class SetCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "what is to be set is needed: max-unavailable");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: expected max-unavailable");
     }
 }

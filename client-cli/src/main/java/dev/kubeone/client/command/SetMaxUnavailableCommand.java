@@ -9,11 +9,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Sets how many workers an upgrade works on at once. */
 @Command(
         name = "max-unavailable",
-        description = "Sets how many workers of each group the upgrade works on at once, from the next batch on.",
-        footer = {"", "Example:", "  kubeone-client set max-unavailable prod 25%%"})
+        description = {"Set how many worker nodes per group are upgraded in parallel.", "The change takes effect with the next batch."}, footer = {"", "Example:", "  kubeone-client set max-unavailable prod 25%%"})
 final class SetMaxUnavailableCommand implements Callable<Integer> {
     @ParentCommand
     private SetCommand set;
@@ -21,7 +19,7 @@ final class SetMaxUnavailableCommand implements Callable<Integer> {
     @Mixin
     private ClusterArgument cluster;
 
-    @Parameters(index = "1", paramLabel = "N|P%%", description = "A number of hosts, or a percentage of each group.")
+    @Parameters(index = "1", paramLabel = "N|P%%", description = "Number of hosts, or a percentage of each group.")
     private String limit;
 
     @Mixin
@@ -31,7 +29,7 @@ final class SetMaxUnavailableCommand implements Callable<Integer> {
             names = "--reason",
             defaultValue = "",
             paramLabel = "TEXT",
-            description = "Why; recorded in the run's history.")
+            description = "Reason to record in the run history.")
     private String reason;
 
     @Override

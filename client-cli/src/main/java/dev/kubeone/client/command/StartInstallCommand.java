@@ -3,15 +3,9 @@ package dev.kubeone.client.command;
 import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Command;
 
-/** Makes hosts a cluster, or finishes doing so. */
 @Command(
         name = "start-install",
-        description = {
-            "Installs a cluster on its hosts, or finishes doing so.",
-            "Shows the plan, asks for 'yes', runs it and watches. Ctrl-C leaves the run alone and says how to come back. "
-                    + "On a cluster that is as the manifest wants it there is nothing to do."
-        },
-        footer = {"", "Example:", "  kubeone-client start-install -m kubeone.yaml"})
+        description = {"Install a cluster or complete an interrupted install.", "Prints the plan, prompts for approval, and watches the run. Ctrl-C detaches without stopping " + "the run. Does nothing if the cluster already matches the manifest."}, footer = {"", "Example:", "  kubeone-client start-install -m kubeone.yaml"})
 final class StartInstallCommand extends StartRunCommand {
     StartInstallCommand() {
         super(RunKind.INSTALL);

@@ -5,26 +5,18 @@ import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Takes a cluster off its hosts. */
 @Command(
         name = "start-reset",
-        description = {
-            "Resets a cluster: takes it off its hosts.",
-            "Shows what is destroyed, asks for the cluster's name, runs it and watches. Works on half-made clusters and "
-                    + "without an API. Hosts that do not answer are named and not touched; a later start-reset finishes them. A run "
-                    + "that holds the cluster is cancelled first: after asking, or with -y at once. Where nothing of the cluster is "
-                    + "left there is nothing to do."
-        },
-        footer = {"", "Example:", "  kubeone-client start-reset -m kubeone.yaml --remove-binaries"})
+        description = {"Destroy a cluster and reset its hosts.", "Prints what will be destroyed, prompts for the cluster name, and watches the run. Works on " + "partially installed clusters and without the Kubernetes API. Unreachable hosts are reported " + "and skipped; run the command again to reset them.", "Any other active run, except a reset that is making progress, is canceled first, after " + "confirmation or immediately with -y. Does nothing if the hosts are already reset."}, footer = {"", "Example:", "  kubeone-client start-reset -m kubeone.yaml --remove-binaries"})
 final class StartResetCommand extends StartRunCommand {
     @Option(
             names = "--remove-binaries",
-            description = "Remove the packages or programs of Kubernetes and containerd, repositories and holds too.")
+            description = "Also remove the Kubernetes and containerd packages or binaries, repositories and package " + "holds.")
     private boolean removeBinaries;
 
     @Option(
             names = "--keep-machines",
-            description = "Leave the machines of MachineDeployments at their provider, instead of deleting them first.")
+            description = "Keep the machines of MachineDeployments at the provider instead of deleting them first.")
     private boolean keepMachines;
 
     StartResetCommand() {

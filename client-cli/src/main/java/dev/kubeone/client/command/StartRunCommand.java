@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** What the commands that start a run have in common: all but its kind. */
+/** Base class for commands that start a run. */
 abstract class StartRunCommand implements Callable<Integer> {
     private final RunKind kind;
 
@@ -31,22 +31,22 @@ abstract class StartRunCommand implements Callable<Integer> {
 
     @Option(
             names = {"-y", "--auto-approve"},
-            description = "Let the plan run without asking.")
+            description = "Approve the plan without prompting.")
     private boolean approved;
 
-    @Option(names = "--detach", description = "Leave once the plan is approved; the run continues.")
+    @Option(names = "--detach", description = "Exit after the plan is approved. The run continues.")
     private boolean detach;
 
     StartRunCommand(RunKind kind) {
         this.kind = kind;
     }
 
-    /** What the kind of run can be asked for besides. */
+    /** Returns the options specific to this kind of run. */
     RunOptions options() {
         return RunOptions.NONE;
     }
 
-    /** Refuses options that make no sense together, before anything is asked. */
+    /** Rejects invalid flag combinations before the server is contacted. */
     void check() {}
 
     @Override
@@ -63,7 +63,7 @@ abstract class StartRunCommand implements Callable<Integer> {
         }
     }
 
-    /** What is done with the manifest once the server is there; returns the exit code. */
+    /** Executes the run after connecting to the server and returns the exit code. */
     int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
         return dialogue.run(sealed, server);
     }

@@ -5,15 +5,9 @@ import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Moves a cluster to the manifest's version. */
 @Command(
         name = "start-upgrade",
-        description = {
-            "Upgrades a cluster to the manifest's version.",
-            "Shows the plan, asks for 'yes', runs it and watches. Ctrl-C leaves the run alone and says how to come back. "
-                    + "On a cluster that has the version there is nothing to do."
-        },
-        footer = {"", "Example:", "  kubeone-client start-upgrade -m kubeone.yaml"})
+        description = {"Upgrade a cluster to the Kubernetes version in its manifest.", "Prints the plan, prompts for approval, and watches the run. Ctrl-C detaches without stopping " + "the run. Does nothing if the cluster is already at that version."}, footer = {"", "Examples:", "  kubeone-client start-upgrade -m kubeone.yaml", "  kubeone-client start-upgrade -m kubeone.yaml --approve-each control-plane"})
 final class StartUpgradeCommand extends StartRunCommand {
     @Mixin
     private ApproveEachOption approveEach;

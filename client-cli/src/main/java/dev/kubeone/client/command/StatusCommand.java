@@ -9,11 +9,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Tells where runs stand. */
 @Command(
         name = "status",
-        description = "Tells where a cluster's latest run stands, or those of all clusters.",
-        footer = {"", "Example:", "  kubeone-client status prod"})
+        description = {"Show the status of the latest run of one or all clusters.", "Estimates the remaining time from earlier runs of the same steps."}, footer = {"", "Example:", "  kubeone-client status prod"})
 final class StatusCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -21,7 +19,7 @@ final class StatusCommand implements Callable<Integer> {
     @Mixin
     private OutputOption output;
 
-    @Option(names = "--all", description = "Name every host, however many there are.")
+    @Option(names = "--all", description = "Show all hosts, even in a large cluster.")
     private boolean all;
 
     @Parameters(
@@ -29,7 +27,7 @@ final class StatusCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "",
             paramLabel = "CLUSTER",
-            description = "The cluster's name; without it, all clusters.")
+            description = "Cluster name. Default: all clusters.")
     private String cluster;
 
     @Override

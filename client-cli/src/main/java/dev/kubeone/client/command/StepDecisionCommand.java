@@ -5,7 +5,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** What the commands that decide about a parked step have in common: all but the decision. */
+/** Base class for commands that send a decision about a parked step. */
 abstract class StepDecisionCommand implements Callable<Integer> {
     private final String verb;
 
@@ -19,7 +19,7 @@ abstract class StepDecisionCommand implements Callable<Integer> {
             names = "--step",
             defaultValue = "",
             paramLabel = "ID",
-            description = "Which step, as status shows it; default: the only one that waits, for retry all that wait.")
+            description = "Step ID, as shown by status. Default: the only stopped step, or all stopped steps for retry.")
     private String step;
 
     StepDecisionCommand(String verb) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** When a schedule fires. */
+/** Flags that control when a schedule fires. */
 final class TimesOption {
     private static final Duration SHORTEST_CATCH_UP = Duration.ofSeconds(30);
     private static final Duration USUAL_CATCH_UP = Duration.ofMinutes(10);
@@ -19,37 +19,37 @@ final class TimesOption {
     @ArgGroup
     private @Nullable When when;
 
-    /** One of the two. */
+    /** Mutually exclusive interval and cron flags. */
     static final class When {
         @Option(
                 names = "--every",
-                paramLabel = "LENGTH",
-                description = "Fire again after this time: 10m, 2h, 1d; not less than 30s.")
+                paramLabel = "DURATION",
+                description = "Interval between runs, such as 10m, 2h or 1d. Minimum: 30s.")
         private @Nullable String every;
 
         @Option(
                 names = "--cron",
                 paramLabel = "EXPRESSION",
-                description = "Fire at these times: minute, hour, day of month, month, day of week: \"0 3 * * *\".")
+                description = "Cron expression (minute, hour, day of month, month, day of week), such as \"0 3 * * *\".")
         private @Nullable String cron;
     }
 
-    @Option(names = "--time-zone", paramLabel = "NAME", description = "Of --cron, such as Europe/Berlin; default UTC.")
+    @Option(names = "--time-zone", paramLabel = "NAME", description = "Time zone for --cron, such as Europe/Berlin. Default: UTC.")
     private @Nullable String zone;
 
     @Option(
             names = "--jitter",
-            paramLabel = "LENGTH",
-            description = "Fire up to this much later, at random, so that many clusters do not fire at once.")
+            paramLabel = "DURATION",
+            description = "Maximum random delay per run, to spread the load across clusters.")
     private @Nullable String jitter;
 
     @Option(
             names = "--catch-up",
-            paramLabel = "LENGTH",
-            description = "After the server was down, still fire what is not later than this; 10m in a new schedule.")
+            paramLabel = "DURATION",
+            description = "After a server outage, start missed runs that are at most this late. Default for new " + "schedules: 10m.")
     private @Nullable String catchUp;
 
-    /** The times of a new schedule. */
+    /** Returns the timing of a new schedule, with defaults applied. */
     ScheduleTimes complete() {
         if (when == null) {
             throw wrong("the schedule's times", "--every or --cron is required");
@@ -57,10 +57,10 @@ final class TimesOption {
         return times(catchUp == null ? USUAL_CATCH_UP : catchUp());
     }
 
-    /** Only what was given. */
+    /** Returns only the values that were set on the command line. */
     ScheduleTimes changes() {
         if (zone != null && (when == null || when.cron == null)) {
-            throw wrong("--time-zone", "it can only be changed together with --cron");
+            throw wrong("--time-zone", "the time zone can only be changed together with --cron");
         }
         return times(catchUp());
     }
@@ -91,7 +91,7 @@ final class TimesOption {
         try {
             return zone == null ? "UTC" : ZoneId.of(zone).getId();
         } catch (DateTimeException e) {
-            throw wrong("--time-zone", "\"" + zone + "\": there is no such time zone");
+            throw wrong("--time-zone", "unknown time zone \"" + zone + "\"");
         }
     }
 

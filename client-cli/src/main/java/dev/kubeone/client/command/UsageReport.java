@@ -7,7 +7,7 @@ import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Tells what is wrong with a command line, in two lines. */
+/** Prints a usage error, any suggestions, and a pointer to the help. */
 final class UsageReport implements IParameterExceptionHandler {
     private final ConsoleContext around;
 

@@ -6,11 +6,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
-/** Checks a manifest. */
 @Command(
         name = "validate",
-        description = {"Checks a manifest and tells all problems at once.", "Asks no server and no host."},
-        footer = {"", "Example:", "  kubeone-client validate -m kubeone.yaml"})
+        description = {"Validate a manifest and report all errors.", "Does not contact any server or host."}, footer = {"", "Example:", "  kubeone-client validate -m kubeone.yaml"})
 final class ValidateCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

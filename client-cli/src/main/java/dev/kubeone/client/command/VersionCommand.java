@@ -7,10 +7,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
-/** Tells the version. */
 @Command(
         name = "version",
-        description = {"Tells this program's version.", "Asks no server."})
+        description = {"Print the client version.", "Does not contact a server."}, footer = {"", "Example:", "  kubeone-client version -o json"})
 final class VersionCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

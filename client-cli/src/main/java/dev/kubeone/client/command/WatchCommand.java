@@ -7,14 +7,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
-/** Watches a run. */
 @Command(
         name = "watch",
-        description = {
-            "Watches a cluster's latest run to its end, and reports where the time went.",
-            "On a terminal each host has a line that changes in place; in a pipe lines are appended."
-        },
-        footer = {"", "Example:", "  kubeone-client watch prod"})
+        description = {"Follow the latest run of a cluster until it finishes.", "On a terminal, each host has a line that updates in place. Otherwise, progress lines are " + "appended."}, footer = {"", "Example:", "  kubeone-client watch prod"})
 final class WatchCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

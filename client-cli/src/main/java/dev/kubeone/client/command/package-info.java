@@ -1,4 +1,4 @@
-/** One class per command: parse, start or ask, print. */
+/** Command definitions. Each class parses its arguments, starts or queries a workflow, and prints the result. */
 @NullMarked
 package dev.kubeone.client.command;
 

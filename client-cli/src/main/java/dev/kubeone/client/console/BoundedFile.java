@@ -5,11 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads what a person named, which may be a pipe or a device without an end. */
+/** Reads a user-supplied file with a size limit, because it may be a pipe or an endless device. */
 public final class BoundedFile {
     private BoundedFile() {}
 
-    /** The content, or none if it has more bytes; never reads more than one byte beyond them. */
+    /** Returns the content, or empty if it exceeds the limit. Reads at most one byte past the limit. */
     public static Optional<byte[]> read(Path path, int most) throws IOException {
         try (var in = Files.newInputStream(path)) {
             var content = in.readNBytes(most + 1);

@@ -1,6 +1,6 @@
 package dev.kubeone.client.console;
 
-/** Colours for a terminal; plain text wherever they are not wanted. */
+/** Applies ANSI colors to text, or leaves it unchanged if color is disabled. */
 public enum Colors {
     PLAIN(false),
     COLOURED(true);
@@ -11,7 +11,7 @@ public enum Colors {
         this.colours = colours;
     }
 
-    /** Colours only on a terminal, and never against {@code NO_COLOR} (no-color.org) or {@code --no-color}. */
+    /** Enables color only on a terminal, unless {@code NO_COLOR} (no-color.org) or {@code --no-color} is set. */
     public static Colors of(ConsoleContext around, boolean refused) {
         var wanted = around.outputIsTerminal()
                 && !refused

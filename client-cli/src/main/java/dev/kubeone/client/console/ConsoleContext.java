@@ -12,10 +12,10 @@ import java.time.Clock;
 import java.util.Map;
 
 /**
- * What a command sees of the process around it; tests give their own.
+ * The streams, environment and clock available to a command. Tests supply their own.
  *
- * @param inputIsTerminal whether a person can be asked
- * @param outputIsTerminal whether lines may change in place
+ * @param inputIsTerminal whether the user can be prompted
+ * @param outputIsTerminal whether lines can be updated in place
  * @param directory the working directory
  */
 public record ConsoleContext(
@@ -32,7 +32,6 @@ public record ConsoleContext(
         environment = Map.copyOf(environment);
     }
 
-    /** The surroundings of this process. */
     public static ConsoleContext ofProcess() {
         return new ConsoleContext(
                 stream(FileDescriptor.out),
@@ -51,13 +50,13 @@ public record ConsoleContext(
         return environment.getOrDefault(name, "");
     }
 
-    /** The person at the keyboard as other people read it: {@code user@machine}. */
+    /** Identifies the current user as {@code user@machine}. */
     public String who() {
         var user = System.getProperty("user.name", "unknown");
         return user + "@" + HostName.of(environment);
     }
 
-    // The terminal's own encoding may be ASCII in a bare container; plans carry names that are not.
+    // Always use UTF-8. A minimal container may default to ASCII, and plans can contain non-ASCII names.
     private static PrintStream stream(FileDescriptor descriptor) {
         return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
     }

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The name of this machine, asked in the order that needs no network first. */
+/** Determines the local hostname, preferring sources that do not require the network. */
 final class HostName {
     private static final Path KERNEL = Path.of("/proc/sys/kernel/hostname");
 

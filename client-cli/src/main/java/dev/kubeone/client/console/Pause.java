@@ -4,17 +4,17 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** The only place that lets time pass between two looks at something that cannot call back. */
+/** Sleeps between polls. No other class in the client is allowed to sleep. */
 public final class Pause {
     private static final Semaphore NEVER_GIVEN = new Semaphore(0);
 
     private Pause() {}
 
-    /** Lets the time pass; an interrupt ends it early and stays set for the caller to see. */
+    /** Sleeps for the given duration. An interrupt stops the sleep and leaves the interrupt flag set. */
     public static void of(Duration time) {
         try {
             if (NEVER_GIVEN.tryAcquire(time.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("nobody gives this permit");
+                throw new IllegalStateException("acquired a permit that is never released");
             }
         } catch (InterruptedException woken) {
             Thread.currentThread().interrupt();

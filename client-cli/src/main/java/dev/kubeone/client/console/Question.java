@@ -3,11 +3,11 @@ package dev.kubeone.client.console;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Asks a person for an exact word, so that nobody agrees by accident. */
+/** Prompts for an exact word to prevent accidental confirmation. */
 public final class Question {
     private Question() {}
 
-    /** Whether the person typed exactly the word; end of input counts as no. */
+    /** Returns whether the user typed the exact word. End of input counts as a refusal. */
     public static boolean confirmed(ConsoleContext around, String text, String word) {
         around.err().print(text);
         around.err().flush();
@@ -15,7 +15,7 @@ public final class Question {
             var line = around.in().readLine();
             return line != null && line.strip().equals(word);
         } catch (IOException cause) {
-            throw new UncheckedIOException("standard input cannot be read", cause);
+            throw new UncheckedIOException("could not read standard input", cause);
         }
     }
 }

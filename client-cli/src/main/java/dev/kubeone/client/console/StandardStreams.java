@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Tells a terminal from a pipe, for each standard stream on its own. */
+/** Detects whether an individual standard stream is a terminal. */
 final class StandardStreams {
     private StandardStreams() {}
 
@@ -21,7 +21,7 @@ final class StandardStreams {
         }
     }
 
-    // Without procfs: a child with our own streams can tell.
+    // Without procfs, run the test in a child process that inherits the streams.
     private static boolean ask(int descriptor) {
         try {
             return new ProcessBuilder("test", "-t", Integer.toString(descriptor))

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 public record TerminalSize(int rows, int columns) {
     private static final TerminalSize USUAL = new TerminalSize(24, 80);
 
-    /** What the terminal says, or 24 by 80 where it says nothing. */
+    /** Queries the terminal size, falling back to 24 rows and 80 columns. */
     public static TerminalSize ask() {
         try {
             var stty = new ProcessBuilder("stty", "size")

@@ -11,40 +11,40 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** This user's own folders, after the XDG base directory specification. */
+/** Per-user directories, following the XDG Base Directory Specification. */
 public final class UserDirectory {
     private static final Set<PosixFilePermission> MINE = PosixFilePermissions.fromString("rwx------");
 
     private UserDirectory() {}
 
-    /** For what must outlive a command: keys, the local server's database, logs. */
+    /** The directory for persistent data: keys, logs and the local server's database. */
     public static Path state(ConsoleContext around) {
         return of(around, "XDG_STATE_HOME", ".local/state");
     }
 
-    /** For what can be fetched again. */
+    /** The directory for data that can be downloaded again. */
     public static Path cache(ConsoleContext around) {
         return of(around, "XDG_CACHE_HOME", ".cache");
     }
 
     /**
-     * Makes a folder, and those above it, for this user alone: what lies there names hosts and people.
+     * Creates a directory and its parents with owner-only access, because the contents identify hosts and users.
      *
-     * @throws OperatorException of kind USAGE if it cannot be made
+     * @throws OperatorException of kind USAGE if the directory cannot be created
      */
     public static Path made(Path folder) {
         try {
             Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(MINE));
-            // One of an earlier version may be open to others.
+            // An existing directory may have broader permissions.
             return Files.setPosixFilePermissions(folder, MINE);
         } catch (IOException cause) {
             throw new OperatorException(
                     new Failure(
                             FailureKind.USAGE,
-                            "make the folder",
+                            "create the directory",
                             folder.toString(),
                             FileFault.why(cause),
-                            "name another place with XDG_STATE_HOME and XDG_CACHE_HOME, or correct the folder's owner"),
+                            "fix the directory's ownership, or set XDG_STATE_HOME and XDG_CACHE_HOME to another location"),
                     cause);
         }
     }

@@ -1,4 +1,4 @@
-/** What a command sees of the process around it: streams, terminal, environment, colours, questions. */
+/** Access to the process environment: streams, terminal, environment variables, colors and prompts. */
 @NullMarked
 package dev.kubeone.client.console;
 

@@ -20,8 +20,8 @@ import land.oras.exception.OrasException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies images between registries, for all platforms and with the same digests. Layers that the other registry has are not
- * sent again, so a copy that was cut off goes on where it was. It logs in as {@code docker login} has left it.
+ * Copies images between registries for all platforms, preserving digests. Layers that already exist in the target are
+ * skipped, so an interrupted copy can resume. Uses the credentials stored by {@code docker login}.
  */
 public final class ImageMirror {
     private static final Set<String> INDEXES = Set.of(
@@ -37,7 +37,7 @@ public final class ImageMirror {
     private final HttpClient http = HttpClient.Builder.builder().build();
     private final AuthProvider logins = new AuthStoreAuthenticationProvider();
 
-    /** @param insecure whether the registry that is copied to speaks plain HTTP */
+    /** @param insecure whether the target registry uses plain HTTP */
     public ImageMirror(boolean insecure) {
         target = Registry.builder().defaults().withInsecure(insecure).build();
     }
@@ -45,15 +45,15 @@ public final class ImageMirror {
     /**
      * Copies one image.
      *
-     * @return false if the registry has it already, with the same digest
-     * @throws OperatorException if one of the registries refuses or does not answer
+     * @return false if the target already has the image with the same digest
+     * @throws OperatorException if a registry rejects the request or does not respond
      */
     public boolean copy(ImageCopy image) {
         var from = ContainerRef.parse(image.from());
         var to = ContainerRef.parse(image.to());
         var wanted = digest(sources, from, image.from());
         if (wanted == null) {
-            throw failure(FailureKind.RUNTIME, image.from(), "there is no such image", "check the version");
+            throw failure(FailureKind.RUNTIME, image.from(), "image not found", "check the version");
         }
         if (wanted.equals(digest(target, to, image.to()))) {
             return false;
@@ -68,13 +68,13 @@ public final class ImageMirror {
             throw failure(
                     FailureKind.RUNTIME,
                     image.to(),
-                    "it has the digest " + copied + " now, and " + image.from() + " has " + wanted,
-                    "start it again; if that does not help, the registry changes what it is given");
+                    "the copy has digest " + copied + ", but " + image.from() + " has " + wanted,
+                    "run the command again; if the error persists, the registry modifies pushed images");
         }
         return true;
     }
 
-    /** An index comes behind all that it names, so that nobody finds half an image. */
+    /** Pushes an index after the manifests it references, so clients never see a partial image. */
     private void copy(ContainerRef from, ContainerRef to) {
         var type = sources.getDescriptor(from).getMediaType();
         if (INDEXES.contains(type)) {
@@ -91,7 +91,7 @@ public final class ImageMirror {
         put(to, type, manifest.getJson());
     }
 
-    /** One that is there is not sent again. */
+    /** Skips the upload if the blob already exists. */
     private void copyBlob(ContainerRef from, ContainerRef to, Descriptor blob) {
         var digest = blob.getDigest();
         target.pushBlob(
@@ -99,8 +99,8 @@ public final class ImageMirror {
     }
 
     /**
-     * As it is, with the media type that it has. The library would send Docker's manifests, which most images of Kubernetes
-     * have, as those of OCI, and registries refuse that.
+     * Pushes a manifest with its original media type. The library would label Docker manifests, which most Kubernetes
+     * images use, as OCI manifests, and registries reject that.
      */
     private void put(ContainerRef to, String type, String json) {
         var address =
@@ -133,7 +133,7 @@ public final class ImageMirror {
             return failure(
                     FailureKind.CREDENTIALS,
                     image,
-                    "the registry refuses it (HTTP " + status + ")",
+                    "the registry denied access (HTTP " + status + ")",
                     "log in: docker login " + image.substring(0, image.indexOf('/')));
         }
         var cause = refused.getCause() == null ? refused : refused.getCause();
@@ -141,7 +141,7 @@ public final class ImageMirror {
                 FailureKind.RUNTIME,
                 image,
                 Objects.requireNonNullElse(cause.getMessage(), cause.toString()),
-                "start it again: what was copied stays");
+                "run the command again to resume the copy");
     }
 
     private static OperatorException failure(FailureKind kind, String image, String why, String next) {

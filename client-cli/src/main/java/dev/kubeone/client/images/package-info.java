@@ -1,4 +1,4 @@
-/** Images on their way from registry to registry. */
+/** Copies container images between registries. */
 @NullMarked
 package dev.kubeone.client.images;
 

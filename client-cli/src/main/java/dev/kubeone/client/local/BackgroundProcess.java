@@ -10,20 +10,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Starts processes that outlive this one and that its terminal's Ctrl-C does not reach. */
+/** Starts detached processes that outlive the client and do not receive Ctrl-C from its terminal. */
 final class BackgroundProcess {
     private static final Path NEW_SESSION = Path.of("/usr/bin/setsid");
 
     private BackgroundProcess() {}
 
     /**
-     * @param environment set on top of this process's own
+     * @param environment variables added to the inherited environment
      * @param without variables that the process must not inherit
-     * @param log where its output is appended
+     * @param log the file to which output is appended
      */
     static ProcessHandle start(List<String> command, Map<String, String> environment, Set<String> without, Path log) {
         var builder = new ProcessBuilder(inNewSession(command))
-                .directory(Objects.requireNonNull(log.getParent(), "the log lies in a folder")
+                .directory(Objects.requireNonNull(log.getParent(), "the log file has no parent directory")
                         .toFile())
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
@@ -33,11 +33,11 @@ final class BackgroundProcess {
         try {
             return builder.start().toHandle();
         } catch (IOException cause) {
-            throw new UncheckedIOException(command.get(0) + " cannot be started", cause);
+            throw new UncheckedIOException("could not start " + command.get(0), cause);
         }
     }
 
-    // A child that leads no process group becomes the session's leader and runs the program in its own place: same pid.
+    // The child is not a process group leader, so setsid executes the command without forking and the PID is preserved.
     private static List<String> inNewSession(List<String> command) {
         if (!Files.isExecutable(NEW_SESSION)) {
             return command;

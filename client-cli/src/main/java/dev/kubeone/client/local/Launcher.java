@@ -5,11 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The worker's launcher that lies beside this client's. */
+/** Locates the worker launcher in the client's installation directory. */
 final class Launcher {
     private Launcher() {}
 
-    /** Found through the system property {@code kubeone.home}, which our launcher sets, or {@code KUBEONE_HOME}. */
+    /** Uses the system property {@code kubeone.home}, which the client launcher sets, or {@code KUBEONE_HOME}. */
     static Optional<Path> worker(ConsoleContext around) {
         var home = System.getProperty("kubeone.home", around.environment("KUBEONE_HOME"));
         return home.isEmpty()

@@ -12,14 +12,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The file in which the local server keeps runs and schedules. */
+/** Validates the SQLite file in which the local server stores runs and schedules. */
 final class LocalDatabase {
-    /** How each database of SQLite begins; an empty file is a new one. See its file format, 1.3.1. */
+    /** The SQLite header string (file format, section 1.3.1). An empty file is a new database. */
     private static final byte[] HEADER = "SQLite format 3\0".getBytes(US_ASCII);
 
     private LocalDatabase() {}
 
-    /** @throws OperatorException of kind RUNTIME if there is a file that is no database, or cannot be read */
+    /** @throws OperatorException of kind RUNTIME if the file exists but is unreadable or is not a database */
     static void require(Path file) {
         if (!Files.exists(file)) {
             return;
@@ -27,7 +27,7 @@ final class LocalDatabase {
         try (var in = Files.newInputStream(file)) {
             var begin = in.readNBytes(HEADER.length);
             if (begin.length > 0 && !Arrays.equals(begin, HEADER)) {
-                throw unusable(file, "it is no database", null);
+                throw unusable(file, "the file is not a SQLite database", null);
             }
         } catch (IOException cause) {
             throw unusable(file, FileFault.why(cause), cause);
@@ -41,9 +41,8 @@ final class LocalDatabase {
                         "open the local server's database",
                         file.toString(),
                         why,
-                        "restore it, or move it aside: mv " + file + " " + file
-                                + ".broken; the next command begins a new one,"
-                                + " without the history and the schedules that were in it. Clusters are not touched"),
+                        "restore the file, or move it aside: mv " + file + " " + file + ".broken; the next command creates a new database"
++ " without the previous history and schedules. Clusters are not affected"),
                 cause);
     }
 }

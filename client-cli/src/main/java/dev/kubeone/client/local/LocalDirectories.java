@@ -5,10 +5,10 @@ import dev.kubeone.client.console.UserDirectory;
 import java.nio.file.Path;
 
 /**
- * Where the local mode keeps its things, after the XDG base directory specification.
+ * File locations for local mode, following the XDG Base Directory Specification.
  *
- * @param state the database, logs, and what runs
- * @param cache what can be fetched again
+ * @param state contains the database, logs and process records
+ * @param cache contains files that can be downloaded again
  */
 record LocalDirectories(Path state, Path cache) {
 
@@ -20,7 +20,7 @@ record LocalDirectories(Path state, Path cache) {
         return state.resolve("temporal.db");
     }
 
-    /** What is too large for histories: server, clients and workers are all on this machine. */
+    /** Stores payloads too large for workflow histories. The server, clients and workers share this machine. */
     Path payloads() {
         return state.resolve("payloads");
     }
@@ -41,17 +41,17 @@ record LocalDirectories(Path state, Path cache) {
         return cache.resolve("bin").resolve("temporal");
     }
 
-    /** When it was seen to last that the server keeps what is to be kept. */
+    /** A marker file whose modification time records when retention was last enforced. */
     Path tended() {
         return state.resolve("tended");
     }
 
-    /** Whose requests the local worker carries out. */
+    /** The keys whose requests the local worker accepts. */
     Path allowedSigners() {
         return state.resolve("allowed_signers");
     }
 
-    /** Makes the folders, readable by their owner alone: histories name hosts and people. */
+    /** Creates the directories with owner-only access, because histories identify hosts and users. */
     void make() {
         UserDirectory.made(state);
         UserDirectory.made(state.resolve("logs"));

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Supplier;
 
-/** Keeps two clients from starting the same thing at once; the system frees it when a client dies. */
+/** A file lock that prevents two clients from starting the same process. The OS releases it if a client dies. */
 final class LocalLock {
     private LocalLock() {}
 
@@ -20,7 +20,7 @@ final class LocalLock {
                 lock.release();
             }
         } catch (IOException cause) {
-            throw new UncheckedIOException(file + " cannot be locked", cause);
+            throw new UncheckedIOException("could not lock " + file, cause);
         }
     }
 }

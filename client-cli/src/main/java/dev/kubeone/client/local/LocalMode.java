@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 
-/** A Temporal server and a worker of this user's own: they outlive the client, and the next command finds them. */
+/** Manages a per-user Temporal server and worker, which outlive the client and are reused by later commands. */
 public final class LocalMode {
     private final ConsoleContext around;
     private final LocalDirectories folders;
@@ -32,7 +32,7 @@ public final class LocalMode {
         return new LocalMode(around, LocalDirectories.of(around));
     }
 
-    /** Connects to the local server; starts it and the worker if they do not run. */
+    /** Connects to the local server, starting the server and worker if necessary. */
     public Server open(Purpose purpose) {
         folders.make();
         return LocalLock.with(folders.lock(), () -> {
@@ -44,7 +44,7 @@ public final class LocalMode {
         });
     }
 
-    // What else stands in the file stays: a person may have allowed others.
+    // Append to the file, because the user may have added other signers.
     private void allowThisUser() {
         var line = PersonalKey.of(around, folders.state()).publicLine();
         try {
@@ -54,11 +54,11 @@ public final class LocalMode {
                         file, around.who() + " " + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             }
         } catch (IOException cause) {
-            throw new UncheckedIOException(folders.allowedSigners() + " cannot be written", cause);
+            throw new UncheckedIOException("could not write " + folders.allowedSigners(), cause);
         }
     }
 
-    /** Once a day: what is to be kept is kept, and what is too old goes. */
+    /** Enforces the retention policy at most once a day. */
     private void tend(Server connection) {
         var mark = folders.tended();
         var now = around.clock().instant();
@@ -73,14 +73,14 @@ public final class LocalMode {
             Files.writeString(mark, now + "\n");
         } catch (StatusRuntimeException refused) {
             around.err()
-                    .println("warning: how long the local server keeps runs could not be set ("
-                            + refused.getStatus().getDescription() + "); the next command tries again");
+                    .println("warning: could not configure retention on the local server ("
+                            + refused.getStatus().getDescription() + "); the next command will retry");
         } catch (IOException cause) {
-            throw new UncheckedIOException(mark + " cannot be written", cause);
+            throw new UncheckedIOException("could not write " + mark, cause);
         }
     }
 
-    /** Stops the worker, then the server; steps that run on hosts go on there and are found again. */
+    /** Stops the worker, then the server. Steps running on hosts continue, and the next worker reattaches to them. */
     public void stop() {
         folders.make();
         LocalLock.with(folders.lock(), () -> {
@@ -90,7 +90,7 @@ public final class LocalMode {
         });
     }
 
-    /** What runs; starts nothing. */
+    /** Reports which processes are running, without starting any. */
     public LocalStatus status() {
         return new LocalStatus(
                 folders.state().toString(),
@@ -103,7 +103,9 @@ public final class LocalMode {
         return worker.running(kind).map(LocalStatus.Part::of).orElse(LocalStatus.Part.NONE);
     }
 
-    /** The last lines of a log: that of "server", or of the "worker" for the kind of hosts that the environment asks for. */
+    /**
+     * Returns the last lines of the "server" log, or of the "worker" log for the host kind selected by the environment.
+     */
     public List<String> log(String name, int lines) {
         return LogTail.last(file(name), lines);
     }

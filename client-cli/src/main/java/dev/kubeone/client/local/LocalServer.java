@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** This user's own Temporal server: started once, found again by the next command. */
+/** The per-user Temporal server, which is started on demand and reused by later commands. */
 final class LocalServer {
     static final String NAME = "server";
     private static final String REAL = "server";
@@ -43,15 +43,14 @@ final class LocalServer {
         return ProcessRecord.read(folders.record(NAME));
     }
 
-    /** A connection to the server that runs, which is started if none does. */
+    /** Connects to the server, starting it if necessary. */
     Server open() {
         var record = running().orElseGet(this::start);
         if (record.kind().equals(TEST)) {
             around.err()
                     .println(
-                            "warning: this is the in-memory Temporal test server: its history is lost when it stops, and"
-                                    + " there is no Web UI, no list of runs and no schedules. Install the temporal program for"
-                                    + " these.");
+                            "warning: using the in-memory Temporal test server. History is lost when it stops, and"
++ " the Web UI, run listing and schedules are unavailable. Install the Temporal CLI to enable them.");
         }
         return answering(record);
     }
@@ -97,12 +96,12 @@ final class LocalServer {
         return ProcessRecord.of(process, REAL, port, uiPort);
     }
 
-    /** Why the server is not on its usual port, and what it therefore does not show. */
+    /** Explains why the server uses a different port and which runs are not visible as a result. */
     private String besideAnother(int wanted, int port) {
         return port == wanted
                 ? ""
-                : ", for " + wanted + " is taken: runs that began with another user or state folder than "
-                        + folders.state() + " are not in it";
+                : " because port " + wanted + " is in use. Runs started by another user or with a state directory other than "
++ folders.state() + " are not visible on this server";
     }
 
     private ProcessRecord startTest(int port) {
@@ -111,8 +110,8 @@ final class LocalServer {
                         FailureKind.RUNTIME,
                         "start a local Temporal server",
                         "",
-                        "the temporal program is not there, cannot be fetched, and no worker lies beside this client",
-                        "install temporal (https://docs.temporal.io/cli), or name a server with TEMPORAL_ADDRESS"));
+                        "the Temporal CLI was not found and could not be downloaded, and the worker binary was not found",
+                        "install temporal (https://docs.temporal.io/cli), or set TEMPORAL_ADDRESS to an existing server"));
         var command = List.of(launcher.toString(), "--test-server", Integer.toString(port));
         var process = BackgroundProcess.start(command, Map.of(), Set.of(), folders.log(NAME));
         return ProcessRecord.of(process, TEST, port, 0);
@@ -140,15 +139,15 @@ final class LocalServer {
     }
 
     private OperatorException silent(ProcessRecord record, OperatorException cause) {
-        var state = record.alive() ? "it runs but does not answer" : "it has ended";
+        var state = record.alive() ? "the server is running but does not respond" : "the server exited";
         var last = LogTail.last(folders.log(NAME), 1);
         return new OperatorException(
                 new Failure(
                         FailureKind.HOST_UNREACHABLE,
                         "reach the local Temporal server",
                         "127.0.0.1:" + record.port(),
-                        state + (last.isEmpty() ? "" : "; its last words: " + last.get(0)),
-                        "see kubeone-client local logs; kubeone-client local stop, then try again"),
+                        state + (last.isEmpty() ? "" : "; last log line: " + last.get(0)),
+                        "check kubeone-client local logs server, then run kubeone-client local stop and try again"),
                 cause);
     }
 

@@ -1,18 +1,18 @@
 package dev.kubeone.client.local;
 
 /**
- * What of the local mode runs.
+ * The status of the local mode processes.
  *
- * @param folder where its state is
- * @param worker that for real hosts
- * @param simulatedWorker that for simulated hosts
+ * @param folder the state directory
+ * @param worker the worker for real hosts
+ * @param simulatedWorker the worker for simulated hosts
  */
 public record LocalStatus(String folder, Part server, Part worker, Part simulatedWorker) {
 
     /**
-     * @param kind "server" or "test-server"; "real" or "simulated"; "" if it does not run
-     * @param address where it listens, or ""
-     * @param webUi address of its Web UI, or ""
+     * @param kind "server", "test-server", "real" or "simulated"; "" if the process is not running
+     * @param address the listen address, or ""
+     * @param webUi the Web UI address, or ""
      */
     public record Part(boolean running, String kind, long pid, long startedAtMs, String address, String webUi) {
         static final Part NONE = new Part(false, "", 0, 0, "", "");

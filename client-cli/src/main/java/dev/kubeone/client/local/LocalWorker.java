@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** This user's own workers, in the background: one for each kind of hosts, side by side. */
+/** Manages the per-user background workers, one for each host kind. */
 final class LocalWorker {
     static final String NAME = "worker";
     private static final Set<String> NOT_INHERITED = Set.of(
@@ -49,7 +49,7 @@ final class LocalWorker {
         }
     }
 
-    /** Makes sure that a worker serves the server; for work, one of the kind that the environment asks for. */
+    /** Ensures that a worker is running. Commands that start work need one for the selected host kind. */
     void ensure(Server server, Purpose purpose) {
         var looked = purpose == Purpose.LOOK && Arrays.stream(HostKind.values()).anyMatch(this::runs);
         if (!looked && !runs(HostKind.of(around))) {
@@ -66,7 +66,7 @@ final class LocalWorker {
         if (launcher.isEmpty()) {
             around.err()
                     .println(
-                            "warning: no worker lies beside this client (KUBEONE_HOME): start one with TEMPORAL_ADDRESS="
+                            "warning: worker binary not found; set KUBEONE_HOME, or start a worker with TEMPORAL_ADDRESS="
                                     + server.address());
             return;
         }
@@ -90,7 +90,7 @@ final class LocalWorker {
         return kind == HostKind.REAL ? NAME : NAME + "-" + kind.word();
     }
 
-    // The test server cannot tell who polls; there the first query simply takes as long as the worker's start.
+    // The test server cannot report pollers, so its first query blocks until the worker has started.
     private void awaitPolling(Server server, ProcessRecord record, HostKind kind) {
         var deadline = System.nanoTime() + START.toNanos();
         while (server.complete() && !polled(server)) {
@@ -100,8 +100,8 @@ final class LocalWorker {
                         FailureKind.RUNTIME,
                         "start the local worker",
                         "",
-                        (record.alive() ? "it does not serve its queue" : "it has ended")
-                                + (last.isEmpty() ? "" : "; its last words: " + last.get(0)),
+                        (record.alive() ? "the worker is not polling its task queue" : "the worker exited")
+                                + (last.isEmpty() ? "" : "; last log line: " + last.get(0)),
                         "see kubeone-client local logs");
             }
             Pause.of(STEP);

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** The last lines of a log file. */
 final class LogTail {
-    // Enough for some thousand lines; a log may be large, and only its end is wanted.
+    // Read only the tail of a potentially large log. This is enough for several thousand lines.
     private static final int WINDOW = 1_000_000;
 
     private LogTail() {}
@@ -30,7 +30,7 @@ final class LogTail {
                     .toList();
             return all.subList(Math.max(0, all.size() - lines), all.size());
         } catch (IOException cause) {
-            throw new UncheckedIOException(log + " cannot be read", cause);
+            throw new UncheckedIOException("could not read " + log, cause);
         }
     }
 }

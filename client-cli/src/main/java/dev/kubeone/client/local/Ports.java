@@ -6,11 +6,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
-/** Free ports of the loopback interface. */
+/** Finds free ports on the loopback interface. */
 final class Ports {
     private Ports() {}
 
-    /** The wanted port if it is free, else any other that is. */
+    /** Returns the preferred port if it is free, or any free port otherwise. */
     static int free(int wanted) {
         return isFree(wanted) ? wanted : any();
     }
@@ -32,7 +32,7 @@ final class Ports {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         } catch (IOException cause) {
-            throw new UncheckedIOException("no port of the loopback interface is free", cause);
+            throw new UncheckedIOException("no free port on the loopback interface", cause);
         }
     }
 }

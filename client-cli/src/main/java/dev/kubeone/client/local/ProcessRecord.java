@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A background process that a client started, as the next client finds it.
+ * A persistent record of a background process, which lets later commands find it.
  *
- * @param startedAtMs when the process started; with it a process that merely got the same id is never taken for it
- * @param kind "server" and "test-server", or "real" and "simulated"
- * @param port where it listens, or 0
- * @param uiPort where its Web UI listens, or 0
+ * @param startedAtMs the process start time, used to detect PID reuse
+ * @param kind "server", "test-server", "real" or "simulated"
+ * @param port the listen port, or 0
+ * @param uiPort the Web UI port, or 0
  */
 record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPort) {
     private static final Duration GRACE = Duration.ofSeconds(15);
@@ -48,9 +48,9 @@ record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPo
                     (int) number(properties, "port"),
                     (int) number(properties, "uiPort")));
         } catch (IOException cause) {
-            throw new UncheckedIOException(file + " cannot be read", cause);
+            throw new UncheckedIOException("could not read " + file, cause);
         } catch (NumberFormatException broken) {
-            // Half a record is none: whoever wrote it was cut off before its process could be found again.
+            // Ignore an incomplete record, which means that the writer was interrupted.
             return Optional.empty();
         }
     }
@@ -69,7 +69,7 @@ record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPo
             }
             Files.move(beside, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException cause) {
-            throw new UncheckedIOException(file + " cannot be written", cause);
+            throw new UncheckedIOException("could not write " + file, cause);
         }
     }
 
@@ -77,7 +77,7 @@ record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPo
         return handle().isPresent();
     }
 
-    /** Asks the process to end, and ends it if it does not; does nothing to another process with the same id. */
+    /** Stops the process gracefully, then kills it after a timeout. Never affects a process that reused the PID. */
     void stop() {
         handle().ifPresent(process -> {
             process.destroy();
@@ -99,7 +99,7 @@ record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPo
         } catch (TimeoutException late) {
             return false;
         } catch (ExecutionException cause) {
-            throw new IllegalStateException("process " + process.pid() + " cannot be waited for", cause);
+            throw new IllegalStateException("could not wait for process " + process.pid(), cause);
         } catch (InterruptedException woken) {
             Thread.currentThread().interrupt();
             return false;

@@ -16,23 +16,26 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * How long the local server keeps ended runs. A server knows a time only; ours is to keep the newest runs of a cluster
- * however old they are. So the server is told to keep all, and what is both old and beyond that number is deleted here.
+ * The retention policy for finished runs on the local server. Temporal supports only time-based retention, but the
+ * newest runs of each cluster must be kept regardless of age. The server is therefore configured to keep everything,
+ * and this class deletes runs that exceed both limits.
  *
- * @param days so long everything is kept
- * @param runs so many runs of each cluster are kept, whatever their age
+ * @param days the number of days for which all runs are kept
+ * @param runs the number of runs kept per cluster regardless of age
  */
 public record Retention(int days, int runs) {
-    /** What the documentation promises. */
+    /** The documented default. */
     static final Retention USUAL = new Retention(90, 1000);
 
     private static final long FOR_GOOD_SECONDS =
             java.time.Duration.ofDays(36_500).toSeconds();
 
-    /** More than a schedule of a minute makes in a day; a command must not take long. */
+    /**
+     * Limits deletions to keep commands fast. Exceeds the number of runs that a one-minute schedule creates per day.
+     */
     private static final int AT_ONCE = 5_000;
 
-    /** Makes the server keep everything; changes nothing on one that does. */
+    /** Configures the server to keep all runs. Idempotent. */
     public void keepAll(WorkflowClient client) {
         var namespace = client.getOptions().getNamespace();
         var stub = client.getWorkflowServiceStubs().blockingStub();
@@ -52,7 +55,7 @@ public record Retention(int days, int runs) {
         }
     }
 
-    /** Deletes what is old and not among the newest runs of its cluster; says how many. */
+    /** Deletes expired runs that are not among the newest of their cluster and returns the number deleted. */
     public int prune(WorkflowClient client, Instant now) {
         var oldest = now.minus(days, ChronoUnit.DAYS);
         var seen = new HashMap<String, Integer>();
@@ -70,7 +73,7 @@ public record Retention(int days, int runs) {
         return id.startsWith(Names.clusterWorkflow("")) && seen.merge(id, 1, Integer::sum) <= runs;
     }
 
-    /** The newest first. */
+    /** Lists closed runs, newest first. */
     private static Stream<WorkflowExecutionMetadata> closed(WorkflowClient client) {
         return client.listExecutions("ExecutionStatus != 'Running'");
     }

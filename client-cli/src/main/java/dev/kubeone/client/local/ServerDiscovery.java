@@ -8,7 +8,7 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.client.server.ServerAccess;
 import dev.kubeone.client.server.ServerFlags;
 
-/** The order in which a server is looked for: what is named, else the local mode. */
+/** Connects to the configured Temporal server, or uses local mode if none is configured. */
 public final class ServerDiscovery implements ServerAccess {
     private final ConsoleContext around;
 

@@ -4,7 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/** Takes one file out of a tar archive. */
+/** Extracts a single file from a tar archive. */
 final class TarReader {
     private TarReader() {}
 
@@ -17,7 +17,7 @@ final class TarReader {
                 }
             }
         }
-        throw new IOException("the archive has no file " + name);
+        throw new IOException("the archive does not contain " + name);
     }
 
     private static boolean matches(String path, String name) {

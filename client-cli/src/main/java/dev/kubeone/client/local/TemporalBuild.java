@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the Temporal program with Go, where there is Go: for places that reach a module proxy only. */
+/** Builds the Temporal CLI with Go, for networks that can reach only a Go module proxy. */
 final class TemporalBuild {
     private static final String PACKAGE = TemporalVersion.PROGRAM + "/cmd/temporal";
 
@@ -21,10 +21,10 @@ final class TemporalBuild {
         this.go = go;
     }
 
-    /** The program, or nothing if it cannot be built; then Go has said why. */
+    /** Returns the binary, or prints an error and returns empty if the build fails. */
     Optional<Path> build() {
         around.err()
-                .println("Building the Temporal server with Go (about 3 minutes on 2 cores, once): " + PACKAGE + " "
+                .println("Building the Temporal server with Go (first use only, about 3 minutes on 2 cores): " + PACKAGE + " "
                         + TemporalVersion.of(TemporalVersion.PROGRAM));
         try {
             var folder = Files.createTempDirectory(program.getParent(), "build");
@@ -32,7 +32,7 @@ final class TemporalBuild {
             var process = process(folder).start();
             relay(process);
             if (process.waitFor() != 0) {
-                around.err().println("Go could not build it.");
+                around.err().println("Could not build the Temporal server: go build failed.");
                 return Optional.empty();
             }
             TemporalDownload.install(Files.readAllBytes(folder.resolve("temporal")), program);
@@ -41,7 +41,7 @@ final class TemporalBuild {
             }
             return Optional.of(program);
         } catch (IOException cause) {
-            around.err().println("It cannot be built: " + cause);
+            around.err().println("Could not build the Temporal server: " + cause);
             return Optional.empty();
         } catch (InterruptedException woken) {
             Thread.currentThread().interrupt();
@@ -49,7 +49,7 @@ final class TemporalBuild {
         }
     }
 
-    // The sums of all modules are asked of Go's checksum database, and written down in the folder.
+    // Go fetches module checksums from its checksum database and records them in the build directory.
     private ProcessBuilder process(Path folder) {
         var builder = new ProcessBuilder(go.toString(), "build", "-mod=mod", "-v", "-o", "temporal", PACKAGE)
                 .directory(folder.toFile())
@@ -58,14 +58,14 @@ final class TemporalBuild {
         return builder;
     }
 
-    // Go names each package it compiles; one in a hundred shows that it moves.
+    // Go prints every package it compiles. Show every hundredth line as progress.
     private void relay(Process process) throws IOException {
         try (var lines = process.inputReader()) {
             var count = 0;
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 count++;
                 if (count % 100 == 0) {
-                    around.err().println("  " + count + " packages, now " + line);
+                    around.err().println("  " + count + " packages built, currently " + line);
                 }
             }
         }

@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
-/** Downloads the Temporal program of a fixed version with the checksum that its release publishes. */
+/** Downloads a pinned version of the Temporal CLI and verifies its published checksum. */
 final class TemporalDownload {
     private static final String RELEASES = "https://github.com/temporalio/cli/releases/download";
     private static final Duration CONNECT = Duration.ofSeconds(5);
@@ -34,13 +34,13 @@ final class TemporalDownload {
         this.program = program;
     }
 
-    /** The program, or nothing if it cannot be downloaded; then the reason has been said. */
+    /** Returns the binary, or prints an error and returns empty if the download fails. */
     Optional<Path> fetch() {
         var version = TemporalVersion.of(TemporalVersion.PROGRAM);
         var archive = "temporal_cli_" + version + "_" + platform() + ".tar.gz";
         var mirror = around.environment("KUBEONE_TEMPORAL_DOWNLOAD");
         var base = (mirror.isEmpty() ? RELEASES : mirror) + "/v" + version + "/";
-        around.err().println("Fetching the Temporal server " + version + " (about 50 MB, once) from " + base);
+        around.err().println("Downloading the Temporal server " + version + " (first use only, about 50 MB) from " + base);
         try {
             var sums = new String(get(base + "checksums.txt"), StandardCharsets.UTF_8);
             var content = get(base + archive);
@@ -48,7 +48,7 @@ final class TemporalDownload {
             install(TarReader.file(unzipped(content), "temporal"), program);
             return Optional.of(program);
         } catch (IOException cause) {
-            around.err().println("It cannot be fetched: " + cause);
+            around.err().println("Could not download the Temporal server: " + cause);
             return Optional.empty();
         } catch (InterruptedException woken) {
             Thread.currentThread().interrupt();
@@ -56,7 +56,7 @@ final class TemporalDownload {
         }
     }
 
-    /** Puts the program where the next command finds it; never half of it. */
+    /** Installs the binary atomically. */
     static void install(byte[] content, Path program) throws IOException {
         var beside = program.resolveSibling("temporal.new");
         Files.write(beside, content);
@@ -72,7 +72,7 @@ final class TemporalDownload {
         var request = HttpRequest.newBuilder(URI.create(url)).timeout(WHOLE).build();
         var answer = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
         if (answer.statusCode() != 200) {
-            throw new IOException(url + " answers " + answer.statusCode());
+            throw new IOException(url + " returned HTTP " + answer.statusCode());
         }
         return answer.body();
     }
@@ -83,7 +83,7 @@ final class TemporalDownload {
                 .map(line -> line.strip().split("\\s+\\*?"))
                 .anyMatch(parts -> parts.length == 2 && parts[1].equals(archive) && parts[0].equals(actual));
         if (!matches) {
-            throw new IOException(archive + " does not have the published checksum: it has " + actual);
+            throw new IOException(archive + " does not match the published checksum; its SHA-256 is " + actual);
         }
     }
 
@@ -91,7 +91,7 @@ final class TemporalDownload {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
         } catch (NoSuchAlgorithmException cause) {
-            throw new IllegalStateException("every Java has SHA-256", cause);
+            throw new IllegalStateException("SHA-256 is unavailable", cause);
         }
     }
 

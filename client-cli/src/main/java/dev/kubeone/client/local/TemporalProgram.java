@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Finds the {@code temporal} program, or brings it once. */
+/** Locates the {@code temporal} binary, downloading or building it on first use. */
 final class TemporalProgram {
     private final ConsoleContext around;
     private final LocalDirectories folders;
@@ -18,7 +18,7 @@ final class TemporalProgram {
         this.folders = folders;
     }
 
-    /** The program, or nothing where it can neither be found nor brought; why not has been said by then. */
+    /** Returns the binary, or prints the reason and returns empty if it cannot be obtained. */
     Optional<Path> get() {
         return cached().filter(this::current)
                 .or(() -> onPath("temporal"))
@@ -30,16 +30,16 @@ final class TemporalProgram {
         return Optional.of(folders.program()).filter(Files::isExecutable);
     }
 
-    /** Whether its server is of the version that this client wants; an earlier client may have brought another. */
+    /** Returns whether the binary contains the required server version. An older client may have cached another. */
     private boolean current(Path program) {
         try {
             var process = new ProcessBuilder(program.toString(), "--version")
                     .redirectErrorStream(true)
                     .start();
-            var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return said.contains("Server " + TemporalVersion.of(TemporalVersion.SERVER) + ",");
+            var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return output.contains("Server " + TemporalVersion.of(TemporalVersion.SERVER) + ",");
         } catch (IOException cause) {
-            around.err().println(program + " cannot be used: " + cause.getMessage());
+            around.err().println("Could not run " + program + ": " + cause.getMessage());
             return false;
         }
     }
@@ -57,7 +57,7 @@ final class TemporalProgram {
     private Optional<Path> bring() {
         var err = around.err();
         if (!around.environment("KUBEONE_OFFLINE").isEmpty()) {
-            err.println("KUBEONE_OFFLINE is set: the Temporal server is not fetched.");
+            err.println("Skipping the Temporal server download because KUBEONE_OFFLINE is set.");
             return Optional.empty();
         }
         return new TemporalDownload(around, folders.program())

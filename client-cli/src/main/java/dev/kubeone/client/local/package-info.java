@@ -1,4 +1,4 @@
-/** The local mode: a Temporal dev server and a worker of this user's own, found again by the next command. */
+/** Local mode: a per-user Temporal development server and worker that are reused across commands. */
 @NullMarked
 package dev.kubeone.client.local;
 

@@ -34,11 +34,11 @@ import org.apache.commons.compress.compressors.gzip.GzipParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packs the operator's addons folder: a gzipped POSIX tar without times and owners. The same content gives the same
- * bytes; its digest is that of names and contents, so that it outlives changes of how archives are written.
+ * Packs the addons directory into a reproducible gzipped POSIX tar without timestamps or owners. The digest covers only
+ * file names and contents, so it does not depend on the archive format.
  */
 final class AddonsBundle {
-    // Bounds what is read before packing; a folder with a container image in it is a mistake.
+    // Limits how much is read before packing, in case the directory contains a container image by mistake.
     private static final long LARGEST_UNPACKED = 32_000_000;
     private static final int MOST_FILES = 2_000;
     private static final int READABLE = 0644;
@@ -47,29 +47,29 @@ final class AddonsBundle {
 
     static FileBundle pack(Path folder) {
         if (!Files.isDirectory(folder)) {
-            throw failure(folder, "there is no such folder", "correct addons.path in the manifest", null);
+            throw failure(folder, "no such directory", "correct addons.path in the manifest", null);
         }
         try {
             var files = contents(folder);
             var archive = archive(files);
             return FileBundle.ofAddons(digest(files), Base64.getEncoder().encodeToString(archive));
         } catch (IOException cause) {
-            throw failure(folder, String.valueOf(cause), "make the folder readable", cause);
+            throw failure(folder, String.valueOf(cause), "make the directory readable", cause);
         }
     }
 
-    /** A folder with a Helm chart as Helm packs it: everything below one folder. */
+    /** Packs a chart directory in Helm's layout, with all files under one top-level directory. */
     static byte[] chart(Path folder) {
         try {
             var files = new LinkedHashMap<String, byte[]>();
             contents(folder).forEach((name, content) -> files.put("chart/" + name, content));
             return archive(files);
         } catch (IOException cause) {
-            throw failure(folder, String.valueOf(cause), "make the chart's folder readable", cause);
+            throw failure(folder, String.valueOf(cause), "make the chart directory readable", cause);
         }
     }
 
-    /** Names of the folders in it that hold manifests: each is an addon. */
+    /** Returns the names of the subdirectories that contain manifests. Each is an addon. */
     static Set<String> folders(Path folder) {
         return textsByName(folder).keySet().stream()
                 .filter(AddonsBundle::isManifest)
@@ -78,7 +78,7 @@ final class AddonsBundle {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Those of the names that stand in a manifest among the packed files. */
+    /** Returns the given names that occur in at least one packed manifest. */
     static List<String> named(Path folder, Collection<String> names) {
         var texts = textsByName(folder);
         texts.keySet().removeIf(name -> !isManifest(name));
@@ -88,9 +88,9 @@ final class AddonsBundle {
     }
 
     /**
-     * The images that the manifests among the packed files name, as often as they do.
+     * Returns the images referenced by the packed manifests, including duplicates.
      *
-     * @param registry that the manifest has all images from, or ""
+     * @param registry the registry override, or ""
      */
     static List<String> images(Path folder, String registry) {
         return textsByName(folder).entrySet().stream()
@@ -102,7 +102,7 @@ final class AddonsBundle {
                 .toList();
     }
 
-    /** Names of packed files that hold a Kubernetes Secret, those that nobody applies among them. */
+    /** Returns the names of packed files that contain a Kubernetes Secret, including files that are never applied. */
     static List<String> secrets(Path folder) {
         return textsByName(folder).entrySet().stream()
                 .filter(file -> holdsSecret(folder, file.getKey(), file.getValue()))
@@ -121,16 +121,16 @@ final class AddonsBundle {
             if (isManifest(name)) {
                 throw e;
             }
-            return false; // a readme, a picture
+            return false; // not a manifest, such as a README or an image
         }
     }
 
-    // What a worker applies: the rest travels along.
+    // The worker applies only these files. Other files are packed but not applied.
     private static boolean isManifest(String name) {
         return name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(".json");
     }
 
-    // Only a worker can render one. Braces also stand in manifests that are none.
+    // Only the worker can render templates. Plain manifests can also contain braces.
     private static boolean isTemplate(String text) {
         if (!text.contains("{{")) {
             return false;
@@ -147,7 +147,7 @@ final class AddonsBundle {
         try {
             return Manifests.parse(text);
         } catch (BadManifestException cause) {
-            throw failure(folder.resolve(name), cause.getMessage(), "correct the file", cause);
+            throw failure(folder.resolve(name), cause.getMessage(), "fix the file", cause);
         }
     }
 
@@ -159,7 +159,7 @@ final class AddonsBundle {
             }
             return texts;
         } catch (IOException cause) {
-            throw failure(folder, String.valueOf(cause), "make the folder readable", cause);
+            throw failure(folder, String.valueOf(cause), "make the directory readable", cause);
         }
     }
 
@@ -169,14 +169,14 @@ final class AddonsBundle {
         for (var file : files(folder)) {
             total += Files.size(file);
             if (total > LARGEST_UNPACKED) {
-                throw tooLarge(folder, "it has more than " + LARGEST_UNPACKED / 1_000_000 + " MB");
+                throw tooLarge(folder, "the directory is larger than " + LARGEST_UNPACKED / 1_000_000 + " MB");
             }
             contents.put(name(folder, file), Files.readAllBytes(file));
         }
         return contents;
     }
 
-    // Hidden files are an editor's or a version control's, not the cluster's.
+    // Skip hidden files, which belong to editors or version control.
     private static List<Path> files(Path folder) throws IOException {
         try (var walk = Files.walk(folder, 16, FileVisitOption.FOLLOW_LINKS)) {
             var found = walk.filter(Files::isRegularFile)
@@ -185,7 +185,7 @@ final class AddonsBundle {
                     .limit(MOST_FILES + 1L)
                     .toList();
             if (found.size() > MOST_FILES) {
-                throw tooLarge(folder, "it has more than " + MOST_FILES + " files");
+                throw tooLarge(folder, "the directory contains more than " + MOST_FILES + " files");
             }
             return found;
         }
@@ -228,7 +228,7 @@ final class AddonsBundle {
         return entry;
     }
 
-    // Without a time, a name and a system in its header.
+    // The header omits the timestamp, file name and operating system.
     private static GzipParameters strong() {
         var parameters = new GzipParameters();
         parameters.setCompressionLevel(Deflater.BEST_COMPRESSION);
@@ -248,12 +248,12 @@ final class AddonsBundle {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException cause) {
-            throw new IllegalStateException("every Java has SHA-256", cause);
+            throw new IllegalStateException("SHA-256 is unavailable", cause);
         }
     }
 
     private static OperatorException tooLarge(Path folder, String why) {
-        return failure(folder, why, "move images and charts out of it; addons are manifests", null);
+        return failure(folder, why, "move images and charts elsewhere; addons should contain only manifests", null);
     }
 
     private static OperatorException failure(Path folder, String why, String next, @Nullable Throwable cause) {

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A profile of the AWS tools: the worker has no such file, so what the profile says travels instead of its name. */
+/** Resolves an AWS profile on the client, because the worker does not have the shared credentials file. */
 final class AwsProfile {
     private static final String PROFILE = "AWS_PROFILE";
     private static final int LARGEST = 1_000_000;
 
     private AwsProfile() {}
 
-    /** Puts the profile's keys in place of its name. */
+    /** Replaces the profile name with the profile's keys. */
     static void resolve(Map<String, String> credentials, ConsoleContext around) {
         var profile = credentials.remove(PROFILE);
         if (profile == null) {
@@ -65,10 +65,10 @@ final class AwsProfile {
     private static Iterable<String> lines(Path file) {
         try {
             var content =
-                    BoundedFile.read(file, LARGEST).orElseThrow(() -> failure(file, "it has more than 1 MB", null));
+                    BoundedFile.read(file, LARGEST).orElseThrow(() -> failure(file, "the file is larger than 1 MB", null));
             return new String(content, StandardCharsets.UTF_8).lines().toList();
         } catch (IOException cause) {
-            throw failure(file, "it cannot be read (" + cause.getClass().getSimpleName() + ")", cause);
+            throw failure(file, "the file is not readable (" + cause.getClass().getSimpleName() + ")", cause);
         }
     }
 
@@ -76,11 +76,10 @@ final class AwsProfile {
         return new OperatorException(
                 new Failure(
                         FailureKind.CREDENTIALS,
-                        "find the credentials of aws",
+                        "find credentials for aws",
                         file.toString(),
                         why,
-                        "give AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or name the file with"
-                                + " AWS_SHARED_CREDENTIALS_FILE"),
+                        "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or set AWS_SHARED_CREDENTIALS_FILE to the" + " credentials file"),
                 cause);
     }
 }

@@ -21,15 +21,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what is missing of a provider's credentials before anything starts. */
+/** Reports missing provider credentials before a run starts. */
 public final class CredentialCheck {
     private static final int LARGEST = 1_000_000;
 
     private CredentialCheck() {}
 
     /**
-     * @param values what the credentials file holds, by name
-     * @throws OperatorException of kind CREDENTIALS that names what is missing, never a value
+     * @param values the entries of the credentials file
+     * @throws OperatorException of kind CREDENTIALS; the message lists missing names and never contains a value
      */
     public static void require(CloudProvider provider, Map<String, String> values, ConsoleContext around) {
         if (!provider.name().isEmpty()) {
@@ -37,7 +37,7 @@ public final class CredentialCheck {
         }
     }
 
-    /** The same of those that machines are made with, where the manifest wants any. */
+    /** Checks the machine-controller credentials if the manifest defines dynamic workers that need them. */
     public static void requireForMachines(KubeOneCluster manifest, Map<String, String> values, ConsoleContext around) {
         if (manifest.dynamicWorkers().stream().anyMatch(DynamicWorker::ofMachineController)
                 && Boolean.TRUE.equals(manifest.machineController().deploy())) {
@@ -51,18 +51,18 @@ public final class CredentialCheck {
                 .problems();
         if (!problems.isEmpty()) {
             throw failure(
-                    "find the credentials of " + provider,
+                    "find credentials for " + provider,
                     "",
                     String.join("; ", problems),
-                    "give them and run this command again",
+                    "set the credentials and run the command again",
                     null);
         }
     }
 
     /**
-     * What a credentials file holds, by name; nothing if there is none.
+     * Returns the entries of a credentials file.
      *
-     * @param file as the operator gave it, or ""
+     * @param file the flag value, or "" for no file
      */
     public static Map<String, String> read(String file, Path directory) {
         if (file.isEmpty()) {
@@ -78,7 +78,7 @@ public final class CredentialCheck {
                                 ? problem.message()
                                 : "line " + problem.line() + ": " + problem.path() + ": " + problem.message())
                         .collect(Collectors.joining("; ")),
-                "write it as NAME: value, one a line",
+                "use one NAME: value entry per line",
                 null));
     }
 
@@ -86,11 +86,11 @@ public final class CredentialCheck {
         try {
             var content = BoundedFile.read(path, LARGEST)
                     .orElseThrow(() -> failure(
-                            "read the credentials", file, "it has more than 1 MB", "is it another file?", null));
+                            "read the credentials", file, "the file is larger than 1 MB", "check the path passed to --credentials", null));
             return new String(content, StandardCharsets.UTF_8);
         } catch (IOException cause) {
-            var why = "it cannot be read (" + cause.getClass().getSimpleName() + ")";
-            throw failure("read the credentials", file, why, "name another with --credentials", cause);
+            var why = "the file is not readable (" + cause.getClass().getSimpleName() + ")";
+            throw failure("read the credentials", file, why, "check the path passed to --credentials", cause);
         }
     }
 

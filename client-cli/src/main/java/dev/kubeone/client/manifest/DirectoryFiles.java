@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Files beside a manifest on this machine. What was read once is kept, so that all of a run is of one moment. */
+/** Reads the local files referenced by a manifest. Contents are cached so that a run uses a consistent snapshot. */
 final class DirectoryFiles implements RelativeFiles {
     private static final String CHART = "data:application/gzip;base64,";
 
@@ -28,7 +28,7 @@ final class DirectoryFiles implements RelativeFiles {
     private final TreeMap<String, byte[]> read = new TreeMap<>();
     private final TreeMap<String, FileBundle> packed = new TreeMap<>();
 
-    /** @param folder of the manifest, absolute */
+    /** @param folder the absolute path of the manifest's directory */
     DirectoryFiles(Path folder) {
         this.folder = folder;
     }
@@ -51,11 +51,11 @@ final class DirectoryFiles implements RelativeFiles {
         } catch (OperatorException refused) {
             var failure = refused.failure();
             throw new FileRefusedException(
-                    "holds " + failure.where() + ", which cannot be read: " + failure.why(), failure.next(), refused);
+                    "contains " + failure.where() + ", which cannot be read: " + failure.why(), failure.next(), refused);
         }
     }
 
-    /** Everything that travels with a manifest that was found good. */
+    /** Bundles all files that are sent with a valid manifest. */
     FileBundle bundle(KubeOneCluster manifest) {
         var addons = manifest.addons();
         var bundle =
@@ -98,37 +98,37 @@ final class DirectoryFiles implements RelativeFiles {
     private byte[] content(Path file, String path, int largest) {
         try {
             var real = file.toRealPath();
-            if (ledOut(file, real)) {
+            if (escapesDirectory(file, real)) {
                 throw new FileRefusedException(
-                        "is a symbolic link that leads out of the manifest's folder, to " + real,
-                        "Name that file itself if you mean it");
+                        "is a symbolic link that points outside the manifest's directory, to " + real,
+                        "If this is intended, use the path of the link target");
             }
             if (!Files.isRegularFile(real)) {
                 throw new FileRefusedException(
-                        Files.isDirectory(real) ? "is a folder" : "is not a regular file", "Name a file");
+                        Files.isDirectory(real) ? "is a directory" : "is not a regular file", "Specify a regular file");
             }
             var size = Files.size(real);
             if (size > largest) {
                 throw new FileRefusedException(
-                        "has " + size + " bytes, " + largest + " are allowed", "Is it the right file?");
+                        "is " + size + " bytes, which exceeds the limit of " + largest, "Check that the path is correct");
             }
             return Files.readAllBytes(real);
         } catch (NoSuchFileException absent) {
-            throw new FileRefusedException("does not exist", lookedFor(file, path), absent);
+            throw new FileRefusedException("does not exist", resolvedPathHint(file, path), absent);
         } catch (AccessDeniedException denied) {
-            throw new FileRefusedException("may not be read", "Make it readable for you", denied);
+            throw new FileRefusedException("is not readable (permission denied)", "Check the file permissions", denied);
         } catch (IOException cause) {
             throw new FileRefusedException(
-                    "cannot be read (" + cause.getClass().getSimpleName() + ")", lookedFor(file, path), cause);
+                    "cannot be read (" + cause.getClass().getSimpleName() + ")", resolvedPathHint(file, path), cause);
         }
     }
 
-    /** Whether a name that stays in the folder by its words means a file elsewhere: nobody who reads it expects that. */
-    private boolean ledOut(Path file, Path real) throws IOException {
+    /** Returns whether a path that appears to be inside the directory resolves to a file outside it. */
+    private boolean escapesDirectory(Path file, Path real) throws IOException {
         return file.startsWith(folder) && !real.startsWith(folder.toRealPath());
     }
 
-    private static String lookedFor(Path file, String path) {
-        return file.toString().equals(path) ? "" : "It was looked for as " + file;
+    private static String resolvedPathHint(Path file, String path) {
+        return file.toString().equals(path) ? "" : "The path resolves to " + file;
     }
 }

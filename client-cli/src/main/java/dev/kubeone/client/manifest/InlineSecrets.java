@@ -12,7 +12,7 @@ import dev.kubeone.sealing.WorkerKey;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Secrets that stand in a manifest file itself. They are kept until they are sealed, and shown nowhere. */
+/** Secrets written directly in a manifest. They are kept in memory until sealed and are never printed. */
 final class InlineSecrets {
     static final InlineSecrets NONE = new InlineSecrets(0, sealer -> {
         throw new IllegalStateException("there is no secret to seal");
@@ -21,7 +21,7 @@ final class InlineSecrets {
     private final int count;
     private final Function<UnaryOperator<String>, KubeOneCluster> manifest;
 
-    /** @param manifest the manifest with what the sealer makes of each secret */
+    /** @param manifest builds the manifest by applying a sealing function to each secret */
     InlineSecrets(int count, Function<UnaryOperator<String>, KubeOneCluster> manifest) {
         this.count = count;
         this.manifest = manifest;
@@ -41,7 +41,7 @@ final class InlineSecrets {
                             "seal the manifest's secrets for the worker",
                             "",
                             cause.getMessage(),
-                            "name the worker's worker-key.pub.json with --worker-key, or leave it away"),
+                            "pass the worker's worker-key.pub.json to --worker-key, or omit the flag"),
                     cause);
         }
     }

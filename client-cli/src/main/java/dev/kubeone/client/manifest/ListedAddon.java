@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An addon or component, and what becomes of it.
+ * An addon or built-in component and its desired state.
  *
- * @param source "component" for one of the product, else the path of the operator's folder
- * @param version of its first image, or ""
+ * @param source "component" for a built-in component, or the path of the addon directory
+ * @param version the tag of its first image, or ""
  * @param state {@code install}, {@code inactive} or {@code delete}
- * @param why the field or folder that says so
+ * @param why the field or directory that determines the state
  */
 public record ListedAddon(String name, String source, String version, String state, String why) {
 
@@ -26,7 +26,7 @@ public record ListedAddon(String name, String source, String version, String sta
     private static final String OF_PRODUCT = "component";
     private static final String BY_NAME = "addons.addons[].delete";
 
-    /** The operator's own, then those of the product, each by name. */
+    /** Lists user addons, then built-in components, each sorted by name. */
     public static List<ListedAddon> of(ManifestFile file) {
         var manifest = file.manifest();
         var addons = manifest.addons();
@@ -41,13 +41,13 @@ public record ListedAddon(String name, String source, String version, String sta
             }
             return deleted.contains(name)
                     ? new ListedAddon(name, source, "", DELETE, BY_NAME)
-                    : new ListedAddon(name, source, "", INSTALL, "it is in addons.path");
+                    : new ListedAddon(name, source, "", INSTALL, "found in addons.path");
         });
         var ofProduct = ComponentCatalog.bundled().components().stream().map(component -> {
             var name = component.name();
             var version = version(component, manifest.versions().kubernetes());
             if (folders.stream().anyMatch(component::isCalled) && addons.enable()) {
-                return new ListedAddon(name, OF_PRODUCT, version, INACTIVE, "your addon takes its place");
+                return new ListedAddon(name, OF_PRODUCT, version, INACTIVE, "replaced by your addon");
             }
             return deleted.stream().anyMatch(component::isCalled)
                     ? new ListedAddon(name, OF_PRODUCT, version, DELETE, BY_NAME)

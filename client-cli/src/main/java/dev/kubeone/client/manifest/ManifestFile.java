@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * A manifest that was read and found good, ready to travel.
+ * A validated manifest with the files and secrets that it references.
  *
- * @param manifest what is wanted, its paths absolute
- * @param files what lies beside it and the worker needs
- * @param warnings what the operator should know although the manifest is good
- * @param secrets the secrets that stand in the manifest itself; they are not in {@code manifest}
- * @param credentials the provider's and those that templates of addons use, which are nowhere else
+ * @param manifest the desired state, with absolute paths
+ * @param files the referenced local files that the worker needs
+ * @param warnings non-fatal validation findings
+ * @param secrets the inline secrets, which are not included in {@code manifest}
+ * @param credentials provider and addon template credentials, which are stored only here
  */
 public record ManifestFile(
         KubeOneCluster manifest,
@@ -27,9 +27,9 @@ public record ManifestFile(
     }
 
     /**
-     * The same with its own secrets sealed for the worker; only this may be sent to a server.
+     * Returns a copy with all secrets sealed for the worker. Only a sealed manifest may be sent to a server.
      *
-     * @param publicKeyset is asked for the worker's public keyset if there is a secret to seal
+     * @param publicKeyset supplies the worker's public keyset; called only if there is a secret to seal
      */
     public ManifestFile sealed(Supplier<String> publicKeyset) {
         if (secrets.none() && credentials.none()) {
@@ -45,9 +45,9 @@ public record ManifestFile(
     }
 
     /**
-     * The same with the provider's credentials as this machine has them.
+     * Returns a copy that includes the provider credentials found on this machine.
      *
-     * @param values what the credentials file holds, by name
+     * @param values the entries of the credentials file
      */
     public ManifestFile withCredentials(Map<String, String> values, ConsoleContext around) {
         var found = ProviderSecrets.of(manifest, values, around)

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The images of a cluster, with those that the addons beside its manifest name. */
+/** Lists the images of a cluster, including those referenced by its addons. */
 public final class ManifestImages {
     private ManifestImages() {}
 
@@ -19,7 +19,7 @@ public final class ManifestImages {
                 .toList();
     }
 
-    /** What a registry needs so that the manifest can name it, its addons included. */
+    /** Returns the copies needed before the manifest can use the given registry, including addon images. */
     public static List<ImageCopy> copies(ManifestFile file, String registry) {
         return Stream.concat(
                         ClusterImages.copies(file.manifest(), registry).stream(),
@@ -28,7 +28,7 @@ public final class ManifestImages {
                 .toList();
     }
 
-    /** As they are written: nothing is put in the place of their registries when they are applied either. */
+    /** Lists addon images as written, because hard-coded registries are not rewritten when addons are applied. */
     private static List<ClusterImage> addons(ManifestFile file, String registry) {
         var addons = file.manifest().addons();
         if (addons == null || !addons.enable() || addons.path().isEmpty()) {

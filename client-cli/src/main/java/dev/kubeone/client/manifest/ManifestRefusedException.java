@@ -4,7 +4,7 @@ import dev.kubeone.model.manifest.reading.Problem;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A manifest with problems, all of them. Its message has one line for each, and for each warning. */
+/** Thrown for an invalid manifest. The message has one line for each problem and each warning. */
 public final class ManifestRefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -18,46 +18,46 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a manifest comes from.
+ * The inputs from which a manifest is loaded.
  *
- * @param file as the operator gave it
- * @param directory what a relative file is relative to
- * @param terraform what Terraform made
- * @param credentials what a credentials file holds, by name
+ * @param file the path as given on the command line
+ * @param directory the base directory for a relative path
+ * @param terraform the Terraform output to merge
+ * @param credentials the entries of the credentials file
  */
 public record ManifestSource(String file, Path directory, TerraformFile terraform, Map<String, String> credentials) {
-    // A manifest of a thousand hosts has less than 1 MB; whoever names a disk image by mistake hears of it at once.
+    // A manifest with 1,000 hosts is under 1 MB. The limit fails fast on a wrong file, such as a disk image.
     private static final int LARGEST = 8_000_000;
 
     public ManifestSource {
         credentials = Map.copyOf(credentials);
     }
 
-    /** A file with nothing laid over it. */
+    /** Creates a source without Terraform output or credentials. */
     public static ManifestSource of(String file, Path directory) {
         return new ManifestSource(file, directory, TerraformFile.NONE, Map.of());
     }
 
-    /** With what Terraform made laid over it. */
+    /** Returns a copy that merges the given Terraform output. */
     public ManifestSource over(TerraformFile outputs) {
         return new ManifestSource(file, directory, outputs, credentials);
     }
 
-    /** With what a credentials file holds, by name. */
+    /** Returns a copy that uses the given credentials file entries. */
     public ManifestSource with(Map<String, String> values) {
         return new ManifestSource(file, directory, terraform, values);
     }
 
     /**
-     * Reads and checks only; problems are in the result. The file is read once: it may be a pipe.
+     * Reads and validates the manifest, reporting problems in the result. The file may be a pipe, so it is read once.
      *
-     * @throws OperatorException if the file or the addons beside it cannot be read
+     * @throws OperatorException if the file or its addons cannot be read
      */
     public ReadResult read() {
         var files = new DirectoryFiles(folder());
         var reading = read(files);
         if (reading.good()) {
-            // Files that are good one by one may be too large together.
+            // Files that are individually valid may exceed the total size limit.
             fitting(files.bundle(reading.manifest()), FileBundle.MAX_BYTES);
         }
         return reading;
@@ -73,10 +73,10 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
     }
 
     /**
-     * Reads, checks and packs.
+     * Reads and validates the manifest and packs the files that it references.
      *
-     * @throws ManifestRefusedException with all problems of the manifest
-     * @throws OperatorException if the file or the addons beside it cannot be read
+     * @throws ManifestRefusedException if the manifest is invalid
+     * @throws OperatorException if the file or its addons cannot be read
      */
     public ManifestFile load() {
         var files = new DirectoryFiles(folder());
@@ -89,8 +89,8 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
                     FailureKind.MANIFEST,
                     "read the manifest",
                     file,
-                    "this version makes no machines for controlPlane.nodeSets",
-                    "make the hosts and name them under controlPlane.hosts"));
+                    "this version cannot provision machines for controlPlane.nodeSets",
+                    "provision the hosts and list them under controlPlane.hosts"));
         }
         return new ManifestFile(
                 ManifestPaths.absolute(reading.manifest(), folder()),
@@ -103,10 +103,10 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
 
     private Path folder() {
         return Objects.requireNonNull(
-                directory.resolve(file).toAbsolutePath().normalize().getParent(), "a manifest lies in a folder");
+                directory.resolve(file).toAbsolutePath().normalize().getParent(), "the manifest has no parent directory");
     }
 
-    /** @param limit bytes that all of it together may have when packed */
+    /** @param limit the maximum packed size of the bundle, in bytes */
     FileBundle fitting(FileBundle bundle, int limit) {
         if (bundle.size() <= limit) {
             return bundle;
@@ -117,10 +117,10 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
                 .orElse("");
         throw new OperatorException(new Failure(
                 FailureKind.MANIFEST,
-                "pack the files beside the manifest",
+                "pack the referenced files",
                 file,
-                "addons and named files together have " + bundle.size() + " bytes when packed, " + limit + " fit",
-                "make them smaller; the largest named one is that of " + largest));
+                "addons and referenced files total " + bundle.size() + " bytes when packed, which exceeds the limit of " + limit,
+                "reduce their size; the largest file is referenced by " + largest));
     }
 
     static byte[] content(String file, Path directory) {
@@ -128,9 +128,9 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
         try {
             return BoundedFile.read(path, LARGEST)
                     .orElseThrow(() -> unreadable(
-                            file, "it has more than " + LARGEST / 1_000_000 + " MB; is it a manifest?", null));
+                            file, "the file is larger than " + LARGEST / 1_000_000 + " MB", null));
         } catch (NoSuchFileException cause) {
-            throw unreadable(file, "there is no such file", cause);
+            throw unreadable(file, "no such file", cause);
         } catch (IOException cause) {
             throw unreadable(file, String.valueOf(cause.getMessage()), cause);
         }
@@ -138,6 +138,6 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
 
     private static OperatorException unreadable(String file, String why, @Nullable Throwable cause) {
         return new OperatorException(
-                new Failure(FailureKind.MANIFEST, "read the manifest", file, why, "name it with -m FILE"), cause);
+                new Failure(FailureKind.MANIFEST, "read the manifest", file, why, "specify the manifest with -m FILE"), cause);
     }
 }

@@ -12,14 +12,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 
-/** The text of a manifest's file. */
+/** Reads and writes a manifest file as text. */
 public final class ManifestText {
     private ManifestText() {}
 
     /**
-     * @param file as the operator gave it
-     * @param directory what a relative file is relative to
-     * @throws OperatorException if it cannot be read
+     * @param file the path as given on the command line
+     * @param directory the base directory for a relative path
+     * @throws OperatorException if the file cannot be read
      */
     public static String read(String file, Path directory) {
         try {
@@ -27,18 +27,18 @@ public final class ManifestText {
             return StandardCharsets.UTF_8.newDecoder().decode(content).toString();
         } catch (CharacterCodingException notUtf8) {
             throw new OperatorException(
-                    FailureKind.MANIFEST, "read the manifest", file, "it is not UTF-8 text", "save it as UTF-8");
+                    FailureKind.MANIFEST, "read the manifest", file, "the file is not valid UTF-8", "save it as UTF-8");
         }
     }
 
-    /** Puts another text into the file, whole or not at all; who may read the file stays as it is. */
+    /** Replaces the file's content atomically and preserves its permissions. */
     public static void write(String file, Path directory, String text) {
         try {
             var target = directory.resolve(file).toRealPath();
             var draft = Files.createTempFile(target.getParent(), ".", ".yaml");
             try {
                 Files.writeString(draft, text);
-                likeTheOther(draft, target);
+                copyPermissions(draft, target);
                 Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 Files.deleteIfExists(draft);
@@ -51,12 +51,12 @@ public final class ManifestText {
                             "write the manifest",
                             file,
                             why,
-                            "the file is as it was; without --in-place the result goes to standard output"),
+                            "the file is unchanged; omit --in-place to print the result to standard output"),
                     cause);
         }
     }
 
-    private static void likeTheOther(Path draft, Path target) throws IOException {
+    private static void copyPermissions(Path draft, Path target) throws IOException {
         if (Files.getFileAttributeView(target, PosixFileAttributeView.class) != null) {
             Files.setPosixFilePermissions(draft, Files.getPosixFilePermissions(target));
         }

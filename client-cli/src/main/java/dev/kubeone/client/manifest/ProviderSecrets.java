@@ -17,13 +17,13 @@ import dev.kubeone.sealing.WorkerKey;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Credentials as they were found on this machine, by who uses them. Its text never holds a value. */
+/** Credentials found on this machine, keyed by consumer. {@code toString} never includes a value. */
 final class ProviderSecrets {
     static final ProviderSecrets NONE = new ProviderSecrets(Map.of());
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /** Texts by the names in {@link FileBundle}. */
+    /** Values keyed by the names defined in {@link FileBundle}. */
     private final Map<String, String> values;
 
     private ProviderSecrets(Map<String, String> values) {
@@ -31,9 +31,9 @@ final class ProviderSecrets {
     }
 
     /**
-     * What has to travel: credentials that nothing in the cluster uses stay here.
+     * Collects the credentials to send to the worker. Credentials that the cluster does not use are omitted.
      *
-     * @param file what the credentials file holds, by name
+     * @param file the entries of the credentials file
      */
     static ProviderSecrets of(KubeOneCluster manifest, Map<String, String> file, ConsoleContext around) {
         var provider = manifest.cloudProvider();
@@ -51,14 +51,14 @@ final class ProviderSecrets {
         return new ProviderSecrets(Map.of(FileBundle.CLOUD_CONTROLLER, json(found)));
     }
 
-    /** These and others. */
+    /** Returns a copy that includes the given entries. */
     ProviderSecrets with(Map<String, String> others) {
         var all = new TreeMap<>(values);
         all.putAll(others);
         return new ProviderSecrets(all);
     }
 
-    /** The same with what machines are made with, where the manifest lets somebody make them. */
+    /** Returns a copy that includes the machine-controller credentials if the manifest deploys machine-controller. */
     ProviderSecrets andMachines(KubeOneCluster manifest, Map<String, String> file, ConsoleContext around) {
         var provider = manifest.cloudProvider();
         if (!Boolean.TRUE.equals(manifest.machineController().deploy())
@@ -81,7 +81,7 @@ final class ProviderSecrets {
         return values.isEmpty();
     }
 
-    /** Each sealed. */
+    /** Seals each value with the worker's public keyset. */
     Map<String, String> sealed(String publicKeyset) {
         var references = new TreeMap<String, String>();
         values.forEach((user, secret) ->
@@ -93,7 +93,7 @@ final class ProviderSecrets {
         try {
             return JSON.writeValueAsString(credentials);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a map of texts is plain data", e);
+            throw new IllegalStateException("could not serialize the credentials", e);
         }
     }
 

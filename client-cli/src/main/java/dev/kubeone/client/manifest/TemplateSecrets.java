@@ -20,17 +20,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 
-/** What templates of addons use of the credentials file and the environment, by the names in {@link FileBundle}. */
+/**
+ * Collects the values that addon templates use from the credentials file and environment, keyed as in {@link
+ * FileBundle}.
+ */
 final class TemplateSecrets {
     private TemplateSecrets() {}
 
     /**
-     * Credentials of providers only where a file of the addons folder names them, or a component that the manifest asks for
-     * by its name; of the credentials file whatever is said to be for addons.
+     * Includes a provider credential only if an addon file or an explicitly listed component references it. Always
+     * includes the addon entries of the credentials file.
      *
-     * @param addons of the manifest, or null
-     * @param file what the credentials file holds, by name
-     * @throws OperatorException of kind CREDENTIALS that names what is wrong, never a value
+     * @param addons the manifest's addon settings, or null
+     * @param file the entries of the credentials file
+     * @throws OperatorException of kind CREDENTIALS; the message never contains a value
      */
     static Map<String, String> of(Addons addons, Map<String, String> file, ConsoleContext around) {
         var found = new TreeMap<String, String>();
@@ -56,7 +59,7 @@ final class TemplateSecrets {
         return found;
     }
 
-    /** A component that reads the provider's credentials gets them in another way. */
+    /** Skips components that declare provider credentials, because those receive them separately. */
     private static Set<String> named(Addons addons, Collection<String> names) {
         var found = new TreeSet<String>();
         if (!addons.path().isEmpty()) {
@@ -81,8 +84,8 @@ final class TemplateSecrets {
                 ? Map.of()
                 : reader.apply(text, new Findings())
                         .orElseThrow(() -> failure(
-                                name + " is not YAML with texts by their names",
-                                "write it as KubeOne does: " + name + ": |, and the names below"));
+                                name + " is not a YAML map of strings",
+                                "use the KubeOne format: \"" + name + ": |\" followed by indented entries"));
     }
 
     private static void requireOnce(Addons addons, String name, Map<String, String> parameters) {
@@ -93,8 +96,8 @@ final class TemplateSecrets {
                 .findFirst()
                 .ifPresent(twice -> {
                     throw failure(
-                            "the addon " + name + " has the parameter " + twice + " here and in the manifest",
-                            "keep one of the two");
+                            "parameter " + twice + " of addon " + name + " is also set in the manifest",
+                            "remove one of the definitions");
                 });
     }
 

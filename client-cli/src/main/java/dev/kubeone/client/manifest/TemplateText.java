@@ -3,7 +3,7 @@ package dev.kubeone.client.manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What can be read off a template of an addon without rendering it, which only a worker does. */
+/** Inspects an addon template without rendering it. Only the worker renders templates. */
 final class TemplateText {
     private static final Pattern SECRET = Pattern.compile("(?m)^\\s*kind:\\s*[\"']?Secret[\"']?\\s*$");
     private static final Pattern REGISTRY = Pattern.compile("\\{\\{-?\\s*Registry\\s+\"([^\"]*)\"\\s*-?}}");
@@ -16,15 +16,15 @@ final class TemplateText {
     }
 
     /**
-     * Images that are written out, but for their registry; one that is put together of values is not among them.
+     * Returns images that are literal apart from their registry. Images built from template values are omitted.
      *
-     * @param registry that the manifest has all images from, or ""
+     * @param registry the registry override, or ""
      */
     static Stream<String> images(String text, String registry) {
         return IMAGE.matcher(written(text, registry)).results().map(image -> image.group(1));
     }
 
-    /** The text with registries written out: a quoted call is good YAML, and is one all the same. */
+    /** Expands {@code Registry} calls. A quoted call is valid YAML but must still be expanded. */
     static String written(String text, String registry) {
         return REGISTRY.matcher(text).replaceAll(registry.isEmpty() ? "$1" : registry);
     }

@@ -1,4 +1,4 @@
-/** The manifest file and what lies beside it, made ready to travel. */
+/** Loads a manifest and packs the files and secrets that are sent to the worker with it. */
 @NullMarked
 package dev.kubeone.client.manifest;
 

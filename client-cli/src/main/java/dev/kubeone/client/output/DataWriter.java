@@ -6,16 +6,16 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 
-/** Writes records for programs. Field names are those of the records and stay as they are; new ones may appear. */
+/** Serializes records as JSON or YAML. Field names match the record components and are stable; fields may be added. */
 public final class DataWriter {
     private DataWriter() {}
 
-    /** The document, without a line break at its end. */
+    /** Returns the document without a trailing newline. */
     public static String write(Object data, OutputFormat format) {
         try {
             return mapper(format).writeValueAsString(data).stripTrailing();
         } catch (JsonProcessingException cause) {
-            throw new IllegalStateException("a " + data.getClass().getSimpleName() + " cannot be written", cause);
+            throw new IllegalStateException("could not serialize " + data.getClass().getSimpleName(), cause);
         }
     }
 
@@ -24,7 +24,7 @@ public final class DataWriter {
                 ? new ObjectMapper(new YAMLFactory()
                         .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
                         .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
-                        // A text of digits stays a text for whoever reads it.
+                        // Quote numeric strings so that parsers read them as strings.
                         .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS))
                 : new ObjectMapper();
         return mapper.enable(SerializationFeature.INDENT_OUTPUT);

@@ -1,6 +1,6 @@
 package dev.kubeone.client.output;
 
-/** How an answer is written: for people, or for programs. */
+/** The values of the {@code --output} flag. */
 public enum OutputFormat {
     text,
     json,

@@ -1,4 +1,4 @@
-/** Data as JSON or YAML for scripts. */
+/** Machine-readable output in JSON or YAML. */
 @NullMarked
 package dev.kubeone.client.output;
 

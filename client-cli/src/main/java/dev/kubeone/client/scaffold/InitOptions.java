@@ -1,10 +1,10 @@
 package dev.kubeone.client.scaffold;
 
 /**
- * What a new cluster is to be.
+ * The settings for a new cluster.
  *
- * @param provider as it is called in a manifest
- * @param version of Kubernetes, without a leading v
- * @param terraform whether Terraform makes the hosts
+ * @param provider the provider name as used in a manifest
+ * @param version the Kubernetes version, without a leading v
+ * @param terraform whether Terraform provisions the hosts
  */
 public record InitOptions(String provider, String cluster, String version, boolean terraform) {}

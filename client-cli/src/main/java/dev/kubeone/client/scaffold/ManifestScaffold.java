@@ -7,14 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
-/** The manifest of a new cluster. It is good as it stands; what is the operator's is said in comments. */
+/** Generates a valid starter manifest, with comments on the values that the operator must supply. */
 final class ManifestScaffold {
     static final String FILE = "kubeone.yaml";
 
     private static final Set<String> WITH_CLOUD_CONFIG = Set.of("azure", "openstack", "vsphere");
 
     private static final String HEAD = """
-            # A KubeOneCluster. Every field: kubeone-client config print --full. Check it: kubeone-client validate%s
+            # List all fields with kubeone-client config print --full. Validate this file with kubeone-client validate%s
             apiVersion: kubeone.k8c.io/v1beta2
             kind: KubeOneCluster
             name: %s
@@ -27,30 +27,30 @@ final class ManifestScaffold {
             %s
             clusterNetwork:
               cni:
-                flannel: {}      # or canal: {}, which has network policies
+                flannel: {}      # or canal: {}, which supports network policies
 
             addons:
               path: ./addons
             """;
 
     private static final String CLOUD_CONFIG = """
-              # The configuration of the provider's controllers: env:NAME or file:PATH, as the worker sees it.
+              # Cloud controller configuration: env:NAME or file:PATH, resolved on the worker.
               cloudConfig: env:CLOUD_CONFIG
             """;
 
     private static final String CSI_CONFIG = """
-              # The configuration of the storage driver, in the same way.
+              # CSI driver configuration, in the same format.
               csiConfig: env:CSI_CONFIG
             """;
 
     private static final String HOSTS = """
 
-            # What clients and nodes call the API by: a load balancer that passes TCP port 6443 on to all control planes.
+            # The API address for clients and nodes: a load balancer that forwards TCP port 6443 to all control plane hosts.
             apiEndpoint:
               host: 192.0.2.10
               port: 6443
 
-            # Written once, merged into every host below. The key's file lies on the worker.
+            # The SSH settings of the first host are merged into the others. The key file is read on the worker.
             controlPlane:
               hosts:
                 - &access
@@ -74,16 +74,16 @@ final class ManifestScaffold {
 
     private static final String AWS_NODE_NAMES = """
 
-            # Hosts have no hostname here: each node is named after its instance's private DNS name, by which AWS' cloud controller
-            # manager finds it. If the VPC has a custom DHCP domain, set hostname to the private DNS name or the instance ID.
+            # hostname is omitted, so each node is named after its instance's private DNS name, which the AWS cloud controller
+            # manager looks up. If the VPC has a custom DHCP domain, set hostname to the private DNS name or the instance ID.
             """;
 
     private static final String FROM_TERRAFORM = """
 
-            # Hosts, API endpoint and worker sets come from Terraform: give -t . to every command.
+            # Hosts, API endpoint and worker sets come from Terraform: pass -t . to every command.
             """;
 
-    /** Hosts as Terraform gives them, so that the rest can be checked before there are any. */
+    /** Placeholder Terraform output, used to validate the manifest before any hosts exist. */
     private static final String OUTPUTS = """
             {"kubeone_hosts": {"value": {"control_plane": {"public_address": ["192.0.2.11"], "ssh_user": "ubuntu"}}},
              "kubeone_api": {"value": {"endpoint": "192.0.2.10"}}}
@@ -91,28 +91,28 @@ final class ManifestScaffold {
 
     private ManifestScaffold() {}
 
-    static String of(InitOptions wish) {
-        var config = (WITH_CLOUD_CONFIG.contains(wish.provider()) ? CLOUD_CONFIG : "")
-                + (wish.provider().equals("vsphere") ? CSI_CONFIG : "");
-        // The one provider that does not go without a setting of its own.
-        var block = wish.provider().equals("kubevirt") ? "{infraNamespace: tenant-a}" : "{}";
+    static String of(InitOptions options) {
+        var config = (WITH_CLOUD_CONFIG.contains(options.provider()) ? CLOUD_CONFIG : "")
+                + (options.provider().equals("vsphere") ? CSI_CONFIG : "");
+        // KubeVirt is the only provider with a required setting.
+        var block = options.provider().equals("kubevirt") ? "{infraNamespace: tenant-a}" : "{}";
         var head = HEAD.formatted(
-                wish.terraform() ? " -t ." : "", wish.cluster(), wish.version(), wish.provider(), block, config);
-        return head + (wish.terraform() ? FROM_TERRAFORM : hosts(wish.provider()));
+                options.terraform() ? " -t ." : "", options.cluster(), options.version(), options.provider(), block, config);
+        return head + (options.terraform() ? FROM_TERRAFORM : hosts(options.provider()));
     }
 
     private static String hosts(String provider) {
         return provider.equals("aws") ? HOSTS.replaceAll(" +hostname: .*\n", "") + AWS_NODE_NAMES : HOSTS;
     }
 
-    /** What is wrong with the wish, in the words of the manifest that would be written. */
-    static List<String> problems(InitOptions wish) {
-        var outputs = wish.terraform()
+    /** Returns the validation errors of the manifest that the options would produce. */
+    static List<String> problems(InitOptions options) {
+        var outputs = options.terraform()
                 ? new TerraformFile("Terraform", OUTPUTS.getBytes(StandardCharsets.UTF_8))
                 : TerraformFile.NONE;
-        var reading = ManifestReader.of(of(wish)).named(FILE).over(outputs).read();
-        if (reading.good() && !reading.manifest().name().equals(wish.cluster())) {
-            return List.of("\"" + wish.cluster() + "\" is not the name of a cluster");
+        var reading = ManifestReader.of(of(options)).named(FILE).over(outputs).read();
+        if (reading.good() && !reading.manifest().name().equals(options.cluster())) {
+            return List.of("\"" + options.cluster() + "\" is not a valid cluster name");
         }
         return reading.problems().stream().map(Problem::text).toList();
     }

@@ -14,59 +14,59 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a new cluster's folder. */
+/** Generates the files for a new cluster directory. */
 public final class Scaffold {
     private static final String ADDONS = "addons/.gitkeep";
 
     private Scaffold() {}
 
-    /** What is wrong with a wish; empty if it can be carried out. */
-    public static List<String> problems(InitOptions wish) {
-        if (!CloudProvider.NAMES.contains(wish.provider())) {
-            return List.of("\"" + wish.provider() + "\" is none of " + String.join(", ", CloudProvider.NAMES));
+    /** Returns the validation errors for the options, or an empty list if they are valid. */
+    public static List<String> problems(InitOptions options) {
+        if (!CloudProvider.NAMES.contains(options.provider())) {
+            return List.of("\"" + options.provider() + "\" is not a supported provider; expected one of " + String.join(", ", CloudProvider.NAMES));
         }
-        if (wish.terraform() && !offersTerraform(wish.provider())) {
-            return List.of("there is no Terraform example for " + wish.provider()
-                    + ": leave --terraform out and name your hosts in the manifest");
+        if (options.terraform() && !offersTerraform(options.provider())) {
+            return List.of("there is no Terraform example for " + options.provider()
+                    + "; omit --terraform and list your hosts in the manifest");
         }
-        return ManifestScaffold.problems(wish);
+        return ManifestScaffold.problems(options);
     }
 
-    /** Whether Terraform can be asked to make the hosts of a provider. */
+    /** Returns whether a Terraform example exists for the provider. */
     public static boolean offersTerraform(String provider) {
         return TerraformExample.given(provider);
     }
 
-    /** The files by their path in the folder. */
-    public static Map<String, String> files(InitOptions wish) {
+    /** Returns the file contents, keyed by relative path. */
+    public static Map<String, String> files(InitOptions options) {
         var files = new TreeMap<String, String>();
-        files.put(ManifestScaffold.FILE, ManifestScaffold.of(wish));
+        files.put(ManifestScaffold.FILE, ManifestScaffold.of(options));
         files.put(ADDONS, "");
-        if (wish.terraform()) {
-            files.putAll(TerraformExample.files(wish.provider()));
-            files.put("terraform.tfvars", "cluster_name = \"" + wish.cluster() + "\"\n");
+        if (options.terraform()) {
+            files.putAll(TerraformExample.files(options.provider()));
+            files.put("terraform.tfvars", "cluster_name = \"" + options.cluster() + "\"\n");
         }
         return files;
     }
 
     /**
-     * Writes them all, or none if one of them is there already.
+     * Writes all files, or none if any of them already exists.
      *
-     * @throws OperatorException if a file is there or cannot be written
+     * @throws OperatorException if a file exists or cannot be written
      */
     public static void write(Path folder, Map<String, String> files) {
         var there = files.keySet().stream()
                 .filter(name -> !name.equals(ADDONS) && Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS))
                 .toList();
         if (!there.isEmpty()) {
-            throw failure(folder, "there is already " + String.join(", ", there), "name another folder", null);
+            throw failure(folder, "the directory already contains " + String.join(", ", there), "choose another directory", null);
         }
         try {
             for (var file : files.entrySet()) {
                 write(folder.resolve(file.getKey()), file.getValue());
             }
         } catch (IOException e) {
-            throw failure(folder, e.getClass().getSimpleName() + ": " + e.getMessage(), "make the folder writable", e);
+            throw failure(folder, e.getClass().getSimpleName() + ": " + e.getMessage(), "make the directory writable", e);
         }
     }
 

@@ -13,16 +13,16 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The Terraform examples of the docs, as the build put them beside this class. */
+/** Reads the Terraform examples that the build copies from the docs into the client's resources. */
 final class TerraformExample {
     private TerraformExample() {}
 
-    /** Whether there is one for a provider. */
+    /** Returns whether an example exists for the provider. */
     static boolean given(String provider) {
         return main(provider) != null;
     }
 
-    /** Its files by name. */
+    /** Returns the example's file contents, keyed by name. */
     static Map<String, String> files(String provider) {
         var main = main(provider);
         if (main == null) {
@@ -37,21 +37,21 @@ final class TerraformExample {
                 return read(jar.getPath(inside));
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the Terraform example of " + provider + " cannot be read", e);
+            throw new UncheckedIOException("could not read the Terraform example for " + provider, e);
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
         }
     }
 
     private static Map<String, String> read(Path main) throws IOException {
-        var folder = Objects.requireNonNull(main.getParent(), "main.tf lies in a folder");
+        var folder = Objects.requireNonNull(main.getParent(), "main.tf has no parent directory");
         var files = new TreeMap<String, String>();
         try (var names = Files.list(folder)) {
             for (var file : names.toList()) {
                 files.put(file.getFileName().toString(), Files.readString(file));
             }
         }
-        // Pages of the docs do not come along.
+        // Remove links to documentation pages, which are not copied.
         files.computeIfPresent("README.md", (name, text) -> text.replaceAll("\\[([^\\]]+)]\\(\\.\\./[^)]*\\)", "$1"));
         return Collections.unmodifiableMap(files);
     }

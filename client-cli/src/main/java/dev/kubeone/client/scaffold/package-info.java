@@ -1,4 +1,4 @@
-/** What a new cluster's folder begins with. */
+/** Generates the initial files for a new cluster. */
 @NullMarked
 package dev.kubeone.client.scaffold;
 

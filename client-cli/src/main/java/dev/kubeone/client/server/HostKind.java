@@ -5,7 +5,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.contract.Names;
 
-/** Which kind of hosts a command is for: machines, or models of them. Workers of the other kind are never asked. */
+/** Selects real or simulated hosts. Requests are routed only to workers of the selected kind. */
 public enum HostKind {
     REAL("real"),
     SIMULATED("simulated");
@@ -16,7 +16,7 @@ public enum HostKind {
         this.word = word;
     }
 
-    /** @throws OperatorException of kind USAGE if {@code KUBEONE_HOSTS} says something else */
+    /** @throws OperatorException of kind USAGE if {@code KUBEONE_HOSTS} has an invalid value */
     public static HostKind of(ConsoleContext around) {
         return switch (around.environment("KUBEONE_HOSTS")) {
             case "", "real" -> REAL;
@@ -26,8 +26,8 @@ public enum HostKind {
                         FailureKind.USAGE,
                         "find the worker",
                         "KUBEONE_HOSTS",
-                        "it is \"" + around.environment("KUBEONE_HOSTS") + "\"",
-                        "set it to real or simulated, or unset it: then it is real");
+                        "invalid value \"" + around.environment("KUBEONE_HOSTS") + "\"",
+                        "set it to real (the default) or simulated");
         };
     }
 

@@ -3,21 +3,21 @@ package dev.kubeone.client.server;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Logs of the libraries: the client has none, it tells itself what matters. */
+/** Disables library logging. The client prints its own messages. */
 public final class Logging {
-    /** It logs with Java's own loggers, which forget a level when nobody holds them. */
+    /** gRPC uses java.util.logging, which loses the level of a logger that is no longer strongly referenced. */
     private static final Logger GRPC = Logger.getLogger("io.grpc");
 
     private Logging() {}
 
     /**
-     * Before the first use of a library. SLF4J then looks for no logging system: to find one and to set it up takes longer
-     * than to read a manifest.
+     * Must be called before any library is used. Prevents SLF4J from discovering and initializing a logging backend,
+     * which takes longer than reading a manifest.
      */
     public static void quiet() {
         GRPC.setLevel(Level.OFF);
         System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
-        // SLF4J tells on standard error which one it was given.
+        // Suppress the SLF4J notice about the selected provider.
         System.setProperty("slf4j.internal.verbosity", "WARN");
     }
 }

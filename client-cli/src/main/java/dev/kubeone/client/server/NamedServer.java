@@ -9,7 +9,7 @@ import dev.kubeone.workflows.connection.ServerProfile;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import java.util.Optional;
 
-/** The server that flags, environment or a profile of {@code temporal.toml} name; flags win over the environment. */
+/** Connects to the server set by flags, environment or a {@code temporal.toml} profile. Flags take precedence. */
 public final class NamedServer {
     private final ConsoleContext around;
 
@@ -17,7 +17,7 @@ public final class NamedServer {
         this.around = around;
     }
 
-    /** Connects if anything names a server. */
+    /** Connects to the configured server, or returns empty if none is configured. */
     public Optional<Server> open(ServerFlags flags) {
         var profile =
                 ServerProfile.read(around.environment(), flags.profile()).with(flags.address(), flags.namespace());
@@ -35,10 +35,10 @@ public final class NamedServer {
         var file = around.environment("TEMPORAL_CONFIG_FILE");
         var name = flags.profile().isEmpty() ? around.environment("TEMPORAL_PROFILE") : flags.profile();
         if (profile.hasKey()) {
-            throw noAddress("", "there is an API key but no address", "");
+            throw noAddress("", "an API key is configured without an address", "");
         }
         if (profile.hasTls()) {
-            throw noAddress("", "there are TLS settings but no address", "");
+            throw noAddress("", "TLS is configured without an address", "");
         }
         if (!name.isEmpty()) {
             throw noAddress(file, "profile \"" + name + "\" has no address", "add one to the profile, ");
@@ -55,7 +55,7 @@ public final class NamedServer {
                 "find the Temporal server",
                 where,
                 why,
-                remedy + "set TEMPORAL_ADDRESS or give --address");
+                remedy + "set TEMPORAL_ADDRESS or pass --address");
     }
 
     private String webUi(String address) {

@@ -11,8 +11,8 @@ import dev.kubeone.workflows.trust.Signer;
 import java.nio.file.Path;
 
 /**
- * The key that this user's requests are signed with: the file that {@code KUBEONE_SIGNING_KEY} names, else {@code
- * signing-key} in the state folder, which is made when it is missing.
+ * The key that signs the user's requests. It is read from {@code KUBEONE_SIGNING_KEY} if set, or from {@code
+ * signing-key} in the state directory, which is generated on first use.
  */
 public final class PersonalKey implements Signer {
     private final String who;
@@ -24,8 +24,8 @@ public final class PersonalKey implements Signer {
     }
 
     /**
-     * @param state this user's own state folder
-     * @throws OperatorException of kind CREDENTIALS if the key cannot be read or made
+     * @param state the user's state directory
+     * @throws OperatorException of kind CREDENTIALS if the key cannot be read or generated
      */
     public static PersonalKey of(ConsoleContext around, Path state) {
         var named = around.environment("KUBEONE_SIGNING_KEY");
@@ -42,12 +42,12 @@ public final class PersonalKey implements Signer {
                             "sign the request",
                             "",
                             unusable.getMessage(),
-                            "name an ssh-ed25519 key without a passphrase with KUBEONE_SIGNING_KEY, or unset it"),
+                            "set KUBEONE_SIGNING_KEY to an ssh-ed25519 key without a passphrase, or unset it"),
                     unusable);
         }
     }
 
-    /** Type and key, as a line of {@code allowed_signers} has them. */
+    /** Returns the key type and public key in {@code allowed_signers} format. */
     public String publicLine() {
         return key.publicLine();
     }

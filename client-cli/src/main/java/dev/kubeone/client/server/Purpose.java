@@ -1,6 +1,6 @@
 package dev.kubeone.client.server;
 
-/** Why a command wants a server; only work may change what the local mode runs. */
+/** How a command uses the server. Only {@code WORK} requires a local worker for the selected host kind. */
 public enum Purpose {
     LOOK,
     WORK

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** A Temporal server that answers. */
+/** An open connection to a Temporal server. */
 public final class Server implements AutoCloseable {
     private final WorkflowClient client;
     private final String address;
@@ -19,9 +19,9 @@ public final class Server implements AutoCloseable {
     private final Runnable end;
 
     /**
-     * @param webUi base address of the Web UI, or "" where it is not known
-     * @param complete whether it is a real server; the in-process test server can neither list nor keep runs
-     * @param taskQueue of the workers that carry out what is asked for
+     * @param webUi the base address of the Web UI, or "" if unknown
+     * @param complete false for the in-process test server, which cannot list or persist runs
+     * @param taskQueue the task queue of the workers that handle requests
      * @param end closes the connection
      */
     public Server(
@@ -34,10 +34,7 @@ public final class Server implements AutoCloseable {
         this.taskQueue = taskQueue;
     }
 
-    /**
-     * @param webUi as above
-     * @param around says by {@code KUBEONE_HOSTS} which kind of workers is asked
-     */
+    /** Wraps a connection and selects the task queue based on {@code KUBEONE_HOSTS}. */
     public static Server of(TemporalConnection connection, String webUi, ConsoleContext around) {
         return new Server(
                 connection.client(),
@@ -56,12 +53,11 @@ public final class Server implements AutoCloseable {
         return address;
     }
 
-    /** The queue of the workers that are asked. */
     public String taskQueue() {
         return taskQueue;
     }
 
-    /** What signs this client's requests; empty for a client without a key. */
+    /** Returns the interceptor that signs requests, or empty if the client has no key. */
     public Optional<SigningClient> signing() {
         return Arrays.stream(client.getOptions().getInterceptors())
                 .filter(SigningClient.class::isInstance)
@@ -73,7 +69,7 @@ public final class Server implements AutoCloseable {
         return complete;
     }
 
-    /** Where a browser shows the run. */
+    /** Returns the Web UI link for a run. */
     public Optional<String> link(String workflowId, String runId) {
         if (webUi.isEmpty()) {
             return Optional.empty();

@@ -4,10 +4,10 @@ package dev.kubeone.client.server;
 public interface ServerAccess {
 
     /**
-     * Connects, or says in one sentence why not.
+     * Connects to the server.
      *
-     * @throws dev.kubeone.model.failure.OperatorException if the server that is named does not answer, or none can be
-     *     had
+     * @throws dev.kubeone.model.failure.OperatorException if the configured server does not respond or no server is
+     *     available
      */
     Server open(ServerFlags flags, Purpose purpose);
 }

@@ -1,6 +1,6 @@
 package dev.kubeone.client.server;
 
-/** What the command line says about the Temporal server; "" where it says nothing. */
+/** The command-line flags that select the Temporal server. Unset flags are empty strings. */
 public record ServerFlags(String address, String namespace, String profile) {
     public static final ServerFlags NONE = new ServerFlags("", "", "");
 }

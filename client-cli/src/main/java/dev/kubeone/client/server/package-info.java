@@ -1,4 +1,4 @@
-/** A Temporal server that a command talks to, named by flags, environment or profile. */
+/** Connects to the Temporal server selected by flags, environment variables or a profile. */
 @NullMarked
 package dev.kubeone.client.server;
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the state that Terraform keeps in a folder. None where the state is elsewhere or encrypted: then only the program
- * can tell the outputs, and a file that still lies there is an old one.
+ * Locates the local Terraform state in a directory. If the state is remote or encrypted, only Terraform can read the
+ * outputs, and any leftover local file is stale.
  */
 final class StateFile {
     private static final Pattern BACKEND = Pattern.compile("\"backend\"\\s*:\\s*\\{\\s*\"type\"\\s*:\\s*\"([^\"]*)\"");
@@ -18,7 +18,7 @@ final class StateFile {
 
     private StateFile() {}
 
-    /** @param workspace what TF_WORKSPACE says, or "" */
+    /** @param workspace the value of TF_WORKSPACE, or "" */
     static Optional<Path> in(Path folder, String workspace) {
         var settings = folder.resolve(".terraform");
         var backend = BACKEND.matcher(beginning(settings.resolve("terraform.tfstate")));
@@ -42,7 +42,7 @@ final class StateFile {
             return new String(in.readNBytes(MOST), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
             throw TerraformSource.failure(
-                    file.toString(), "it cannot be read", "make it readable, or name another source", unreadable);
+                    file.toString(), "the file is not readable", "fix its permissions, or pass another source to -t", unreadable);
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Asks Terraform, or OpenTofu where there is no Terraform, for the outputs of a folder. */
+/** Reads the outputs of a directory by running Terraform, or OpenTofu if Terraform is not installed. */
 final class TerraformProgram {
     private static final List<String> NAMES = List.of("terraform", "tofu");
     private static final int LARGEST = 8_000_000;
@@ -36,13 +36,13 @@ final class TerraformProgram {
                 .findFirst()
                 .orElseThrow(() -> TerraformSource.failure(
                         folder.toString(),
-                        "it has no state file, and neither terraform nor tofu is on PATH",
-                        "install one of them, or give -t what terraform output -json prints",
+                        "the directory has no state file, and neither terraform nor tofu is on PATH",
+                        "install one of them, or pass the output of terraform output -json to -t",
                         null));
         try {
             return run(program, folder);
         } catch (IOException | UncheckedIOException | CompletionException cause) {
-            throw failure(program, folder, "it could not be run or its output not be read", cause);
+            throw failure(program, folder, "could not run the command or read its output", cause);
         } catch (InterruptedException cause) {
             Thread.currentThread().interrupt();
             throw failure(program, folder, "interrupted", cause);
@@ -70,10 +70,10 @@ final class TerraformProgram {
             var out = CompletableFuture.supplyAsync(() -> head(process.getInputStream(), LARGEST));
             var err = CompletableFuture.supplyAsync(() -> head(process.getErrorStream(), LONGEST_COMPLAINT));
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                throw failure(program, folder, "it gave no answer within " + PATIENCE_SECONDS + " seconds", null);
+                throw failure(program, folder, "timed out after " + PATIENCE_SECONDS + " seconds", null);
             }
             if (process.exitValue() != 0) {
-                throw failure(program, folder, "it ended with " + process.exitValue() + ": " + line(err.join()), null);
+                throw failure(program, folder, "exited with code " + process.exitValue() + ": " + line(err.join()), null);
             }
             return out.join();
         } finally {
@@ -82,7 +82,7 @@ final class TerraformProgram {
         }
     }
 
-    // Reads to the end so that the program never waits for a reader, and keeps the beginning.
+    // Drains the stream so that the process never blocks on a full pipe, and keeps only the beginning.
     private static byte[] head(InputStream in, int most) {
         var kept = new ByteArrayOutputStream();
         var buffer = new byte[8192];
@@ -96,17 +96,17 @@ final class TerraformProgram {
         return kept.toByteArray();
     }
 
-    // What "output -json" complains about is the backend or the folder; outputs go to standard output only.
+    // Standard error describes only backend or directory problems. Output values are written to standard output.
     private static String line(byte[] complaint) {
         var text = new String(complaint, StandardCharsets.UTF_8).replaceAll("[\\s\\p{Cntrl}\u2577\u2502\u2575]+", " ");
-        return text.isBlank() ? "it does not say why" : text.strip();
+        return text.isBlank() ? "no error output" : text.strip();
     }
 
     private static RuntimeException failure(Path program, Path folder, String why, @Nullable Throwable cause) {
         return TerraformSource.failure(
                 folder.toString(),
                 program + " output -json: " + why,
-                "run it there yourself, or give -t a file with its output",
+                "run the command in that directory, or pass a file with its output to -t",
                 cause);
     }
 }

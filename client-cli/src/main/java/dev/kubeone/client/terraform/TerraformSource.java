@@ -14,19 +14,19 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code -t} names: a file, {@code -} for standard input, or the folder where Terraform was applied. */
+/** Reads the source given to {@code -t}: a file, {@code -} for standard input, or a Terraform working directory. */
 public final class TerraformSource {
-    // A state holds every resource; that of a large infrastructure has some 10 MB.
+    // A state file contains every resource and can reach tens of megabytes for a large infrastructure.
     private static final int LARGEST = 64_000_000;
-    private static final String HINT = "name a file, - for standard input, or the folder where Terraform was applied";
+    private static final String HINT = "pass a file, - for standard input, or a Terraform working directory to -t";
 
     private TerraformSource() {}
 
     /**
      * Reads the outputs.
      *
-     * @param source as the operator gave it; "" for none
-     * @throws OperatorException if there is nothing to read; its text never holds an output
+     * @param source the flag value, or "" for none
+     * @throws OperatorException if the source cannot be read; the message never contains an output value
      */
     public static TerraformFile read(String source, ConsoleContext around) {
         if (source.isEmpty()) {
@@ -57,12 +57,12 @@ public final class TerraformSource {
     private static byte[] file(String name, Path path) {
         try {
             if (!Files.exists(path)) {
-                throw failure(name, "there is no such file or folder", HINT, null);
+                throw failure(name, "no such file or directory", HINT, null);
             }
             return BoundedFile.read(path, LARGEST)
-                    .orElseThrow(() -> failure(name, "it has more than " + LARGEST / 1_000_000 + " MB", HINT, null));
+                    .orElseThrow(() -> failure(name, "the file is larger than " + LARGEST / 1_000_000 + " MB", HINT, null));
         } catch (IOException cause) {
-            throw failure(name, "it cannot be read (" + cause.getClass().getSimpleName() + ")", HINT, cause);
+            throw failure(name, "the file is not readable (" + cause.getClass().getSimpleName() + ")", HINT, cause);
         }
     }
 
@@ -74,11 +74,11 @@ public final class TerraformSource {
             for (var read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 text.append(buffer, 0, read);
                 if (text.length() > LARGEST) {
-                    throw failure("-", "it has more than " + LARGEST / 1_000_000 + " MB", HINT, null);
+                    throw failure("-", "the input is larger than " + LARGEST / 1_000_000 + " MB", HINT, null);
                 }
             }
         } catch (IOException cause) {
-            throw failure("-", "standard input cannot be read", HINT, cause);
+            throw failure("-", "could not read standard input", HINT, cause);
         }
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }

@@ -1,4 +1,4 @@
-/** Where Terraform's outputs come from: a file, standard input, a state, or the program itself. */
+/** Reads Terraform outputs from a file, standard input, a state file or the Terraform CLI. */
 @NullMarked
 package dev.kubeone.client.terraform;
 

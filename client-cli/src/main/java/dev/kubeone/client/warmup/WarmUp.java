@@ -18,13 +18,13 @@ import java.util.Comparator;
 import java.util.Map;
 
 /**
- * Runs the usual commands against a server that answers from memory. What the JVM loads meanwhile is what the launcher
- * keeps for later commands. Asks nobody, and leaves nothing behind.
+ * Runs common commands against an in-memory server so that the launcher can archive the loaded classes for faster
+ * startup. Contacts no external service and removes its temporary files.
  */
 public final class WarmUp {
     private static final String MANIFEST = "kubeone.yaml";
 
-    /** Appended to a manifest: it must be sealed before it is sent. */
+    /** Appended to the manifest to exercise secret sealing. */
     private static final String SECRET = """
             containerRuntime:
               containerd:
@@ -42,11 +42,11 @@ public final class WarmUp {
 
     public static void main(String[] arguments) throws IOException {
         all();
-        // Threads of the connection must not keep the process.
+        // Exit explicitly so that connection threads do not keep the process alive.
         System.exit(0);
     }
 
-    /** @throws IllegalStateException with what a command said that did not end well */
+    /** @throws IllegalStateException with the error output of a command that failed */
     static void all() throws IOException {
         Logging.quiet();
         var folder = Files.createTempDirectory("kubeone-warm-up");
@@ -77,7 +77,7 @@ public final class WarmUp {
         var code = Program.run(command, around, new ServerDiscovery(around));
         if (code != 0) {
             throw new IllegalStateException(
-                    String.join(" ", command) + " ended with " + code + ": " + err.toString(StandardCharsets.UTF_8));
+                    String.join(" ", command) + " exited with code " + code + ": " + err.toString(StandardCharsets.UTF_8));
         }
         return out.toString(StandardCharsets.UTF_8);
     }

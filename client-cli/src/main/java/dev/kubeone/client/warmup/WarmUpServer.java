@@ -46,8 +46,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Answers as a Temporal server with one run would, which waits for the approval of its plan, and with a worker that tells
- * its key. On loopback only.
+ * A stub Temporal server with one run that is waiting for approval and a worker that returns its public key. Listens on
+ * loopback only.
  */
 final class WarmUpServer extends WorkflowServiceImplBase implements AutoCloseable {
     static final String CLUSTER = "demo";
@@ -61,7 +61,7 @@ final class WarmUpServer extends WorkflowServiceImplBase implements AutoCloseabl
     private final Server server;
     private final String publicKeyset;
 
-    /** @param publicKeyset of the worker */
+    /** @param publicKeyset the worker's public keyset */
     WarmUpServer(String publicKeyset) throws IOException {
         this.publicKeyset = publicKeyset;
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -77,13 +77,13 @@ final class WarmUpServer extends WorkflowServiceImplBase implements AutoCloseabl
 
     @Override
     public void getSystemInfo(GetSystemInfoRequest request, StreamObserver<GetSystemInfoResponse> answer) {
-        say(answer, GetSystemInfoResponse.newBuilder().setServerVersion("1").build());
+        respond(answer, GetSystemInfoResponse.newBuilder().setServerVersion("1").build());
     }
 
     @Override
     public void startWorkflowExecution(
             StartWorkflowExecutionRequest request, StreamObserver<StartWorkflowExecutionResponse> answer) {
-        say(
+        respond(
                 answer,
                 StartWorkflowExecutionResponse.newBuilder()
                         .setRunId(RUN.getRunId())
@@ -94,7 +94,7 @@ final class WarmUpServer extends WorkflowServiceImplBase implements AutoCloseabl
     @Override
     public void describeWorkflowExecution(
             DescribeWorkflowExecutionRequest request, StreamObserver<DescribeWorkflowExecutionResponse> answer) {
-        say(
+        respond(
                 answer,
                 DescribeWorkflowExecutionResponse.newBuilder()
                         .setWorkflowExecutionInfo(WorkflowExecutionInfo.newBuilder()
@@ -103,14 +103,14 @@ final class WarmUpServer extends WorkflowServiceImplBase implements AutoCloseabl
                         .build());
     }
 
-    /** Only the worker's key is waited for. */
+    /** The worker key is the only workflow result that the warm-up waits for. */
     @Override
     public void getWorkflowExecutionHistory(
             GetWorkflowExecutionHistoryRequest request, StreamObserver<GetWorkflowExecutionHistoryResponse> answer) {
         var facts = WorkerFacts.silent(false, VERSION, publicKeyset);
         var end = WorkflowExecutionCompletedEventAttributes.newBuilder()
                 .setResult(WorkflowJson.dataConverter().toPayloads(facts).orElseThrow());
-        say(
+        respond(
                 answer,
                 GetWorkflowExecutionHistoryResponse.newBuilder()
                         .setHistory(History.newBuilder()
@@ -123,21 +123,21 @@ final class WarmUpServer extends WorkflowServiceImplBase implements AutoCloseabl
     @Override
     public void listWorkflowExecutions(
             ListWorkflowExecutionsRequest request, StreamObserver<ListWorkflowExecutionsResponse> answer) {
-        say(answer, ListWorkflowExecutionsResponse.getDefaultInstance());
+        respond(answer, ListWorkflowExecutionsResponse.getDefaultInstance());
     }
 
     @Override
     public void queryWorkflow(QueryWorkflowRequest request, StreamObserver<QueryWorkflowResponse> answer) {
-        var asked = request.getQuery().getQueryType().equals("plan") ? plan() : status();
-        say(
+        var result = request.getQuery().getQueryType().equals("plan") ? plan() : status();
+        respond(
                 answer,
                 QueryWorkflowResponse.newBuilder()
                         .setQueryResult(
-                                WorkflowJson.dataConverter().toPayloads(asked).orElseThrow())
+                                WorkflowJson.dataConverter().toPayloads(result).orElseThrow())
                         .build());
     }
 
-    private static <T> void say(StreamObserver<T> answer, T message) {
+    private static <T> void respond(StreamObserver<T> answer, T message) {
         answer.onNext(message);
         answer.onCompleted();
     }

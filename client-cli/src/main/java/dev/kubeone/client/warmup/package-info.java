@@ -1,4 +1,4 @@
-/** What the launcher runs once, so that later commands find their classes prepared. */
+/** A training run that the launcher executes once to create the class data archive. */
 @NullMarked
 package dev.kubeone.client.warmup;
 

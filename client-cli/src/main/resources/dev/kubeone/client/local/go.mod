@@ -1,6 +1,6 @@
-// The one place that names the versions of Temporal: the client's local mode, docker-compose.yml (checked by
-// TemporalVersionTest) and the tests use these. Go builds its programs from this file where no release can be fetched.
-// Before you raise them: servers from 1.32 on find no schedule in a local database that one before 1.31 has made.
+// The single source of Temporal versions for local mode, docker-compose.yml (checked by TemporalVersionTest) and the
+// tests. If a release cannot be downloaded, Go builds the binaries from this file.
+// Before upgrading: server 1.32 and later cannot find schedules in a local database created by a version before 1.31.
 module kubeone.dev/temporal
 
 go 1.26.8
@@ -10,8 +10,8 @@ require (
 	go.temporal.io/server v1.31.2
 )
 
-// The Web UI is built by itself: it needs a newer interface of the server than that has.
+// The Web UI is built separately because it requires a newer server API version.
 // github.com/temporalio/ui-server/v2 v2.53.3
 
-// The program's release has this part in a folder of its own repository: this is the commit of the release.
+// The CLI release uses this module from a directory of its own repository. Pin it to the release commit.
 replace github.com/temporalio/cli/cliext => github.com/temporalio/cli/cliext v0.0.0-20260731000218-c579925f193f

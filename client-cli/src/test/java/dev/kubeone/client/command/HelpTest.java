@@ -3,16 +3,17 @@ package dev.kubeone.client.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Golden;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** What needs neither a server nor a manifest: help, completion, version, usage. */
+/** Tests help, completion, version and usage errors, which need no server or manifest. */
 final class HelpTest extends CommandCase {
     @Test
     void everyCommandHasHelp() {
         var program = Program.line(around(), (flags, purpose) -> {
-            throw new AssertionError("help asks no server");
+            throw new AssertionError("help must not contact a server");
         });
         var text = new StringBuilder(program.getUsageMessage());
         program.getSubcommands().forEach((name, command) -> {
@@ -25,13 +26,40 @@ final class HelpTest extends CommandCase {
     @Test
     void theFirstLineOfEveryCommandsDescriptionIsOneWholeSentence() {
         var root = Program.line(around(), (flags, purpose) -> {
-            throw new AssertionError("help asks no server");
+            throw new AssertionError("help must not contact a server");
         });
 
         assertThat(withSubcommands(root)).hasSizeGreaterThan(40).allSatisfy(command -> {
             var description = command.getCommandSpec().usageMessage().description();
             assertThat(description).as(command.getCommandName()).isNotEmpty();
             assertThat(description[0]).as(command.getCommandName()).matches("[A-Z][^.]*\\.");
+assertThat(description[0]).as("imperative mood").doesNotMatch("\\w+s\\b.*");
+        });
+    }
+
+    @Test
+    void everyCommandHasAnExampleThatParses() {
+        var root = Program.line(around(), (flags, purpose) -> {
+            throw new AssertionError("help must not contact a server");
+        });
+
+        assertThat(withSubcommands(root)).allSatisfy(command -> {
+            var spec = command.getCommandSpec();
+            var footer = String.join("\n", spec.usageMessage().footer());
+            assertThat(footer).as(spec.qualifiedName()).contains("Example", spec.qualifiedName());
+            assertThat(ShellLines.invocations(footer)).isNotEmpty()
+                    .allSatisfy(example -> assertThat(ShellLines.parseError(example, true, root)).isEmpty());
+        });
+    }
+
+    @Test
+    void helpListsEveryCommandOnceUnderAHeading() {
+        assertThat(run("--help")).isZero();
+
+        assertThat(Commands.groups().values().stream().flatMap(List::stream)).hasSameSizeAs(Commands.all());
+        Commands.groups().forEach((heading, names) -> {
+            assertThat(out()).contains("\n" + heading + ":\n  " + names.get(0) + " ");
+            names.forEach(name -> assertThat(out()).containsOnlyOnce("\n  " + name + " "));
         });
     }
 

@@ -11,7 +11,8 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "addons",
-        description = "Inspect the addons and built-in components of a cluster.", footer = {"", "Example:", "  kubeone-client addons list -m kubeone.yaml"})
+        description = "Inspect the addons and built-in components of a cluster.",
+        footer = {"", "Example:", "  kubeone-client addons list -m kubeone.yaml"})
 final class AddonsCommand implements Runnable {
     @ParentCommand
     private RootCommand root;
@@ -26,7 +27,12 @@ final class AddonsCommand implements Runnable {
 
     @Command(
             name = "list",
-            description = {"List addons and built-in components.", "Shows the source, version and desired state of each, and the field that determines the " + "state. Does not contact any host; use plan to compare with the cluster."}, footer = {"", "Example:", "  kubeone-client addons list -m kubeone.yaml"})
+            description = {
+                "List addons and built-in components.",
+                "Shows the source, version and desired state of each, and the field that determines the "
+                        + "state. Does not contact any host; use plan to compare with the cluster."
+            },
+            footer = {"", "Example:", "  kubeone-client addons list -m kubeone.yaml"})
     int list(@Mixin ManifestOption manifest, @Mixin OutputOption output) {
         var file = manifest.read(root.around());
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));

@@ -8,7 +8,13 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "apply",
-        description = {"Install, upgrade or repair a cluster to match its manifest.", "Also completes interrupted work, joins new hosts and deploys addons. Hosts removed from the " + "manifest are reported and left unchanged unless --remove-hosts is set. Prints the plan, " + "prompts for approval, and watches the run. Ctrl-C detaches without stopping the run."}, footer = {"", "Example:", "  kubeone-client apply -m kubeone.yaml"})
+        description = {
+            "Install, upgrade or repair a cluster to match its manifest.",
+            "Also completes interrupted work, joins new hosts and deploys addons. Hosts removed from the "
+                    + "manifest are reported and left unchanged unless --remove-hosts is set. Prints the plan, "
+                    + "prompts for approval, and watches the run. Ctrl-C detaches without stopping the run."
+        },
+        footer = {"", "Example:", "  kubeone-client apply -m kubeone.yaml"})
 final class ApplyCommand extends StartRunCommand {
     @Mixin
     private FixOption fix;

@@ -10,7 +10,12 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "approve",
-        description = {"Approve a pending plan.", "Prints the plan and prompts for approval, unless --plan or -y is set. If a control plane " + "host or batch is waiting for separate approval, approves that part."}, footer = {"", "Example:", "  kubeone-client approve prod --plan 1a2b3c4d5e6f"})
+        description = {
+            "Approve a pending plan.",
+            "Prints the plan and prompts for approval, unless --plan or -y is set. If a control plane "
+                    + "host or batch is waiting for separate approval, approves that part."
+        },
+        footer = {"", "Example:", "  kubeone-client approve prod --plan 1a2b3c4d5e6f"})
 final class ApproveCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

@@ -14,7 +14,8 @@ final class ApproveEachOption {
             names = "--approve-each",
             split = ",",
             paramLabel = "WHAT",
-            description = "Wait for 'kubeone-client approve' before each control-plane host, each batch, or both. " + "Values: control-plane, batch, none (default); separate with commas.")
+            description = "Wait for 'kubeone-client approve' before each control-plane host, each batch, or both. "
+                    + "Values: control-plane, batch, none (default); separate with commas.")
     private List<String> approveEach = List.of();
 
     @Spec(Spec.Target.MIXEE)

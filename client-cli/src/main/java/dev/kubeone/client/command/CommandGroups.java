@@ -31,7 +31,8 @@ final class CommandGroups {
                 // Commands are created lazily, so only some may be registered.
                 var command = help.commandSpec().subcommands().get(name);
                 if (command != null) {
-                    table.addRowValues(name, command.getCommandSpec().usageMessage().description()[0]);
+                    table.addRowValues(
+                            name, command.getCommandSpec().usageMessage().description()[0]);
                 }
             }
             if (table.rowCount() > 0) {

@@ -13,73 +13,76 @@ import java.util.function.Supplier;
 final class Commands {
     private static final Map<String, Supplier<Object>> ALL = new LinkedHashMap<>();
 
-/** Help headings, keyed by the position of their first command in {@link #ALL}. */
-private static final NavigableMap<Integer, String> HEADINGS = new TreeMap<>();
+    /** Help headings, keyed by the position of their first command in {@link #ALL}. */
+    private static final NavigableMap<Integer, String> HEADINGS = new TreeMap<>();
 
     static {
         heading("Getting started");
-ALL.put("init", InitCommand::new);
-ALL.put("validate", ValidateCommand::new);
-ALL.put("apply", ApplyCommand::new);
-ALL.put("kubeconfig", KubeconfigCommand::new);
+        ALL.put("init", InitCommand::new);
+        ALL.put("validate", ValidateCommand::new);
+        ALL.put("apply", ApplyCommand::new);
+        ALL.put("kubeconfig", KubeconfigCommand::new);
 
-heading("Cluster lifecycle");
-ALL.put("plan", PlanCommand::new);
-ALL.put("rehearse", RehearseCommand::new);
-ALL.put("start-install", StartInstallCommand::new);
-ALL.put("start-upgrade", StartUpgradeCommand::new);
-ALL.put("start-reset", StartResetCommand::new);
+        heading("Cluster lifecycle");
+        ALL.put("plan", PlanCommand::new);
+        ALL.put("rehearse", RehearseCommand::new);
+        ALL.put("start-install", StartInstallCommand::new);
+        ALL.put("start-upgrade", StartUpgradeCommand::new);
+        ALL.put("start-reset", StartResetCommand::new);
 
-heading("Cluster maintenance");
-ALL.put("drift", DriftCommand::new);
-ALL.put("reconcile", ReconcileCommand::new);
-ALL.put("schedule", ScheduleCommand::new);
-ALL.put("machines", MachinesCommand::new);
-ALL.put("machinedeployments", MachineDeploymentsCommand::new);
+        heading("Cluster maintenance");
+        ALL.put("drift", DriftCommand::new);
+        ALL.put("reconcile", ReconcileCommand::new);
+        ALL.put("schedule", ScheduleCommand::new);
+        ALL.put("machines", MachinesCommand::new);
+        ALL.put("machinedeployments", MachineDeploymentsCommand::new);
 
-heading("Inspecting runs");
-ALL.put("list", ListCommand::new);
-ALL.put("status", StatusCommand::new);
-ALL.put("watch", WatchCommand::new);
-ALL.put("history", HistoryCommand::new);
+        heading("Inspecting runs");
+        ALL.put("list", ListCommand::new);
+        ALL.put("status", StatusCommand::new);
+        ALL.put("watch", WatchCommand::new);
+        ALL.put("history", HistoryCommand::new);
 
-heading("Controlling runs");
-ALL.put("approve", ApproveCommand::new);
-ALL.put("pause", PauseCommand::new);
-ALL.put("resume", ResumeCommand::new);
-ALL.put("retry", RetryCommand::new);
-ALL.put("skip", SkipCommand::new);
-ALL.put("force", ForceCommand::new);
-ALL.put("set", SetCommand::new);
-ALL.put("cancel", CancelCommand::new);
+        heading("Controlling runs");
+        ALL.put("approve", ApproveCommand::new);
+        ALL.put("pause", PauseCommand::new);
+        ALL.put("resume", ResumeCommand::new);
+        ALL.put("retry", RetryCommand::new);
+        ALL.put("skip", SkipCommand::new);
+        ALL.put("force", ForceCommand::new);
+        ALL.put("set", SetCommand::new);
+        ALL.put("cancel", CancelCommand::new);
 
-heading("Manifests and images");
-ALL.put("config", ConfigCommand::new);
-ALL.put("addons", AddonsCommand::new);
-ALL.put("mirror-images", MirrorImagesCommand::new);
+        heading("Manifests and images");
+        ALL.put("config", ConfigCommand::new);
+        ALL.put("addons", AddonsCommand::new);
+        ALL.put("mirror-images", MirrorImagesCommand::new);
 
-heading("Access control");
-ALL.put("key", KeyCommand::new);
-ALL.put("sign", SignCommand::new);
+        heading("Access control");
+        ALL.put("key", KeyCommand::new);
+        ALL.put("sign", SignCommand::new);
 
-heading("Other commands");
-ALL.put("local", LocalCommand::new);
-ALL.put("completion", CompletionCommand::new);
-ALL.put("version", VersionCommand::new);
+        heading("Other commands");
+        ALL.put("local", LocalCommand::new);
+        ALL.put("completion", CompletionCommand::new);
+        ALL.put("version", VersionCommand::new);
     }
 
     private Commands() {}
 
-/** Starts a help group, which contains every command registered before the next heading. */
-private static void heading(String title) { HEADINGS.put(ALL.size(), title); }
+    /** Starts a help group, which contains every command registered before the next heading. */
+    private static void heading(String title) {
+        HEADINGS.put(ALL.size(), title);
+    }
 
-/** Returns the command names under each help heading, without creating any command. */
-static Map<String, List<String>> groups() {
-var names = List.copyOf(ALL.keySet());
-var groups = new LinkedHashMap<String, List<String>>();
-HEADINGS.forEach((first, title) -> groups.put(title, names.subList(first, Objects.requireNonNullElse(HEADINGS.higherKey(first), names.size()))));
-return groups;
-}
+    /** Returns the command names under each help heading, without creating any command. */
+    static Map<String, List<String>> groups() {
+        var names = List.copyOf(ALL.keySet());
+        var groups = new LinkedHashMap<String, List<String>>();
+        HEADINGS.forEach((first, title) -> groups.put(
+                title, names.subList(first, Objects.requireNonNullElse(HEADINGS.higherKey(first), names.size()))));
+        return groups;
+    }
 
     static List<Object> all() {
         return ALL.values().stream().map(Supplier::get).toList();

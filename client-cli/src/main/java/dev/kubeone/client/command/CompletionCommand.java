@@ -10,7 +10,13 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "completion",
-        description = "Generate a shell completion script.", footer = {"", "Examples:", "  source <(kubeone-client completion bash)", "  kubeone-client completion fish > ~/.config/fish/completions/kubeone-client.fish"})
+        description = "Generate a shell completion script.",
+        footer = {
+            "",
+            "Examples:",
+            "  source <(kubeone-client completion bash)",
+            "  kubeone-client completion fish > ~/.config/fish/completions/kubeone-client.fish"
+        })
 final class CompletionCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

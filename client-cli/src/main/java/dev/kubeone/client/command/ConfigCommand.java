@@ -8,7 +8,8 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "config",
-        description = {"Generate, inspect, compare and migrate manifests.", "These commands do not contact any host."}, footer = {"", "Example:", "  kubeone-client config print > kubeone.yaml"},
+        description = {"Generate, inspect, compare and migrate manifests.", "These commands do not contact any host."},
+        footer = {"", "Example:", "  kubeone-client config print > kubeone.yaml"},
         subcommands = {
             ConfigPrintCommand.class,
             ConfigSchemaCommand.class,
@@ -30,7 +31,8 @@ final class ConfigCommand implements Runnable {
         spec.commandLine().usage(root.around().err());
         throw new ParameterException(
                 spec.commandLine(),
-                "missing subcommand: expected one of " + String.join(", ", spec.subcommands().keySet()));
+                "missing subcommand: expected one of "
+                        + String.join(", ", spec.subcommands().keySet()));
     }
 
     RootCommand root() {

@@ -13,7 +13,17 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "diff",
-        description = {"Compare two manifests and show the impact of each change.", "Manifests are compared after migration and defaulting, and hosts are matched by " + "publicAddress. Changes are grouped by impact, most severe first. Exits with 0 if there are " + "no differences, 25 if there are, and 21 if a change cannot be applied to a running cluster."}, footer = {"", "Example:", "  git show HEAD:kubeone.yaml >old.yaml; kubeone-client config diff old.yaml kubeone.yaml"})
+        description = {
+            "Compare two manifests and show the impact of each change.",
+            "Manifests are compared after migration and defaulting, and hosts are matched by "
+                    + "publicAddress. Changes are grouped by impact, most severe first. Exits with 0 if there are "
+                    + "no differences, 25 if there are, and 21 if a change cannot be applied to a running cluster."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  git show HEAD:kubeone.yaml >old.yaml; kubeone-client config diff old.yaml kubeone.yaml"
+        })
 final class ConfigDiffCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;

@@ -8,7 +8,12 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "dump",
-        description = {"Print the effective manifest.", "The output is migrated and has defaults applied, absolute paths and masked secrets. It is " + "deterministic, and the text format is YAML. Does not contact any host."}, footer = {"", "Example:", "  kubeone-client config dump -m kubeone.yaml"})
+        description = {
+            "Print the effective manifest.",
+            "The output is migrated and has defaults applied, absolute paths and masked secrets. It is "
+                    + "deterministic, and the text format is YAML. Does not contact any host."
+        },
+        footer = {"", "Example:", "  kubeone-client config dump -m kubeone.yaml"})
 final class ConfigDumpCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;

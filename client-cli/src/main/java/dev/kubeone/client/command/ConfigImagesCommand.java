@@ -15,7 +15,8 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "images",
-        description = "Inspect the container images that a cluster uses.", footer = {"", "Example:", "  kubeone-client config images list -m kubeone.yaml --filter base"})
+        description = "Inspect the container images that a cluster uses.",
+        footer = {"", "Example:", "  kubeone-client config images list -m kubeone.yaml --filter base"})
 final class ConfigImagesCommand implements Runnable {
     @ParentCommand
     private ConfigCommand config;
@@ -30,7 +31,14 @@ final class ConfigImagesCommand implements Runnable {
 
     @Command(
             name = "list",
-            description = {"List the images required by a manifest or Kubernetes version.", "Prints one image per line, using registryConfiguration.overwriteRegistry if set. Addon " + "images are listed as written. If the etcd, CoreDNS and pause tags of a patch version are " + "unknown, uses the nearest known version and prints a warning. Does not contact any host or " + "registry."}, footer = {"", "Example:", "  kubeone-client config images list -m kubeone.yaml --filter base"})
+            description = {
+                "List the images required by a manifest or Kubernetes version.",
+                "Prints one image per line, using registryConfiguration.overwriteRegistry if set. Addon "
+                        + "images are listed as written. If the etcd, CoreDNS and pause tags of a patch version are "
+                        + "unknown, uses the nearest known version and prints a warning. Does not contact any host or "
+                        + "registry."
+            },
+            footer = {"", "Example:", "  kubeone-client config images list -m kubeone.yaml --filter base"})
     int list(
             @Mixin ManifestOption manifest,
             @Option(
@@ -43,7 +51,9 @@ final class ConfigImagesCommand implements Runnable {
                             names = "--filter",
                             defaultValue = "none",
                             paramLabel = "PART",
-                            description = "Image filter: none (all images), base (Kubernetes and the sandbox image), or optional " + "(enabled components and addons). Default: ${DEFAULT-VALUE}.")
+                            description =
+                                    "Image filter: none (all images), base (Kubernetes and the sandbox image), or optional "
+                                            + "(enabled components and addons). Default: ${DEFAULT-VALUE}.")
                     ImagesDialogue.Filter filter,
             @Mixin OutputOption output) {
         var dialogue = new ImagesDialogue(output.screen(config.root()));
@@ -55,8 +65,7 @@ final class ConfigImagesCommand implements Runnable {
         }
         if (list.getParseResult().hasMatchedOption("-m")
                 || list.getParseResult().hasMatchedOption("-t")) {
-            throw new ParameterException(
-                    list, "--kubernetes-version cannot be combined with --manifest or --tfjson");
+            throw new ParameterException(list, "--kubernetes-version cannot be combined with --manifest or --tfjson");
         }
         try {
             return dialogue.run(ClusterImages.ofVersion(version), version, filter, List.of());

@@ -8,7 +8,14 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "machinedeployments",
-        description = {"Print dynamicWorkers as MachineDeployment objects.", "Prints one cluster.k8s.io/v1alpha1 object per worker set, for review or for kubectl apply; " + "runs apply them automatically. Masked secrets and unresolved references are listed on " + "standard error and must be filled in manually. The text format is YAML. Does not contact any " + "host or cluster."}, footer = {"", "Example:", "  kubeone-client config machinedeployments -m kubeone.yaml -t . >machines.yaml"})
+        description = {
+            "Print dynamicWorkers as MachineDeployment objects.",
+            "Prints one cluster.k8s.io/v1alpha1 object per worker set, for review or for kubectl apply; "
+                    + "runs apply them automatically. Masked secrets and unresolved references are listed on "
+                    + "standard error and must be filled in manually. The text format is YAML. Does not contact any "
+                    + "host or cluster."
+        },
+        footer = {"", "Example:", "  kubeone-client config machinedeployments -m kubeone.yaml -t . >machines.yaml"})
 final class ConfigMachineDeploymentsCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;

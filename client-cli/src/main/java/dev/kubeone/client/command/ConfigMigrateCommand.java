@@ -12,7 +12,13 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "migrate",
-        description = {"Migrate a manifest to a newer API version.", "Preserves comments, order and layout. Prints the result to standard output, and reports " + "changes, dropped settings and remaining manual work on standard error. Exits with 0 if a " + "manifest was produced, even if manual work remains, and with 15 otherwise."}, footer = {"", "Example:", "  kubeone-client config migrate -m kubeone.yaml --in-place"})
+        description = {
+            "Migrate a manifest to a newer API version.",
+            "Preserves comments, order and layout. Prints the result to standard output, and reports "
+                    + "changes, dropped settings and remaining manual work on standard error. Exits with 0 if a "
+                    + "manifest was produced, even if manual work remains, and with 15 otherwise."
+        },
+        footer = {"", "Example:", "  kubeone-client config migrate -m kubeone.yaml --in-place"})
 final class ConfigMigrateCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;
@@ -31,7 +37,8 @@ final class ConfigMigrateCommand implements Callable<Integer> {
             names = "--to",
             defaultValue = "kubeone.k8c.io/v1beta2",
             paramLabel = "VERSION",
-            description = "Target API version: kubeone.io/v1alpha1, kubeone.io/v1beta1, kubeone.k8c.io/v1beta2 or " + "kubeone.k8c.io/v1beta3. Default: ${DEFAULT-VALUE}.")
+            description = "Target API version: kubeone.io/v1alpha1, kubeone.io/v1beta1, kubeone.k8c.io/v1beta2 or "
+                    + "kubeone.k8c.io/v1beta3. Default: ${DEFAULT-VALUE}.")
     private String to;
 
     @Option(names = "--in-place", description = "Overwrite the manifest file with the result.")

@@ -8,7 +8,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "print",
-        description = "Print a commented example manifest.", footer = {"", "Example:", "  kubeone-client config print > kubeone.yaml"})
+        description = "Print a commented example manifest.",
+        footer = {"", "Example:", "  kubeone-client config print > kubeone.yaml"})
 final class ConfigPrintCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;

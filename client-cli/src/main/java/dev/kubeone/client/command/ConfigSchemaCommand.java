@@ -7,7 +7,13 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "schema",
-        description = {"Print the JSON Schema of the manifest.", "To enable completion and validation in editors that use the YAML language server, start the " + "manifest with this line:", "  # yaml-language-server: $schema=kubeone.schema.json"}, footer = {"", "Example:", "  kubeone-client config schema > kubeone.schema.json"})
+        description = {
+            "Print the JSON Schema of the manifest.",
+            "To enable completion and validation in editors that use the YAML language server, start the "
+                    + "manifest with this line:",
+            "  # yaml-language-server: $schema=kubeone.schema.json"
+        },
+        footer = {"", "Example:", "  kubeone-client config schema > kubeone.schema.json"})
 final class ConfigSchemaCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;

@@ -26,7 +26,8 @@ final class DecisionOptions {
     int terminate(RootCommand root, CommandSpec spec) {
         if (reason.isBlank()) {
             throw new ParameterException(
-                    spec.commandLine(), "--now requires --reason, which is the only record of why the run was terminated");
+                    spec.commandLine(),
+                    "--now requires --reason, which is the only record of why the run was terminated");
         }
         var name = cluster.name();
         try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {

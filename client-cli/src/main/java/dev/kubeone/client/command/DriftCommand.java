@@ -14,7 +14,13 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "drift",
-        description = {"Show how a running cluster differs from its manifest.", "Reports the actual and desired state of each difference, when it appeared, and how it would " + "be repaired. Runs a probe pod on each node, but makes no other changes and does not lock the " + "cluster. Exits with 25 if there is drift, or 21 if a blocker must be resolved first."}, footer = {"", "Example:", "  kubeone-client drift prod -o json"})
+        description = {
+            "Show how a running cluster differs from its manifest.",
+            "Reports the actual and desired state of each difference, when it appeared, and how it would "
+                    + "be repaired. Runs a probe pod on each node, but makes no other changes and does not lock the "
+                    + "cluster. Exits with 25 if there is drift, or 21 if a blocker must be resolved first."
+        },
+        footer = {"", "Example:", "  kubeone-client drift prod -o json"})
 final class DriftCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

@@ -38,6 +38,10 @@ final class DurationOptions {
 
     private static OperatorException wrong(String option, String text, String why) {
         return new OperatorException(
-                FailureKind.USAGE, "read " + option, "", "\"" + text + "\" " + why, "use a duration such as 30s, 10m, 2h or 1d");
+                FailureKind.USAGE,
+                "read " + option,
+                "",
+                "\"" + text + "\" " + why,
+                "use a duration such as 30s, 10m, 2h or 1d");
     }
 }

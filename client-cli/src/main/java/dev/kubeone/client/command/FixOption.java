@@ -17,7 +17,8 @@ final class FixOption {
             names = "--fix",
             defaultValue = "",
             paramLabel = "KINDS",
-            description = "Comma-separated kinds of drift to repair: os, repositories, containerd, packages, files, " + "labels, addons; or all or none. Other drift is only reported.")
+            description = "Comma-separated kinds of drift to repair: os, repositories, containerd, packages, files, "
+                    + "labels, addons; or all or none. Other drift is only reported.")
     private String kinds;
 
     boolean given() {

@@ -10,7 +10,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "history",
-        description = "List a cluster's runs and show the steps and decisions of one run.", footer = {"", "Example:", "  kubeone-client history prod"})
+        description = "List a cluster's runs and show the steps and decisions of one run.",
+        footer = {"", "Example:", "  kubeone-client history prod"})
 final class HistoryCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

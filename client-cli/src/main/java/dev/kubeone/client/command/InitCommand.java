@@ -10,7 +10,11 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "init",
-        description = {"Create a manifest and optional Terraform files for a new cluster.", "On a terminal, prompts for missing values. Never overwrites files and does not contact a " + "server."}, footer = {"", "Example:", "  kubeone-client init --provider hetzner --cluster-name demo --terraform demo"})
+        description = {
+            "Create a manifest and optional Terraform files for a new cluster.",
+            "On a terminal, prompts for missing values. Never overwrites files and does not contact a " + "server."
+        },
+        footer = {"", "Example:", "  kubeone-client init --provider hetzner --cluster-name demo --terraform demo"})
 final class InitCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -18,7 +22,8 @@ final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--provider",
             paramLabel = "NAME",
-            description = "Cloud provider: aws, azure, digitalocean, gce, hetzner, equinixmetal, openstack, vsphere, " + "none, or any other provider that the manifest supports.")
+            description = "Cloud provider: aws, azure, digitalocean, gce, hetzner, equinixmetal, openstack, vsphere, "
+                    + "none, or any other provider that the manifest supports.")
     private Optional<String> provider;
 
     @Option(names = "--cluster-name", paramLabel = "NAME", description = "Cluster name. Default: demo.")

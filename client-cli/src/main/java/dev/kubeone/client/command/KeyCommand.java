@@ -11,7 +11,14 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "key",
-        description = {"Print your public signing key in allowed_signers format.", "Uses the key file in KUBEONE_SIGNING_KEY if set, or a personal key generated on first use. " + "To restrict a key to specific roles, add an option before the key type in the worker's " + "allowed_signers file:", "  alice@example.org namespaces=\"kubeone:view,kubeone:operate\" ssh-ed25519 AAAA..."}, footer = {"", "Example:", "  kubeone-client key >> allowed_signers"})
+        description = {
+            "Print your public signing key in allowed_signers format.",
+            "Uses the key file in KUBEONE_SIGNING_KEY if set, or a personal key generated on first use. "
+                    + "To restrict a key to specific roles, add an option before the key type in the worker's "
+                    + "allowed_signers file:",
+            "  alice@example.org namespaces=\"kubeone:view,kubeone:operate\" ssh-ed25519 AAAA..."
+        },
+        footer = {"", "Example:", "  kubeone-client key >> allowed_signers"})
 final class KeyCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

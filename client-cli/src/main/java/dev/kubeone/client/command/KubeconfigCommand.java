@@ -16,7 +16,12 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "kubeconfig",
-        description = {"Download the admin kubeconfig of a cluster.", "The kubeconfig grants full administrative access. It is encrypted for this process in " + "transit and is never stored in readable form in a workflow history."}, footer = {"", "Example:", "  kubeone-client kubeconfig prod -o prod.kubeconfig"})
+        description = {
+            "Download the admin kubeconfig of a cluster.",
+            "The kubeconfig grants full administrative access. It is encrypted for this process in "
+                    + "transit and is never stored in readable form in a workflow history."
+        },
+        footer = {"", "Example:", "  kubeone-client kubeconfig prod -o prod.kubeconfig"})
 final class KubeconfigCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

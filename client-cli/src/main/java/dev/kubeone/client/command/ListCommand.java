@@ -9,7 +9,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "list",
-        description = {"List clusters and their latest runs.", "Also reports open runs that are unsigned."}, footer = {"", "Example:", "  kubeone-client list -o json"})
+        description = {"List clusters and their latest runs.", "Also reports open runs that are unsigned."},
+        footer = {"", "Example:", "  kubeone-client list -o json"})
 final class ListCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

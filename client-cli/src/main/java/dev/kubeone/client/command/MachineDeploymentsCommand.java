@@ -13,7 +13,12 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "machinedeployments",
-        description = {"List, scale and roll out MachineDeployments.", "Changes do not modify the manifest. Each change is recorded as a workflow, with the user who " + "requested it."}, footer = {"", "Example:", "  kubeone-client machinedeployments scale prod pool-a 5"})
+        description = {
+            "List, scale and roll out MachineDeployments.",
+            "Changes do not modify the manifest. Each change is recorded as a workflow, with the user who "
+                    + "requested it."
+        },
+        footer = {"", "Example:", "  kubeone-client machinedeployments scale prod pool-a 5"})
 final class MachineDeploymentsCommand implements Runnable {
     @ParentCommand
     private RootCommand root;
@@ -32,17 +37,24 @@ final class MachineDeploymentsCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: expected one of list, scale, rollout, pause, resume");
+        throw new ParameterException(
+                spec.commandLine(), "missing subcommand: expected one of list, scale, rollout, pause, resume");
     }
 
-    @Command(name = "list", description = "List MachineDeployments and their rollout progress.", footer = {"", "Example:", "  kubeone-client machinedeployments list prod"})
+    @Command(
+            name = "list",
+            description = "List MachineDeployments and their rollout progress.",
+            footer = {"", "Example:", "  kubeone-client machinedeployments list prod"})
     int list(@Mixin ClusterArgument cluster, @Mixin OutputOption output) {
         try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
             return new MachinesDialogue(output.screen(root), cluster.name()).deployments(server);
         }
     }
 
-    @Command(name = "scale", description = "Set the number of replicas of a MachineDeployment.", footer = {"", "Example:", "  kubeone-client machinedeployments scale prod pool-a 5"})
+    @Command(
+            name = "scale",
+            description = "Set the number of replicas of a MachineDeployment.",
+            footer = {"", "Example:", "  kubeone-client machinedeployments scale prod pool-a 5"})
     int scale(
             @Mixin Which which,
             @Parameters(index = "2", paramLabel = "REPLICAS", description = "Desired number of machines.") int replicas,
@@ -53,17 +65,26 @@ final class MachineDeploymentsCommand implements Runnable {
         return change(which, Change.SCALE, replicas, output);
     }
 
-    @Command(name = "rollout", description = "Replace all machines of a MachineDeployment.", footer = {"", "Example:", "  kubeone-client machinedeployments rollout prod pool-a"})
+    @Command(
+            name = "rollout",
+            description = "Replace all machines of a MachineDeployment.",
+            footer = {"", "Example:", "  kubeone-client machinedeployments rollout prod pool-a"})
     int rollout(@Mixin Which which, @Mixin OutputOption output) {
         return change(which, Change.ROLLOUT, 0, output);
     }
 
-    @Command(name = "pause", description = "Stop a MachineDeployment from creating or replacing machines.", footer = {"", "Example:", "  kubeone-client machinedeployments pause prod pool-a"})
+    @Command(
+            name = "pause",
+            description = "Stop a MachineDeployment from creating or replacing machines.",
+            footer = {"", "Example:", "  kubeone-client machinedeployments pause prod pool-a"})
     int pause(@Mixin Which which, @Mixin OutputOption output) {
         return change(which, Change.PAUSE, 0, output);
     }
 
-    @Command(name = "resume", description = "Resume a paused MachineDeployment.", footer = {"", "Example:", "  kubeone-client machinedeployments resume prod pool-a"})
+    @Command(
+            name = "resume",
+            description = "Resume a paused MachineDeployment.",
+            footer = {"", "Example:", "  kubeone-client machinedeployments resume prod pool-a"})
     int resume(@Mixin Which which, @Mixin OutputOption output) {
         return change(which, Change.RESUME, 0, output);
     }

@@ -11,7 +11,8 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "machines",
-        description = "Inspect the machines created by MachineDeployments.", footer = {"", "Example:", "  kubeone-client machines list prod"})
+        description = "Inspect the machines created by MachineDeployments.",
+        footer = {"", "Example:", "  kubeone-client machines list prod"})
 final class MachinesCommand implements Runnable {
     @ParentCommand
     private RootCommand root;
@@ -24,7 +25,10 @@ final class MachinesCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "missing subcommand: expected list");
     }
 
-    @Command(name = "list", description = "List machines with their nodes and any problems.", footer = {"", "Example:", "  kubeone-client machines list prod"})
+    @Command(
+            name = "list",
+            description = "List machines with their nodes and any problems.",
+            footer = {"", "Example:", "  kubeone-client machines list prod"})
     int list(@Mixin ClusterArgument cluster, @Mixin OutputOption output) {
         try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
             return new MachinesDialogue(output.screen(root), cluster.name()).machines(server);

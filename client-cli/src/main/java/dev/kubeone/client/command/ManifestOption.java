@@ -25,21 +25,24 @@ final class ManifestOption {
             names = {"-t", "--tfjson", "--terraform"},
             defaultValue = "",
             paramLabel = "SOURCE",
-            description = "Terraform or OpenTofu output: a file (output -json or a state file), - for standard input, " + "or a working directory.")
+            description = "Terraform or OpenTofu output: a file (output -json or a state file), - for standard input, "
+                    + "or a working directory.")
     private String terraform;
 
     @Option(
             names = {"-c", "--credentials"},
             defaultValue = "",
             paramLabel = "FILE",
-            description = "Provider credentials file with one NAME: value entry per line. Default: environment " + "variables.")
+            description = "Provider credentials file with one NAME: value entry per line. Default: environment "
+                    + "variables.")
     private String credentials;
 
     @Option(
             names = "--worker-key",
             defaultValue = "",
             paramLabel = "FILE",
-            description = "Worker public key used to seal secrets in the manifest. Default: KUBEONE_WORKER_KEY, or the " + "key returned by the worker.")
+            description = "Worker public key used to seal secrets in the manifest. Default: KUBEONE_WORKER_KEY, or the "
+                    + "key returned by the worker.")
     private String workerKey;
 
     String file() {

@@ -21,7 +21,25 @@ import picocli.CommandLine.Spec;
 /** Populates a private registry for hosts that cannot reach public registries. */
 @Command(
         name = "mirror-images",
-        description = {"Copy the images that a cluster needs to a private registry.", "Copies all platforms, preserves digests, and skips content that the registry already has. " + "Uses the credentials stored by docker login. Afterward, set " + "registryConfiguration.overwriteRegistry in the manifest. Exits with 20 if only some images " + "were copied.", "Addon images are copied only if their registry is written as {{ Registry \"docker.io\" }}. " + "Configure proxies and mirrors in $HOME/.config/containers/registries.conf.", "For an air-gapped site, copy to a local registry:2 container, transfer its /var/lib/registry " + "volume, and start a registry with that volume at the site. Component manifests are built " + "in; use packageSources for packages and local chart paths for Helm releases."}, footer = {"", "Examples:", "  kubeone-client mirror-images registry.example.com/kubernetes -m kubeone.yaml", "  kubeone-client mirror-images registry.example.com --kubernetes-version 1.36.3 --dry-run", "  kubeone-client mirror-images localhost:5000/kubernetes --insecure -m kubeone.yaml"})
+        description = {
+            "Copy the images that a cluster needs to a private registry.",
+            "Copies all platforms, preserves digests, and skips content that the registry already has. "
+                    + "Uses the credentials stored by docker login. Afterward, set "
+                    + "registryConfiguration.overwriteRegistry in the manifest. Exits with 20 if only some images "
+                    + "were copied.",
+            "Addon images are copied only if their registry is written as {{ Registry \"docker.io\" }}. "
+                    + "Configure proxies and mirrors in $HOME/.config/containers/registries.conf.",
+            "For an air-gapped site, copy to a local registry:2 container, transfer its /var/lib/registry "
+                    + "volume, and start a registry with that volume at the site. Component manifests are built "
+                    + "in; use packageSources for packages and local chart paths for Helm releases."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  kubeone-client mirror-images registry.example.com/kubernetes -m kubeone.yaml",
+            "  kubeone-client mirror-images registry.example.com --kubernetes-version 1.36.3 --dry-run",
+            "  kubeone-client mirror-images localhost:5000/kubernetes --insecure -m kubeone.yaml"
+        })
 final class MirrorImagesCommand implements Callable<Integer> {
     private static final int MOST_AT_ONCE = 50;
 
@@ -50,7 +68,8 @@ final class MirrorImagesCommand implements Callable<Integer> {
             names = "--filter",
             defaultValue = "none",
             paramLabel = "PART",
-            description = "Image filter: none (all images), base (Kubernetes and the sandbox image), or optional " + "(enabled components and addons). Default: ${DEFAULT-VALUE}.")
+            description = "Image filter: none (all images), base (Kubernetes and the sandbox image), or optional "
+                    + "(enabled components and addons). Default: ${DEFAULT-VALUE}.")
     private Filter filter;
 
     @Option(names = "--dry-run", description = "Print the source and target of each image without copying.")

@@ -7,7 +7,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "pause",
-        description = "Pause a run after its running steps finish.", footer = {"", "Example:", "  kubeone-client pause prod --reason 'business hours'"})
+        description = "Pause a run after its running steps finish.",
+        footer = {"", "Example:", "  kubeone-client pause prod --reason 'business hours'"})
 final class PauseCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

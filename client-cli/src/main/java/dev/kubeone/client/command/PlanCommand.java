@@ -12,7 +12,17 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "plan",
-        description = {"Show the steps that an install, upgrade or reset would run.", "Includes a time estimate if most steps have run on this cluster before. Does not lock or " + "change the cluster, except that --upgrade runs a probe pod on each node."}, footer = {"", "Examples:", "  kubeone-client plan -m kubeone.yaml", "  kubeone-client plan -m kubeone.yaml --upgrade -o json"})
+        description = {
+            "Show the steps that an install, upgrade or reset would run.",
+            "Includes a time estimate if most steps have run on this cluster before. Does not lock or "
+                    + "change the cluster, except that --upgrade runs a probe pod on each node."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  kubeone-client plan -m kubeone.yaml",
+            "  kubeone-client plan -m kubeone.yaml --upgrade -o json"
+        })
 final class PlanCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -26,9 +36,7 @@ final class PlanCommand implements Callable<Integer> {
     @Option(names = "--all", description = "Show all hosts and include steps that are up to date.")
     private boolean all;
 
-    @Option(
-            names = "--diff",
-            description = "Show field-level changes to component and addon objects.")
+    @Option(names = "--diff", description = "Show field-level changes to component and addon objects.")
     private boolean diff;
 
     @ArgGroup

@@ -15,7 +15,12 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "reconcile",
-        description = {"Repair drift between a running cluster and its manifest.", "Prints the drift and the plan, prompts for approval, and watches the run. Reports any drift " + "that remains and exits with 25. To reconcile periodically, see schedule --help."}, footer = {"", "Example:", "  kubeone-client reconcile -m kubeone.yaml --fix labels,addons"})
+        description = {
+            "Repair drift between a running cluster and its manifest.",
+            "Prints the drift and the plan, prompts for approval, and watches the run. Reports any drift "
+                    + "that remains and exits with 25. To reconcile periodically, see schedule --help."
+        },
+        footer = {"", "Example:", "  kubeone-client reconcile -m kubeone.yaml --fix labels,addons"})
 final class ReconcileCommand extends StartRunCommand {
     @Mixin
     private FixOption fix;
@@ -24,7 +29,8 @@ final class ReconcileCommand extends StartRunCommand {
             names = "--every",
             defaultValue = "",
             paramLabel = "DURATION",
-            description = "Repeat at this interval until Ctrl-C, printing one line per run. Requires -y. Use this if " + "the server does not support schedules.")
+            description = "Repeat at this interval until Ctrl-C, printing one line per run. Requires -y. Use this if "
+                    + "the server does not support schedules.")
     private String every;
 
     ReconcileCommand() {
@@ -41,7 +47,8 @@ final class ReconcileCommand extends StartRunCommand {
         if (!every.isEmpty()) {
             DurationOptions.round("--every", every);
             if (!approved()) {
-                throw new OperatorException(FailureKind.USAGE, "read --every", "", "repeated runs cannot prompt for approval", "add -y");
+                throw new OperatorException(
+                        FailureKind.USAGE, "read --every", "", "repeated runs cannot prompt for approval", "add -y");
             }
         }
     }

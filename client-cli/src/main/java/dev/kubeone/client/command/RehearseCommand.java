@@ -19,7 +19,13 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "rehearse",
-        description = {"Simulate an install or upgrade and estimate its duration.", "Runs on simulated hosts with time skipping, and reports the step order, waits and approval " + "prompts. May observe the real hosts, but does not change or lock the cluster. Exits with the " + "code that the run would return."}, footer = {"", "Example:", "  kubeone-client rehearse -m kubeone.yaml --upgrade --at 2026-11-28T22:00:00+01:00"})
+        description = {
+            "Simulate an install or upgrade and estimate its duration.",
+            "Runs on simulated hosts with time skipping, and reports the step order, waits and approval "
+                    + "prompts. May observe the real hosts, but does not change or lock the cluster. Exits with the "
+                    + "code that the run would return."
+        },
+        footer = {"", "Example:", "  kubeone-client rehearse -m kubeone.yaml --upgrade --at 2026-11-28T22:00:00+01:00"})
 final class RehearseCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
@@ -43,7 +49,8 @@ final class RehearseCommand implements Callable<Integer> {
             names = "--from",
             defaultValue = "",
             paramLabel = "VERSION",
-            description = "Start from a simulated cluster of this version without contacting real hosts. Default: the " + "observed state if all hosts are reachable, or else the minor version before the manifest's.")
+            description = "Start from a simulated cluster of this version without contacting real hosts. Default: the "
+                    + "observed state if all hosts are reachable, or else the minor version before the manifest's.")
     private String from;
 
     @Option(
@@ -77,7 +84,8 @@ final class RehearseCommand implements Callable<Integer> {
 
     private String version() {
         if (!from.isEmpty() && !from.matches("v?1\\.\\d{1,3}\\.\\d{1,3}")) {
-            throw new ParameterException(spec.commandLine(), "--from must be a version such as 1.33.13, not '" + from + "'");
+            throw new ParameterException(
+                    spec.commandLine(), "--from must be a version such as 1.33.13, not '" + from + "'");
         }
         return from.replaceFirst("^v", "");
     }
@@ -91,8 +99,8 @@ final class RehearseCommand implements Callable<Integer> {
         } catch (DateTimeException e) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--at must be a timestamp with a UTC offset, such as " + Instant.ofEpochSecond(1_795_903_200) + ", not '" + at
-                            + "'",
+                    "--at must be a timestamp with a UTC offset, such as " + Instant.ofEpochSecond(1_795_903_200)
+                            + ", not '" + at + "'",
                     e);
         }
     }

@@ -7,7 +7,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "resume",
-        description = "Resume a paused run.", footer = {"", "Example:", "  kubeone-client resume prod"})
+        description = "Resume a paused run.",
+        footer = {"", "Example:", "  kubeone-client resume prod"})
 final class ResumeCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

@@ -16,7 +16,8 @@ import picocli.CommandLine.Spec;
         name = RootCommand.NAME,
         versionProvider = ProductVersion.class,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Install and maintain highly available Kubernetes clusters over SSH with durable Temporal " + "workflows.",
+        description = "Install and maintain highly available Kubernetes clusters over SSH with durable Temporal "
+                + "workflows.",
         footer = {
             "",
             "Examples:",
@@ -24,10 +25,10 @@ import picocli.CommandLine.Spec;
             "  kubeone-client start-install -m kubeone.yaml",
             "",
             "Run 'kubeone-client COMMAND --help' for more information about a command.",
-"",
-"Exit codes: 0 success or nothing to do, 1 internal error, 2 usage error, 10-18 failure by kind,",
-"20 partially completed, 21 refused by a guard, 22 locked by another run, 23 waiting for a decision,",
-"24 canceled, 25 drift found or manifests differ, 130 detached with Ctrl-C (the run continues)."
+            "",
+            "Exit codes: 0 success or nothing to do, 1 internal error, 2 usage error, 10-18 failure by kind,",
+            "20 partially completed, 21 refused by a guard, 22 locked by another run, 23 waiting for a decision,",
+            "24 canceled, 25 drift found or manifests differ, 130 detached with Ctrl-C (the run continues)."
         })
 public final class RootCommand implements Runnable {
     /** The name of the executable. */

@@ -17,7 +17,13 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "schedule",
-        description = {"Manage scheduled reconciliation.", "A schedule periodically compares a cluster with its manifest, repairs the kinds of drift " + "selected by --fix, and reports the rest. It never runs concurrently with another run on the " + "same cluster."}, footer = {"", "Example:", "  kubeone-client schedule create -m kubeone.yaml --every 10m --fix labels,addons"})
+        description = {
+            "Manage scheduled reconciliation.",
+            "A schedule periodically compares a cluster with its manifest, repairs the kinds of drift "
+                    + "selected by --fix, and reports the rest. It never runs concurrently with another run on the "
+                    + "same cluster."
+        },
+        footer = {"", "Example:", "  kubeone-client schedule create -m kubeone.yaml --every 10m --fix labels,addons"})
 final class ScheduleCommand implements Runnable {
     @ParentCommand
     private RootCommand root;
@@ -28,10 +34,22 @@ final class ScheduleCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "missing subcommand: expected one of create, update, list, describe, pause, resume, trigger, delete");
+                spec.commandLine(),
+                "missing subcommand: expected one of create, update, list, describe, pause, resume, trigger, delete");
     }
 
-    @Command(name = "create", description = {"Create a reconciliation schedule for a cluster.", "Requires --every or --cron. Without --fix, drift is only reported."}, footer = {"", "Examples:", "  kubeone-client schedule create -m kubeone.yaml --every 10m --fix labels,addons", "  kubeone-client schedule create -m kubeone.yaml --cron '0 3 * * *' --time-zone Europe/Berlin"})
+    @Command(
+            name = "create",
+            description = {
+                "Create a reconciliation schedule for a cluster.",
+                "Requires --every or --cron. Without --fix, drift is only reported."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  kubeone-client schedule create -m kubeone.yaml --every 10m --fix labels,addons",
+                "  kubeone-client schedule create -m kubeone.yaml --cron '0 3 * * *' --time-zone Europe/Berlin"
+            })
     int create(
             @Mixin ManifestOption manifest,
             @Mixin FixOption fix,
@@ -43,7 +61,12 @@ final class ScheduleCommand implements Runnable {
 
     @Command(
             name = "update",
-            description = {"Replace the manifest of a schedule and sign it with your key.", "Omitted options keep their current values. A successful apply, install or upgrade updates " + "the manifest automatically."}, footer = {"", "Example:", "  kubeone-client schedule update -m kubeone.yaml --every 1h"})
+            description = {
+                "Replace the manifest of a schedule and sign it with your key.",
+                "Omitted options keep their current values. A successful apply, install or upgrade updates "
+                        + "the manifest automatically."
+            },
+            footer = {"", "Example:", "  kubeone-client schedule update -m kubeone.yaml --every 1h"})
     int update(
             @Mixin ManifestOption manifest,
             @Mixin FixOption fix,
@@ -74,18 +97,29 @@ final class ScheduleCommand implements Runnable {
         }
     }
 
-    @Command(name = "list", description = "List the schedules of all clusters.", footer = {"", "Example:", "  kubeone-client schedule list"})
+    @Command(
+            name = "list",
+            description = "List the schedules of all clusters.",
+            footer = {"", "Example:", "  kubeone-client schedule list"})
     int list(@Mixin OutputOption output) {
         return with(output, ScheduleDialogue::list);
     }
 
-    @Command(name = "describe", description = "Show a schedule and its most recent result.", footer = {"", "Example:", "  kubeone-client schedule describe prod"})
-    int describe(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
+    @Command(
+            name = "describe",
+            description = "Show a schedule and its most recent result.",
+            footer = {"", "Example:", "  kubeone-client schedule describe prod"})
+    int describe(
+            @Mixin OutputOption output,
+            @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
         var name = ClusterName.checked(cluster);
         return with(output, dialogue -> dialogue.show(name));
     }
 
-    @Command(name = "pause", description = {"Pause a schedule.", "A run in progress continues."}, footer = {"", "Example:", "  kubeone-client schedule pause prod --reason 'planned maintenance'"})
+    @Command(
+            name = "pause",
+            description = {"Pause a schedule.", "A run in progress continues."},
+            footer = {"", "Example:", "  kubeone-client schedule pause prod --reason 'planned maintenance'"})
     int pause(
             @Mixin OutputOption output,
             @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster,
@@ -99,20 +133,35 @@ final class ScheduleCommand implements Runnable {
         return with(output, dialogue -> dialogue.pause(name, note("paused", reason)));
     }
 
-    @Command(name = "resume", description = "Resume a paused schedule.", footer = {"", "Example:", "  kubeone-client schedule resume prod"})
-    int resume(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
+    @Command(
+            name = "resume",
+            description = "Resume a paused schedule.",
+            footer = {"", "Example:", "  kubeone-client schedule resume prod"})
+    int resume(
+            @Mixin OutputOption output,
+            @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
         var name = ClusterName.checked(cluster);
         return with(output, dialogue -> dialogue.resume(name, note("resumed", "")));
     }
 
-    @Command(name = "trigger", description = "Trigger a schedule immediately.", footer = {"", "Example:", "  kubeone-client schedule trigger prod"})
-    int trigger(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
+    @Command(
+            name = "trigger",
+            description = "Trigger a schedule immediately.",
+            footer = {"", "Example:", "  kubeone-client schedule trigger prod"})
+    int trigger(
+            @Mixin OutputOption output,
+            @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
         var name = ClusterName.checked(cluster);
         return with(output, dialogue -> dialogue.trigger(name));
     }
 
-    @Command(name = "delete", description = {"Delete a schedule.", "A run in progress continues."}, footer = {"", "Example:", "  kubeone-client schedule delete prod"})
-    int delete(@Mixin OutputOption output, @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
+    @Command(
+            name = "delete",
+            description = {"Delete a schedule.", "A run in progress continues."},
+            footer = {"", "Example:", "  kubeone-client schedule delete prod"})
+    int delete(
+            @Mixin OutputOption output,
+            @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
         var name = ClusterName.checked(cluster);
         return with(output, dialogue -> dialogue.delete(name));
     }

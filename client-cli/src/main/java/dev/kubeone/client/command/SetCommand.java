@@ -8,7 +8,8 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "set",
-        description = {"Change a setting of a run in progress.", "The change takes effect at the next safe point."}, footer = {"", "Example:", "  kubeone-client set max-unavailable prod 3"},
+        description = {"Change a setting of a run in progress.", "The change takes effect at the next safe point."},
+        footer = {"", "Example:", "  kubeone-client set max-unavailable prod 3"},
         subcommands = SetMaxUnavailableCommand.class)
 final class SetCommand implements Runnable {
     @ParentCommand

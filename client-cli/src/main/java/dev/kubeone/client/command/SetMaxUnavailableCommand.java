@@ -11,7 +11,11 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "max-unavailable",
-        description = {"Set how many worker nodes per group are upgraded in parallel.", "The change takes effect with the next batch."}, footer = {"", "Example:", "  kubeone-client set max-unavailable prod 25%%"})
+        description = {
+            "Set how many worker nodes per group are upgraded in parallel.",
+            "The change takes effect with the next batch."
+        },
+        footer = {"", "Example:", "  kubeone-client set max-unavailable prod 25%%"})
 final class SetMaxUnavailableCommand implements Callable<Integer> {
     @ParentCommand
     private SetCommand set;

@@ -12,7 +12,14 @@ import picocli.CommandLine.ParentCommand;
 /** Signs schedules and open runs that have no valid signature. */
 @Command(
         name = "sign",
-        description = {"Sign schedules and open runs that workers reject as unsigned.", "Prints each one and prompts for approval. Any client of the Temporal server can create an " + "unsigned request, so sign only what you recognize. Signing a run requires the role " + "kubeone:admin and retries its rejected steps. Exits with 24 if you decline, or 15 if the " + "worker rejects your key for a run."}, footer = {"", "Example:", "  kubeone-client sign --dry-run --show-manifest"})
+        description = {
+            "Sign schedules and open runs that workers reject as unsigned.",
+            "Prints each one and prompts for approval. Any client of the Temporal server can create an "
+                    + "unsigned request, so sign only what you recognize. Signing a run requires the role "
+                    + "kubeone:admin and retries its rejected steps. Exits with 24 if you decline, or 15 if the "
+                    + "worker rejects your key for a run."
+        },
+        footer = {"", "Example:", "  kubeone-client sign --dry-run --show-manifest"})
 final class SignCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

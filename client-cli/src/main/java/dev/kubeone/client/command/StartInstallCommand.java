@@ -5,7 +5,12 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "start-install",
-        description = {"Install a cluster or complete an interrupted install.", "Prints the plan, prompts for approval, and watches the run. Ctrl-C detaches without stopping " + "the run. Does nothing if the cluster already matches the manifest."}, footer = {"", "Example:", "  kubeone-client start-install -m kubeone.yaml"})
+        description = {
+            "Install a cluster or complete an interrupted install.",
+            "Prints the plan, prompts for approval, and watches the run. Ctrl-C detaches without stopping "
+                    + "the run. Does nothing if the cluster already matches the manifest."
+        },
+        footer = {"", "Example:", "  kubeone-client start-install -m kubeone.yaml"})
 final class StartInstallCommand extends StartRunCommand {
     StartInstallCommand() {
         super(RunKind.INSTALL);

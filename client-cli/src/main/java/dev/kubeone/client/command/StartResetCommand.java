@@ -7,11 +7,20 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "start-reset",
-        description = {"Destroy a cluster and reset its hosts.", "Prints what will be destroyed, prompts for the cluster name, and watches the run. Works on " + "partially installed clusters and without the Kubernetes API. Unreachable hosts are reported " + "and skipped; run the command again to reset them.", "Any other active run, except a reset that is making progress, is canceled first, after " + "confirmation or immediately with -y. Does nothing if the hosts are already reset."}, footer = {"", "Example:", "  kubeone-client start-reset -m kubeone.yaml --remove-binaries"})
+        description = {
+            "Destroy a cluster and reset its hosts.",
+            "Prints what will be destroyed, prompts for the cluster name, and watches the run. Works on "
+                    + "partially installed clusters and without the Kubernetes API. Unreachable hosts are reported "
+                    + "and skipped; run the command again to reset them.",
+            "Any other active run, except a reset that is making progress, is canceled first, after "
+                    + "confirmation or immediately with -y. Does nothing if the hosts are already reset."
+        },
+        footer = {"", "Example:", "  kubeone-client start-reset -m kubeone.yaml --remove-binaries"})
 final class StartResetCommand extends StartRunCommand {
     @Option(
             names = "--remove-binaries",
-            description = "Also remove the Kubernetes and containerd packages or binaries, repositories and package " + "holds.")
+            description = "Also remove the Kubernetes and containerd packages or binaries, repositories and package "
+                    + "holds.")
     private boolean removeBinaries;
 
     @Option(

@@ -7,7 +7,17 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "start-upgrade",
-        description = {"Upgrade a cluster to the Kubernetes version in its manifest.", "Prints the plan, prompts for approval, and watches the run. Ctrl-C detaches without stopping " + "the run. Does nothing if the cluster is already at that version."}, footer = {"", "Examples:", "  kubeone-client start-upgrade -m kubeone.yaml", "  kubeone-client start-upgrade -m kubeone.yaml --approve-each control-plane"})
+        description = {
+            "Upgrade a cluster to the Kubernetes version in its manifest.",
+            "Prints the plan, prompts for approval, and watches the run. Ctrl-C detaches without stopping "
+                    + "the run. Does nothing if the cluster is already at that version."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  kubeone-client start-upgrade -m kubeone.yaml",
+            "  kubeone-client start-upgrade -m kubeone.yaml --approve-each control-plane"
+        })
 final class StartUpgradeCommand extends StartRunCommand {
     @Mixin
     private ApproveEachOption approveEach;

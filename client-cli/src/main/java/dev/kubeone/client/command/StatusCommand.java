@@ -11,7 +11,11 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "status",
-        description = {"Show the status of the latest run of one or all clusters.", "Estimates the remaining time from earlier runs of the same steps."}, footer = {"", "Example:", "  kubeone-client status prod"})
+        description = {
+            "Show the status of the latest run of one or all clusters.",
+            "Estimates the remaining time from earlier runs of the same steps."
+        },
+        footer = {"", "Example:", "  kubeone-client status prod"})
 final class StatusCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

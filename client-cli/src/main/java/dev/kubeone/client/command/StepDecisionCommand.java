@@ -19,7 +19,8 @@ abstract class StepDecisionCommand implements Callable<Integer> {
             names = "--step",
             defaultValue = "",
             paramLabel = "ID",
-            description = "Step ID, as shown by status. Default: the only stopped step, or all stopped steps for retry.")
+            description =
+                    "Step ID, as shown by status. Default: the only stopped step, or all stopped steps for retry.")
     private String step;
 
     StepDecisionCommand(String verb) {

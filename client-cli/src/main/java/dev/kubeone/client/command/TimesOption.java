@@ -30,11 +30,15 @@ final class TimesOption {
         @Option(
                 names = "--cron",
                 paramLabel = "EXPRESSION",
-                description = "Cron expression (minute, hour, day of month, month, day of week), such as \"0 3 * * *\".")
+                description =
+                        "Cron expression (minute, hour, day of month, month, day of week), such as \"0 3 * * *\".")
         private @Nullable String cron;
     }
 
-    @Option(names = "--time-zone", paramLabel = "NAME", description = "Time zone for --cron, such as Europe/Berlin. Default: UTC.")
+    @Option(
+            names = "--time-zone",
+            paramLabel = "NAME",
+            description = "Time zone for --cron, such as Europe/Berlin. Default: UTC.")
     private @Nullable String zone;
 
     @Option(
@@ -46,7 +50,8 @@ final class TimesOption {
     @Option(
             names = "--catch-up",
             paramLabel = "DURATION",
-            description = "After a server outage, start missed runs that are at most this late. Default for new " + "schedules: 10m.")
+            description = "After a server outage, start missed runs that are at most this late. Default for new "
+                    + "schedules: 10m.")
     private @Nullable String catchUp;
 
     /** Returns the timing of a new schedule, with defaults applied. */

@@ -8,7 +8,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "validate",
-        description = {"Validate a manifest and report all errors.", "Does not contact any server or host."}, footer = {"", "Example:", "  kubeone-client validate -m kubeone.yaml"})
+        description = {"Validate a manifest and report all errors.", "Does not contact any server or host."},
+        footer = {"", "Example:", "  kubeone-client validate -m kubeone.yaml"})
 final class ValidateCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

@@ -9,7 +9,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "version",
-        description = {"Print the client version.", "Does not contact a server."}, footer = {"", "Example:", "  kubeone-client version -o json"})
+        description = {"Print the client version.", "Does not contact a server."},
+        footer = {"", "Example:", "  kubeone-client version -o json"})
 final class VersionCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

@@ -9,7 +9,11 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "watch",
-        description = {"Follow the latest run of a cluster until it finishes.", "On a terminal, each host has a line that updates in place. Otherwise, progress lines are " + "appended."}, footer = {"", "Example:", "  kubeone-client watch prod"})
+        description = {
+            "Follow the latest run of a cluster until it finishes.",
+            "On a terminal, each host has a line that updates in place. Otherwise, progress lines are " + "appended."
+        },
+        footer = {"", "Example:", "  kubeone-client watch prod"})
 final class WatchCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;

@@ -41,8 +41,9 @@ final class LocalDatabase {
                         "open the local server's database",
                         file.toString(),
                         why,
-                        "restore the file, or move it aside: mv " + file + " " + file + ".broken; the next command creates a new database"
-+ " without the previous history and schedules. Clusters are not affected"),
+                        "restore the file, or move it aside: mv " + file + " " + file
+                                + ".broken; the next command creates a new database"
+                                + " without the previous history and schedules. Clusters are not affected"),
                 cause);
     }
 }

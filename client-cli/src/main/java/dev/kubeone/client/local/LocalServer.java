@@ -50,7 +50,7 @@ final class LocalServer {
             around.err()
                     .println(
                             "warning: using the in-memory Temporal test server. History is lost when it stops, and"
-+ " the Web UI, run listing and schedules are unavailable. Install the Temporal CLI to enable them.");
+                                    + " the Web UI, run listing and schedules are unavailable. Install the Temporal CLI to enable them.");
         }
         return answering(record);
     }
@@ -100,18 +100,20 @@ final class LocalServer {
     private String besideAnother(int wanted, int port) {
         return port == wanted
                 ? ""
-                : " because port " + wanted + " is in use. Runs started by another user or with a state directory other than "
-+ folders.state() + " are not visible on this server";
+                : " because port " + wanted
+                        + " is in use. Runs started by another user or with a state directory other than "
+                        + folders.state() + " are not visible on this server";
     }
 
     private ProcessRecord startTest(int port) {
         var launcher = Launcher.worker(around)
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.RUNTIME,
-                        "start a local Temporal server",
-                        "",
-                        "the Temporal CLI was not found and could not be downloaded, and the worker binary was not found",
-                        "install temporal (https://docs.temporal.io/cli), or set TEMPORAL_ADDRESS to an existing server"));
+                .orElseThrow(
+                        () -> new OperatorException(
+                                FailureKind.RUNTIME,
+                                "start a local Temporal server",
+                                "",
+                                "the Temporal CLI was not found and could not be downloaded, and the worker binary was not found",
+                                "install temporal (https://docs.temporal.io/cli), or set TEMPORAL_ADDRESS to an existing server"));
         var command = List.of(launcher.toString(), "--test-server", Integer.toString(port));
         var process = BackgroundProcess.start(command, Map.of(), Set.of(), folders.log(NAME));
         return ProcessRecord.of(process, TEST, port, 0);

@@ -24,8 +24,8 @@ final class TemporalBuild {
     /** Returns the binary, or prints an error and returns empty if the build fails. */
     Optional<Path> build() {
         around.err()
-                .println("Building the Temporal server with Go (first use only, about 3 minutes on 2 cores): " + PACKAGE + " "
-                        + TemporalVersion.of(TemporalVersion.PROGRAM));
+                .println("Building the Temporal server with Go (first use only, about 3 minutes on 2 cores): " + PACKAGE
+                        + " " + TemporalVersion.of(TemporalVersion.PROGRAM));
         try {
             var folder = Files.createTempDirectory(program.getParent(), "build");
             Files.writeString(folder.resolve("go.mod"), TemporalVersion.goMod());

@@ -40,7 +40,8 @@ final class TemporalDownload {
         var archive = "temporal_cli_" + version + "_" + platform() + ".tar.gz";
         var mirror = around.environment("KUBEONE_TEMPORAL_DOWNLOAD");
         var base = (mirror.isEmpty() ? RELEASES : mirror) + "/v" + version + "/";
-        around.err().println("Downloading the Temporal server " + version + " (first use only, about 50 MB) from " + base);
+        around.err()
+                .println("Downloading the Temporal server " + version + " (first use only, about 50 MB) from " + base);
         try {
             var sums = new String(get(base + "checksums.txt"), StandardCharsets.UTF_8);
             var content = get(base + archive);

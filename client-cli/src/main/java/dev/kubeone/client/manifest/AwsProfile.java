@@ -64,8 +64,8 @@ final class AwsProfile {
 
     private static Iterable<String> lines(Path file) {
         try {
-            var content =
-                    BoundedFile.read(file, LARGEST).orElseThrow(() -> failure(file, "the file is larger than 1 MB", null));
+            var content = BoundedFile.read(file, LARGEST)
+                    .orElseThrow(() -> failure(file, "the file is larger than 1 MB", null));
             return new String(content, StandardCharsets.UTF_8).lines().toList();
         } catch (IOException cause) {
             throw failure(file, "the file is not readable (" + cause.getClass().getSimpleName() + ")", cause);
@@ -79,7 +79,8 @@ final class AwsProfile {
                         "find credentials for aws",
                         file.toString(),
                         why,
-                        "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or set AWS_SHARED_CREDENTIALS_FILE to the" + " credentials file"),
+                        "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or set AWS_SHARED_CREDENTIALS_FILE to the"
+                                + " credentials file"),
                 cause);
     }
 }

@@ -86,7 +86,11 @@ public final class CredentialCheck {
         try {
             var content = BoundedFile.read(path, LARGEST)
                     .orElseThrow(() -> failure(
-                            "read the credentials", file, "the file is larger than 1 MB", "check the path passed to --credentials", null));
+                            "read the credentials",
+                            file,
+                            "the file is larger than 1 MB",
+                            "check the path passed to --credentials",
+                            null));
             return new String(content, StandardCharsets.UTF_8);
         } catch (IOException cause) {
             var why = "the file is not readable (" + cause.getClass().getSimpleName() + ")";

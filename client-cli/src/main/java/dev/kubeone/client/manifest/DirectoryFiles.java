@@ -51,7 +51,9 @@ final class DirectoryFiles implements RelativeFiles {
         } catch (OperatorException refused) {
             var failure = refused.failure();
             throw new FileRefusedException(
-                    "contains " + failure.where() + ", which cannot be read: " + failure.why(), failure.next(), refused);
+                    "contains " + failure.where() + ", which cannot be read: " + failure.why(),
+                    failure.next(),
+                    refused);
         }
     }
 
@@ -110,7 +112,8 @@ final class DirectoryFiles implements RelativeFiles {
             var size = Files.size(real);
             if (size > largest) {
                 throw new FileRefusedException(
-                        "is " + size + " bytes, which exceeds the limit of " + largest, "Check that the path is correct");
+                        "is " + size + " bytes, which exceeds the limit of " + largest,
+                        "Check that the path is correct");
             }
             return Files.readAllBytes(real);
         } catch (NoSuchFileException absent) {

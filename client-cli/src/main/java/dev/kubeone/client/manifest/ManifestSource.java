@@ -103,7 +103,8 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
 
     private Path folder() {
         return Objects.requireNonNull(
-                directory.resolve(file).toAbsolutePath().normalize().getParent(), "the manifest has no parent directory");
+                directory.resolve(file).toAbsolutePath().normalize().getParent(),
+                "the manifest has no parent directory");
     }
 
     /** @param limit the maximum packed size of the bundle, in bytes */
@@ -119,7 +120,8 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
                 FailureKind.MANIFEST,
                 "pack the referenced files",
                 file,
-                "addons and referenced files total " + bundle.size() + " bytes when packed, which exceeds the limit of " + limit,
+                "addons and referenced files total " + bundle.size() + " bytes when packed, which exceeds the limit of "
+                        + limit,
                 "reduce their size; the largest file is referenced by " + largest));
     }
 
@@ -127,8 +129,8 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
         var path = directory.resolve(file);
         try {
             return BoundedFile.read(path, LARGEST)
-                    .orElseThrow(() -> unreadable(
-                            file, "the file is larger than " + LARGEST / 1_000_000 + " MB", null));
+                    .orElseThrow(
+                            () -> unreadable(file, "the file is larger than " + LARGEST / 1_000_000 + " MB", null));
         } catch (NoSuchFileException cause) {
             throw unreadable(file, "no such file", cause);
         } catch (IOException cause) {
@@ -138,6 +140,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
 
     private static OperatorException unreadable(String file, String why, @Nullable Throwable cause) {
         return new OperatorException(
-                new Failure(FailureKind.MANIFEST, "read the manifest", file, why, "specify the manifest with -m FILE"), cause);
+                new Failure(FailureKind.MANIFEST, "read the manifest", file, why, "specify the manifest with -m FILE"),
+                cause);
     }
 }

@@ -15,7 +15,8 @@ public final class DataWriter {
         try {
             return mapper(format).writeValueAsString(data).stripTrailing();
         } catch (JsonProcessingException cause) {
-            throw new IllegalStateException("could not serialize " + data.getClass().getSimpleName(), cause);
+            throw new IllegalStateException(
+                    "could not serialize " + data.getClass().getSimpleName(), cause);
         }
     }
 

@@ -97,7 +97,12 @@ final class ManifestScaffold {
         // KubeVirt is the only provider with a required setting.
         var block = options.provider().equals("kubevirt") ? "{infraNamespace: tenant-a}" : "{}";
         var head = HEAD.formatted(
-                options.terraform() ? " -t ." : "", options.cluster(), options.version(), options.provider(), block, config);
+                options.terraform() ? " -t ." : "",
+                options.cluster(),
+                options.version(),
+                options.provider(),
+                block,
+                config);
         return head + (options.terraform() ? FROM_TERRAFORM : hosts(options.provider()));
     }
 

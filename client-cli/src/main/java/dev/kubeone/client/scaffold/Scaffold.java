@@ -23,7 +23,8 @@ public final class Scaffold {
     /** Returns the validation errors for the options, or an empty list if they are valid. */
     public static List<String> problems(InitOptions options) {
         if (!CloudProvider.NAMES.contains(options.provider())) {
-            return List.of("\"" + options.provider() + "\" is not a supported provider; expected one of " + String.join(", ", CloudProvider.NAMES));
+            return List.of("\"" + options.provider() + "\" is not a supported provider; expected one of "
+                    + String.join(", ", CloudProvider.NAMES));
         }
         if (options.terraform() && !offersTerraform(options.provider())) {
             return List.of("there is no Terraform example for " + options.provider()
@@ -59,14 +60,19 @@ public final class Scaffold {
                 .filter(name -> !name.equals(ADDONS) && Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS))
                 .toList();
         if (!there.isEmpty()) {
-            throw failure(folder, "the directory already contains " + String.join(", ", there), "choose another directory", null);
+            throw failure(
+                    folder,
+                    "the directory already contains " + String.join(", ", there),
+                    "choose another directory",
+                    null);
         }
         try {
             for (var file : files.entrySet()) {
                 write(folder.resolve(file.getKey()), file.getValue());
             }
         } catch (IOException e) {
-            throw failure(folder, e.getClass().getSimpleName() + ": " + e.getMessage(), "make the directory writable", e);
+            throw failure(
+                    folder, e.getClass().getSimpleName() + ": " + e.getMessage(), "make the directory writable", e);
         }
     }
 

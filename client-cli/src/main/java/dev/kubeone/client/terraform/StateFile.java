@@ -42,7 +42,10 @@ final class StateFile {
             return new String(in.readNBytes(MOST), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
             throw TerraformSource.failure(
-                    file.toString(), "the file is not readable", "fix its permissions, or pass another source to -t", unreadable);
+                    file.toString(),
+                    "the file is not readable",
+                    "fix its permissions, or pass another source to -t",
+                    unreadable);
         }
     }
 }

@@ -73,7 +73,8 @@ final class TerraformProgram {
                 throw failure(program, folder, "timed out after " + PATIENCE_SECONDS + " seconds", null);
             }
             if (process.exitValue() != 0) {
-                throw failure(program, folder, "exited with code " + process.exitValue() + ": " + line(err.join()), null);
+                throw failure(
+                        program, folder, "exited with code " + process.exitValue() + ": " + line(err.join()), null);
             }
             return out.join();
         } finally {

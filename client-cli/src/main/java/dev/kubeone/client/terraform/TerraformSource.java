@@ -60,7 +60,8 @@ public final class TerraformSource {
                 throw failure(name, "no such file or directory", HINT, null);
             }
             return BoundedFile.read(path, LARGEST)
-                    .orElseThrow(() -> failure(name, "the file is larger than " + LARGEST / 1_000_000 + " MB", HINT, null));
+                    .orElseThrow(
+                            () -> failure(name, "the file is larger than " + LARGEST / 1_000_000 + " MB", HINT, null));
         } catch (IOException cause) {
             throw failure(name, "the file is not readable (" + cause.getClass().getSimpleName() + ")", HINT, cause);
         }

@@ -76,8 +76,8 @@ public final class WarmUp {
                 Clock.systemUTC());
         var code = Program.run(command, around, new ServerDiscovery(around));
         if (code != 0) {
-            throw new IllegalStateException(
-                    String.join(" ", command) + " exited with code " + code + ": " + err.toString(StandardCharsets.UTF_8));
+            throw new IllegalStateException(String.join(" ", command) + " exited with code " + code + ": "
+                    + err.toString(StandardCharsets.UTF_8));
         }
         return out.toString(StandardCharsets.UTF_8);
     }

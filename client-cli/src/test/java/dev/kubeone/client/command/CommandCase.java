@@ -47,7 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands against the real workflow; only what touches hosts is scripted. */
+/** Runs commands against the real workflows. Only activities that access hosts are scripted. */
 @Timeout(value = 30, unit = TimeUnit.SECONDS)
 abstract class CommandCase {
     static final String MANIFEST = """
@@ -123,7 +123,7 @@ abstract class CommandCase {
 
     final int run(String... arguments) {
         var code = Program.run(arguments, around(), (flags, purpose) -> server());
-        // Surefire keeps it with the test; without it a wrong exit code has no reason.
+        // Surefire records this output, which helps diagnose an unexpected exit code.
         System.out.println(String.join(" ", arguments) + " → " + code + "\n" + out() + err());
         return code;
     }

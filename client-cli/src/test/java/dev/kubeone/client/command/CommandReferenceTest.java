@@ -36,8 +36,12 @@ final class CommandReferenceTest {
         var root = Program.line(ConsoleContext.ofProcess(), (flags, purpose) -> {
             throw new AssertionError("help must not contact a server");
         });
-        Commands.groups().forEach((heading, names) -> row(heading,
-                names.stream().map(name -> "[`" + name + "`](#" + name + ")").collect(Collectors.joining(", "))));
+        Commands.groups()
+                .forEach((heading, names) -> row(
+                        heading,
+                        names.stream()
+                                .map(name -> "[`" + name + "`](#" + name + ")")
+                                .collect(Collectors.joining(", "))));
         page.append("\n## Global options\n\nEvery command accepts these options, except `--version`.\n");
         arguments(root);
         Commands.groups().forEach((heading, names) -> {
@@ -48,20 +52,28 @@ final class CommandReferenceTest {
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(PAGE, page);
         }
-        assertThat(Files.readString(PAGE)).as("regenerate with -Dgolden.update=true").isEqualTo(page.toString());
+        assertThat(Files.readString(PAGE))
+                .as("regenerate with -Dgolden.update=true")
+                .isEqualTo(page.toString());
     }
 
     private void command(CommandLine command, String level) {
         var spec = command.getCommandSpec();
-        page.append('\n').append(level).append(spec.qualifiedName().substring(RootCommand.NAME.length())).append('\n');
+        page.append('\n')
+                .append(level)
+                .append(spec.qualifiedName().substring(RootCommand.NAME.length()))
+                .append('\n');
         for (var paragraph : spec.usageMessage().description()) {
-            page.append('\n').append(paragraph.startsWith(" ") ? "`" + paragraph.strip() + "`" : paragraph).append('\n');
+            page.append('\n')
+                    .append(paragraph.startsWith(" ") ? "`" + paragraph.strip() + "`" : paragraph)
+                    .append('\n');
         }
         if (command.getSubcommands().isEmpty()) {
             page.append("\n```sh\n");
             Arrays.stream(spec.usageMessage().footer())
                     .filter(line -> line.startsWith(" "))
-                    .forEach(line -> page.append(line.strip().replace("%%", "%")).append('\n'));
+                    .forEach(
+                            line -> page.append(line.strip().replace("%%", "%")).append('\n'));
             page.append("```\n");
         }
         arguments(command);
@@ -70,13 +82,17 @@ final class CommandReferenceTest {
 
     private void arguments(CommandLine command) {
         var spec = command.getCommandSpec();
-        var options = spec.options().stream().filter(option -> !option.inherited() && !option.hidden()).toList();
+        var options = spec.options().stream()
+                .filter(option -> !option.inherited() && !option.hidden())
+                .toList();
         if (options.isEmpty() && spec.positionalParameters().isEmpty()) {
             return;
         }
         page.append("\n| Argument | Description |\n|---|---|\n");
-        spec.positionalParameters().forEach(parameter -> argument(
-                parameter.arity().min() == 0 ? "[" + parameter.paramLabel() + "]" : parameter.paramLabel(), parameter));
+        spec.positionalParameters()
+                .forEach(parameter -> argument(
+                        parameter.arity().min() == 0 ? "[" + parameter.paramLabel() + "]" : parameter.paramLabel(),
+                        parameter));
         options.forEach(option -> argument(label(option), option));
     }
 
@@ -94,7 +110,9 @@ final class CommandReferenceTest {
 
     private void row(String... cells) {
         for (var cell : cells) {
-            page.append("| ").append(cell.replace("%%", "%").replace("|", "\\|").replace("*", "\\*")).append(' ');
+            page.append("| ")
+                    .append(cell.replace("%%", "%").replace("|", "\\|").replace("*", "\\*"))
+                    .append(' ');
         }
         page.append("|\n");
     }

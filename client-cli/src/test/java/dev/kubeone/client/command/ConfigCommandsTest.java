@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What asks no server. */
+/** Tests commands that do not contact a server. */
 final class ConfigCommandsTest {
     private static final String QUICK_START = """
             apiVersion: kubeone.io/v1alpha1
@@ -267,7 +267,7 @@ final class ConfigCommandsTest {
         assertThat(run("addons", "list")).isZero();
         assertThat(out().lines())
                 .anyMatch(line -> line.matches("old +delete .*/addons/old +addons.addons\\[].delete"))
-                .anyMatch(line -> line.matches("web +install .*/addons/web +it is in addons.path"))
+                .anyMatch(line -> line.matches("web +install .*/addons/web +found in addons.path"))
                 .anyMatch(line ->
                         line.matches("metrics-server +install +v0.9.0 +component +features.metricsServer.enable"));
         forget();
@@ -295,7 +295,7 @@ final class ConfigCommandsTest {
         forget();
         assertThat(run("mirror-images", "https://reg.example.com")).isEqualTo(2);
         assertThat(run("mirror-images", "reg.example.com", "--parallel", "0")).isEqualTo(2);
-        assertThat(err()).contains("by host and path alone", "--parallel takes 1 to 50");
+        assertThat(err()).contains("must be a host and optional path", "--parallel must be between 1 and 50");
     }
 
     @Test
@@ -342,7 +342,7 @@ final class ConfigCommandsTest {
                 .isEqualTo(2);
         assertThat(run("config", "images")).isEqualTo(2);
         assertThat(err())
-                .contains("Kubernetes 1.2.3 is not supported", "give one of the two", "list is needed")
+                .contains("Kubernetes 1.2.3 is not supported", "cannot be combined with --manifest", "missing subcommand: expected list")
                 .doesNotContain("kubeone.yaml:");
     }
 

@@ -82,7 +82,9 @@ final class DocsTest {
     private List<String> invalidCommands(String markdown) {
         var problems = new ArrayList<String>();
         FENCE.matcher(markdown).results().forEach(block -> problems.addAll(parse(block.group(2), true)));
-        INLINE_CODE.matcher(prose(markdown)).results()
+        INLINE_CODE
+                .matcher(prose(markdown))
+                .results()
                 .forEach(code -> problems.addAll(parse(code.group(1).replace('\n', ' '), false)));
         return problems;
     }
@@ -96,7 +98,8 @@ final class DocsTest {
 
     private static List<String> brokenLinks(Path page) throws IOException {
         var broken = new ArrayList<String>();
-        var links = LINK.matcher(INLINE_CODE.matcher(prose(Files.readString(page))).replaceAll("code"));
+        var links =
+                LINK.matcher(INLINE_CODE.matcher(prose(Files.readString(page))).replaceAll("code"));
         while (links.find()) {
             var link = links.group(1);
             if (!link.matches("[a-z]+:.*") && !resolves(page, link)) {
@@ -110,7 +113,9 @@ final class DocsTest {
         var parts = link.split("#", 2);
         var target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
         return Files.exists(target)
-                && (parts.length == 1 || !target.toString().endsWith(".md") || anchors(target).contains(parts[1]));
+                && (parts.length == 1
+                        || !target.toString().endsWith(".md")
+                        || anchors(target).contains(parts[1]));
     }
 
     /** Derives anchors as GitHub does, including the numeric suffix for repeated headings. */
@@ -119,8 +124,11 @@ final class DocsTest {
         var anchors = new HashSet<String>();
         var counts = new HashMap<String, Integer>();
         HEADING.matcher(text).results().forEach(heading -> {
-            var slug = heading.group(1).strip().toLowerCase(Locale.ROOT)
-                    .replaceAll("]\\([^)]*\\)|[^\\p{L}\\p{N} _-]", "").replace(' ', '-');
+            var slug = heading.group(1)
+                    .strip()
+                    .toLowerCase(Locale.ROOT)
+                    .replaceAll("]\\([^)]*\\)|[^\\p{L}\\p{N} _-]", "")
+                    .replace(' ', '-');
             int repeats = counts.merge(slug, 1, Integer::sum) - 1;
             anchors.add(repeats == 0 ? slug : slug + "-" + repeats);
         });

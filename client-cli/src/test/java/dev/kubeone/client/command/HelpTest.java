@@ -33,7 +33,7 @@ final class HelpTest extends CommandCase {
             var description = command.getCommandSpec().usageMessage().description();
             assertThat(description).as(command.getCommandName()).isNotEmpty();
             assertThat(description[0]).as(command.getCommandName()).matches("[A-Z][^.]*\\.");
-assertThat(description[0]).as("imperative mood").doesNotMatch("\\w+s\\b.*");
+            assertThat(description[0]).as("imperative mood").doesNotMatch("\\w+s\\b.*");
         });
     }
 
@@ -47,8 +47,10 @@ assertThat(description[0]).as("imperative mood").doesNotMatch("\\w+s\\b.*");
             var spec = command.getCommandSpec();
             var footer = String.join("\n", spec.usageMessage().footer());
             assertThat(footer).as(spec.qualifiedName()).contains("Example", spec.qualifiedName());
-            assertThat(ShellLines.invocations(footer)).isNotEmpty()
-                    .allSatisfy(example -> assertThat(ShellLines.parseError(example, true, root)).isEmpty());
+            assertThat(ShellLines.invocations(footer))
+                    .isNotEmpty()
+                    .allSatisfy(example -> assertThat(ShellLines.parseError(example, true, root))
+                            .isEmpty());
         });
     }
 

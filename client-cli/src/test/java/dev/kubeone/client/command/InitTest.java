@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a new cluster's folder begins with is good as it stands. */
+/** Verifies that the generated files are valid without changes. */
 final class InitTest {
     private static final Path EXAMPLES = Path.of("../docs/examples/terraform");
     private static final String OUTPUTS = """
@@ -111,7 +111,7 @@ final class InitTest {
         Files.writeString(folder.resolve("new/variables.tf"), "mine");
 
         assertThat(run("", "init", "--provider", "aws", "--terraform", "new")).isEqualTo(2);
-        assertThat(err()).contains("there is already variables.tf", "name another folder");
+        assertThat(err()).contains("already contains variables.tf", "choose another directory");
         assertThat(folder.resolve("new/variables.tf")).hasContent("mine");
         try (var files = Files.list(folder.resolve("new"))) {
             assertThat(files).hasSize(1);
@@ -144,7 +144,7 @@ final class InitTest {
         assertThat(run("hetznr\nhetzner\nNot_A_Name\nblue\n1.2.3\nv1.34.4\nmaybe\nno\n", "init", "new"))
                 .isZero();
 
-        assertThat(err()).contains("\"hetznr\" is none of", "Not_A_Name", "1.2.3", "answer yes or no");
+        assertThat(err()).contains("\"hetznr\" is not a supported provider", "Not_A_Name", "1.2.3", "answer yes or no");
         assertThat(folder.resolve("new/kubeone.yaml")).content().contains("name: blue", "hetzner: {}", "1.34.4");
     }
 
@@ -176,9 +176,9 @@ final class InitTest {
         assertThat(run("", "init", "--provider", "nutanix", "--terraform")).isEqualTo(2);
 
         assertThat(err())
-                .contains("\"awz\" is none of aws")
+                .contains("\"awz\" is not a supported provider; expected one of aws")
                 .contains("kubeone.yaml:4:7: name: ")
-                .contains("\"a # b\" is not the name of a cluster")
+                .contains("\"a # b\" is not a valid cluster name")
                 .contains("Kubernetes 1.14.2 is not supported")
                 .contains("there is no Terraform example for nutanix");
         assertThat(folder).isEmptyDirectory();

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The local mode with a real server and no worker: what a person meets whose worker is away. */
+/** Tests local mode with a real server while no worker is available. */
 final class LocalModeIT {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -55,7 +55,7 @@ final class LocalModeIT {
         var program = program();
         Assumptions.assumeTrue(
                 program.isPresent(),
-                "SKIPPED: no temporal program on PATH or in the cache, the local mode is not tried");
+                "SKIPPED: no temporal binary on PATH or in the cache, so local mode is not tested");
         environment.put("XDG_STATE_HOME", folder.resolve("state").toString());
         environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
         environment.put("PATH", program.get().getParent().toString());
@@ -164,7 +164,7 @@ final class LocalModeIT {
         }
     }
 
-    /** The database is one that the program of version 1.5.1 left, with an open run and a schedule. */
+    /** Uses a database created by Temporal CLI 1.5.1, with an open run and a schedule. */
     @Test
     void whatAnEarlierServerKeptIsStillThere() throws IOException {
         var state = Files.createDirectories(folder.resolve("state/kubeone"));
@@ -196,7 +196,7 @@ final class LocalModeIT {
         Files.writeString(state.resolve("temporal.db"), "not a database, but long enough to have a header");
 
         assertThat(run("list")).isEqualTo(10);
-        assertThat(err()).contains("temporal.db", "it is no database", "mv ", "the history and the schedules");
+        assertThat(err()).contains("temporal.db", "not a SQLite database", "mv ", "previous history and schedules");
         assertThat(state.resolve("temporal.db")).exists();
     }
 

@@ -65,13 +65,13 @@ final class ManifestCommandsTest extends CommandCase {
     @Test
     void aDeviceWithoutAnEndIsNoManifest() {
         assertThat(run("validate", "-m", "/dev/zero")).isEqualTo(15);
-        assertThat(err()).contains("more than 8 MB");
+        assertThat(err()).contains("larger than 8 MB");
         forget();
         assertThat(run("validate", "-c", "/dev/zero")).isEqualTo(15);
-        assertThat(err()).contains("more than 1 MB");
+        assertThat(err()).contains("larger than 1 MB");
         forget();
         assertThat(run("validate", "-t", "/dev/zero")).isEqualTo(15);
-        assertThat(err()).contains("more than 64 MB");
+        assertThat(err()).contains("larger than 64 MB");
     }
 
     @Test
@@ -119,7 +119,7 @@ final class ManifestCommandsTest extends CommandCase {
 
         assertThat(run("validate")).isZero();
         assertThat(run("plan")).isEqualTo(15);
-        assertThat(err()).contains("makes no machines for controlPlane.nodeSets");
+        assertThat(err()).contains("cannot provision machines for controlPlane.nodeSets");
     }
 
     @Test
@@ -148,6 +148,6 @@ final class ManifestCommandsTest extends CommandCase {
     void aMissingManifestIsSaid() {
         assertThat(run("validate", "-m", "none.yaml")).isEqualTo(15);
         assertThat(err())
-                .isEqualTo("error: none.yaml: read the manifest: there is no such file → name it with -m FILE\n");
+                .isEqualTo("error: none.yaml: read the manifest: no such file → specify the manifest with -m FILE\n");
     }
 }

@@ -10,15 +10,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A secret in every place that may hold one: in the manifest, beside it, in the credentials file, in the environment. */
+/** Places a secret in every supported location: manifest, referenced files, credentials file and environment. */
 final class PlantedSecrets {
-    /** What every one of them begins with. */
+    /** The prefix shared by all planted secrets. */
     static final String MARKER = "mark3r-";
 
     static final Map<String, String> ENVIRONMENT =
             Map.of("VSPHERE_SERVER", "vcenter.example.com", "VSPHERE_PASSWORD", "mark3r-vsphere-password");
 
-    /** All of them: what is found nowhere must have been there. */
+    /** All planted secrets, so that tests can verify that each was present in the input. */
     static final List<String> ALL = List.of(
             "mark3r-vsphere-user",
             "mark3r-vsphere-password",
@@ -99,7 +99,7 @@ final class PlantedSecrets {
                 d.example.com: {auth: {identityToken: mark3r-file-token}}
             """;
 
-    /** Outputs that Terraform calls sensitive, one of which is none of ours. */
+    /** Outputs that Terraform marks as sensitive, including one that the client does not use. */
     private static final String OUTPUTS = """
             {"kubeone_workers": {"sensitive": true, "value": {
                "pool": {"providerSpec": {"cloudProviderSpec": {"adminToken": "mark3r-terraform-set"}}},
@@ -110,7 +110,7 @@ final class PlantedSecrets {
 
     private PlantedSecrets() {}
 
-    /** Writes kubeone.yaml, credentials.yaml and what they name. */
+    /** Writes kubeone.yaml, credentials.yaml and the files that they reference. */
     static void write(Path folder) throws IOException {
         Files.writeString(folder.resolve("kubeone.yaml"), MANIFEST);
         Files.writeString(folder.resolve("credentials.yaml"), CREDENTIALS);

@@ -52,13 +52,13 @@ final class ReconcileTest extends CommandCase {
         assertThat(run("reconcile", "--every", "30m")).isEqualTo(2);
         assertThat(err()).contains("add -y");
         assertThat(run("reconcile", "-y", "--every", "3s")).isEqualTo(2);
-        assertThat(err()).contains("it is less than 30 s");
+        assertThat(err()).contains("is shorter than the minimum of 30s");
     }
 
     @Test
     void onlyWhatCanBeBroughtBackMayBeNamed() {
         assertThat(run("reconcile", "-y", "--fix", "labels,nodes")).isEqualTo(2);
-        assertThat(err()).contains("\"nodes\" is no kind of drift that can be fixed", "os, repositories");
+        assertThat(err()).contains("\"nodes\" is not a repairable kind of drift", "os, repositories");
     }
 
     @Test
@@ -66,10 +66,10 @@ final class ReconcileTest extends CommandCase {
         assertThat(run("schedule", "create", "--every", "10m")).isEqualTo(2);
         assertThat(err()).contains("has no schedules", "kubeone-client reconcile -y --every 30m");
         assertThat(run("schedule", "create", "--every", "5s")).isEqualTo(2);
-        assertThat(err()).contains("it is less than 30 s");
+        assertThat(err()).contains("is shorter than the minimum of 30s");
         assertThat(run("schedule", "create", "--cron", "0 3 * * *", "--time-zone", "Mars/Base"))
                 .isEqualTo(2);
-        assertThat(err()).contains("there is no such time zone");
+        assertThat(err()).contains("unknown time zone");
         assertThat(run("schedule", "create")).isEqualTo(2);
     }
 }

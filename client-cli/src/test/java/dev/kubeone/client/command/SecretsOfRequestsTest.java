@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** No secret of a manifest or of credentials leaves the client unsealed. */
+/** No manifest secret or credential leaves the client unsealed. */
 final class SecretsOfRequestsTest extends CommandCase {
     @Test
     void aSecretOfTheManifestIsSealedForTheWorkerBeforeItLeaves() throws IOException {
@@ -54,7 +54,7 @@ final class SecretsOfRequestsTest extends CommandCase {
 
     @Test
     void noSecretOfAnyFieldIsInTheHistoryOrOnTheScreen() throws IOException {
-        // Whoever adds a field for a secret plants one there, too.
+        // Every new secret field must also be added to PlantedSecrets.
         assertThat(SecretFields.patterns()).hasSize(12);
         PlantedSecrets.write(folder);
         Files.writeString(
@@ -94,7 +94,7 @@ final class SecretsOfRequestsTest extends CommandCase {
             assertThat(Unpacked.of(text)).contains("planted").doesNotContain(PlantedSecrets.MARKER);
         }
         assertThat(history).doesNotContain(ManifestReader.UNSEALED);
-        // All of them arrived nevertheless.
+        // The worker still receives every secret.
         var request = new Kubeconfigs(server()).requestOf("planted");
         var sealed = new ArrayList<>(request.files().credentials().values());
         PlantedSecrets.collect(request.manifest(), sealed);

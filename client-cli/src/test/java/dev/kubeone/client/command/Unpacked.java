@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-/** A text, and behind it whatever is packed in it: base64, and what is gzipped in that. */
+/** Appends the decoded form of any embedded base64 or gzip data to a text. */
 final class Unpacked {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{16,}={0,2}");
     private static final int DEEPEST = 4;

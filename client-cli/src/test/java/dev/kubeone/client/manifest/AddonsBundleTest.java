@@ -95,7 +95,7 @@ final class AddonsBundleTest {
 
         assertThatThrownBy(() -> AddonsBundle.pack(folder.resolve("in")))
                 .isInstanceOf(OperatorException.class)
-                .hasMessageContaining("it has more than 32 MB");
+                .hasMessageContaining("larger than 32 MB");
     }
 
     @Test
@@ -129,7 +129,7 @@ final class AddonsBundleTest {
     @Test
     void aMissingFolderIsSaid() {
         assertThatThrownBy(() -> AddonsBundle.pack(folder.resolve("nowhere")))
-                .hasMessageContaining("there is no such folder");
+                .hasMessageContaining("no such directory");
     }
 
     private void write(String name, String content) throws IOException {

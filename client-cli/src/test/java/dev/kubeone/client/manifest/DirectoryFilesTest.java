@@ -74,12 +74,12 @@ class DirectoryFilesTest {
 
         refused("nowhere", "does not exist");
         refused("dangling", "does not exist");
-        refused(".", "is a folder");
+        refused(".", "is a directory");
         refused("/dev/null", "is not a regular file");
-        refused("large", "has 11 bytes, 10 are allowed");
+        refused("large", "is 11 bytes, which exceeds the limit of 10");
         refused(
                 "link",
-                "leads out of the manifest's folder",
+                "points outside the manifest's directory",
                 folder.resolve("secret").toString());
     }
 
@@ -161,7 +161,7 @@ class DirectoryFilesTest {
         assertThatThrownBy(() -> ManifestSource.of("in/kubeone.yaml", folder).load())
                 .isInstanceOf(ManifestRefusedException.class)
                 .hasMessageContainingAll(
-                        "in/kubeone.yaml:8:16: addons.path: nowhere cannot be packed: there is no such folder",
+                        "in/kubeone.yaml:8:16: addons.path: nowhere cannot be packed: no such directory",
                         "in/kubeone.yaml:9:68: " + NamedFile.AUDIT_POLICY + ": ./audit.yaml does not exist",
                         "2 problems");
     }
@@ -202,7 +202,7 @@ class DirectoryFilesTest {
                 .hasMessageContaining("helmReleases[");
     }
 
-    // A line of more than 100,000 characters is no YAML of ours.
+    // The parser rejects lines longer than 100,000 characters.
     private static java.util.List<String> halves(String text) {
         return java.util.List.of(
                 text.substring(0, 60_000),

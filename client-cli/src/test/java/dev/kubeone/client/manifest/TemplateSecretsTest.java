@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Only what templates name leaves the operator's machine. */
+/** Only credentials that templates reference leave the operator's machine. */
 class TemplateSecretsTest {
     private static final String PARAMETERS = "restic:\n  password: p\n";
 
@@ -83,6 +83,6 @@ class TemplateSecretsTest {
         }
         var addon = new Addons.Addon("restic", Map.of("password", "q"), false, false, List.of());
         assertThatThrownBy(() -> of(Map.of("addonParams", PARAMETERS), addon))
-                .hasMessageContaining("the addon restic has the parameter password here and in the manifest");
+                .hasMessageContaining("parameter password of addon restic is also set in the manifest");
     }
 }

@@ -69,7 +69,7 @@ final class NamedServerTest {
         assertThatThrownBy(() -> named(Map.of("TEMPORAL_API_KEY", "k")).open(ServerFlags.NONE))
                 .isInstanceOfSatisfying(OperatorException.class, refused -> {
                     assertThat(refused.failure().kind()).isEqualTo(FailureKind.USAGE);
-                    assertThat(refused).hasMessageContaining("there is an API key but no address");
+                    assertThat(refused).hasMessageContaining("an API key is configured without an address");
                 });
     }
 
@@ -86,8 +86,8 @@ final class NamedServerTest {
                         Map.of(FILE, "DIR/temporal.toml", "TEMPORAL_PROFILE", "half"),
                         "profile \"half\" has no address"),
                 arguments(Map.of(FILE, "DIR/temporal.toml", "TEMPORAL_PROFILE", "tls"), "missing.pem"),
-                arguments(Map.of("TEMPORAL_TLS_SERVER_CA_CERT_PATH", "DIR/ca.pem"), "TLS settings but no address"),
-                arguments(Map.of("TEMPORAL_TLS_CLIENT_KEY_PATH", "DIR/key.pem"), "TLS settings but no address"));
+                arguments(Map.of("TEMPORAL_TLS_SERVER_CA_CERT_PATH", "DIR/ca.pem"), "TLS is configured without an address"),
+                arguments(Map.of("TEMPORAL_TLS_CLIENT_KEY_PATH", "DIR/key.pem"), "TLS is configured without an address"));
     }
 
     @ParameterizedTest

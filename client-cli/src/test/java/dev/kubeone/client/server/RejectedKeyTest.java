@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A server that lets nobody in tells client and worker the same. */
+/** The client and worker report the same error when the server rejects their API key. */
 final class RejectedKeyTest {
     @TempDir
     private Path folder;
@@ -65,7 +65,7 @@ final class RejectedKeyTest {
                 """.formatted(server.getPort(), folder.resolve("ca.pem")));
     }
 
-    /** A certificate for this machine; a key is sent over TLS only. */
+    /** Creates a local certificate, because API keys are sent only over TLS. */
     private ServerCredentials certificate() throws IOException, GeneralSecurityException {
         var store = folder.resolve("server.p12");
         var keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");

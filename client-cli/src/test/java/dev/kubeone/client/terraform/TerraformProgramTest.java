@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Our Terraform examples in the hands of Terraform or OpenTofu itself, where one of them is here. */
+/** Tests the Terraform examples with Terraform or OpenTofu, if either is installed. */
 final class TerraformProgramTest {
     private static final Path EXAMPLES = Path.of("../docs/examples/terraform");
     private static final long MOST_SECONDS = 120;

@@ -94,7 +94,7 @@ final class TerraformSourceTest {
         assertThatThrownBy(() -> read("tf"))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("neither terraform nor tofu is on PATH");
-        assertThatThrownBy(() -> read("nowhere")).hasMessageContaining("there is no such file or folder");
+        assertThatThrownBy(() -> read("nowhere")).hasMessageContaining("no such file or directory");
     }
 
     @Test

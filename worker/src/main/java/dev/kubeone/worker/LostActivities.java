@@ -82,7 +82,7 @@ final class LostActivities implements AutoCloseable {
             }
         } catch (IOException | RuntimeException later) {
             // Looked at again in a second; at worst the heartbeats time out.
-            LOG.info("What nobody carries out is not given back yet: {}", later.toString());
+            LOG.info("Could not release lost activities, will retry: {}", later.toString());
         }
     }
 
@@ -106,7 +106,7 @@ final class LostActivities implements AutoCloseable {
                 .filter(activity -> dead.contains(activity.getLastWorkerIdentity()) || isMissing(run, activity))
                 .toList();
         if (!lost.isEmpty()) {
-            LOG.info("{}: {} activities that nobody carries out are given back", run.getWorkflowId(), lost.size());
+            LOG.info("{}: releasing {} lost activities", run.getWorkflowId(), lost.size());
             forgetWorker(run);
             lost.forEach(activity -> giveBack(run, activity));
         }
@@ -142,9 +142,9 @@ final class LostActivities implements AutoCloseable {
                             activity.getActivityId(),
                             // The run starts it anew, with fresh attempts.
                             ApplicationFailure.newNonRetryableFailure(
-                                    "its worker ended", ActivityWorkerShutdownException.class.getName()));
+                                    "the worker stopped", ActivityWorkerShutdownException.class.getName()));
         } catch (ActivityCompletionException over) {
-            LOG.debug("{} is over already", activity.getActivityId(), over);
+            LOG.debug("{} has already finished", activity.getActivityId(), over);
         }
     }
 

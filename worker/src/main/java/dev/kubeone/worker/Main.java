@@ -15,7 +15,7 @@ public final class Main {
 
     public static void main(String[] arguments) throws InterruptedException {
         if (arguments.length > 0) {
-            System.err.println("kubeone-worker takes no arguments; it is configured by its environment, see the docs");
+            System.err.println("kubeone-worker takes no arguments; configure it with environment variables (see the documentation)");
             System.exit(2);
         }
         try {

@@ -52,7 +52,7 @@ final class Monitoring implements AutoCloseable {
             throw WorkerConfig.wrong(
                     "KUBEONE_MONITORING",
                     address.getHostString() + ":" + address.getPort(),
-                    "a free address of this machine (" + cause.getMessage() + ")",
+                    "an available local address (" + cause.getMessage() + ")",
                     cause);
         }
         // The test server keeps no list of runs.
@@ -63,7 +63,7 @@ final class Monitoring implements AutoCloseable {
     }
 
     private static Optional<String> ended(WorkerFactory factory) {
-        return factory.isShutdown() ? Optional.of("the worker takes no more work") : Optional.empty();
+        return factory.isShutdown() ? Optional.of("the worker is shutting down") : Optional.empty();
     }
 
     private static Optional<String> silent(TemporalConnection connection) {
@@ -75,7 +75,7 @@ final class Monitoring implements AutoCloseable {
                     .getSystemInfo(GetSystemInfoRequest.getDefaultInstance());
             return Optional.empty();
         } catch (StatusRuntimeException cause) {
-            return Optional.of("the Temporal server at " + connection.address() + " does not answer: "
+            return Optional.of("the Temporal server at " + connection.address() + " does not respond: "
                     + cause.getStatus().getCode());
         }
     }

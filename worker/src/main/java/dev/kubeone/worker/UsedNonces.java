@@ -36,7 +36,7 @@ final class UsedNonces implements Nonces {
                 return Files.readString(file);
             }
         } catch (IOException cause) {
-            throw new UncheckedIOException("the requests used so far cannot be kept in " + folder, cause);
+            throw new UncheckedIOException("could not record the request nonce in " + folder, cause);
         }
     }
 

@@ -154,7 +154,7 @@ final class Wiring implements AutoCloseable {
         monitoring.ifPresent(all -> all.start(
                 connection, factory, Names.taskQueue(config.simulated()), services.hosts(), services.snapshots()));
         LOG.info(
-                "worker {} polls queue {} of namespace {} at {}{}",
+                "worker {} is polling task queue {} in namespace {} at {}{}",
                 Version.current(),
                 Names.taskQueue(config.simulated()),
                 connection.namespace(),
@@ -162,7 +162,7 @@ final class Wiring implements AutoCloseable {
                 config.simulated() ? "; its hosts are SIMULATED" : "");
         config.buildId()
                 .ifPresent(build -> LOG.info(
-                        "build {} gets new runs from the moment on at which it is made the current one: temporal worker"
+                        "build {} receives new runs once it is the current version. To set it, run: temporal worker"
                                 + " deployment set-current-version --deployment-name {} --build-id {}",
                         build,
                         Names.taskQueue(config.simulated()),
@@ -170,11 +170,11 @@ final class Wiring implements AutoCloseable {
         NativeHelm.whyNot()
                 .ifPresent(why -> LOG.warn("{}; components, addons with templates and Helm releases need it", why));
         if (config.allowedSigners().isEmpty()) {
-            LOG.warn("KUBEONE_TRUST=server: requests are not checked; whoever reaches the Temporal server may act on"
+            LOG.warn("KUBEONE_TRUST=server: request signatures are not verified; any client of the Temporal server can modify"
                     + " hosts");
         }
         if (connection.isTestServer()) {
-            LOG.warn("this is the in-process test server: history is lost at its end, no schedules, no Web UI");
+            LOG.warn("using the in-process test server; history is lost on exit, and schedules and the Web UI are unavailable");
         }
     }
 
@@ -183,7 +183,7 @@ final class Wiring implements AutoCloseable {
         try {
             new UnneededPayloads(connection.client()).remove(Instant.now());
         } catch (RuntimeException e) {
-            LOG.warn("payloads that no run needs could not be removed; the next attempt is tomorrow", e);
+            LOG.warn("could not remove unused payloads; will retry in 24 hours", e);
         }
     }
 

@@ -70,9 +70,9 @@ record WorkerConfig(
         var file = Path.of(environment.getOrDefault(
                 "KUBEONE_ALLOWED_SIGNERS", state.resolve("allowed_signers").toString()));
         if (!Files.isReadable(file)) {
-            throw new IllegalArgumentException(file + " cannot be read: it names who may ask of this worker. Make it"
-                    + " with the lines that `kubeone-client key` shows, name another with KUBEONE_ALLOWED_SIGNERS, or"
-                    + " set KUBEONE_TRUST=server to carry out whatever the Temporal server lets in");
+            throw new IllegalArgumentException(file + " cannot be read. It lists the keys that may send requests to this worker. Create it"
+                    + " from the output of `kubeone-client key`, specify a different file with KUBEONE_ALLOWED_SIGNERS, or"
+                    + " set KUBEONE_TRUST=server to accept every request from the Temporal server");
         }
         return Optional.of(file);
     }
@@ -83,11 +83,11 @@ record WorkerConfig(
             return Optional.empty();
         }
         if (!text.matches("https?://[^\\s/@]+(/\\S*)?")) {
-            throw wrong("KUBEONE_WEBHOOK_URL", text, "an address that begins with https:// or http://", null);
+            throw wrong("KUBEONE_WEBHOOK_URL", text, "a URL that starts with https:// or http://", null);
         }
         if (environment.getOrDefault("KUBEONE_WEBHOOK_SECRET", "").isBlank()) {
             throw new IllegalArgumentException(
-                    "KUBEONE_WEBHOOK_SECRET is missing: what is sent to KUBEONE_WEBHOOK_URL is signed with it");
+                    "KUBEONE_WEBHOOK_SECRET is not set; it is required to sign requests to KUBEONE_WEBHOOK_URL");
         }
         return Optional.of(URI.create(text));
     }
@@ -113,9 +113,9 @@ record WorkerConfig(
                 return speed;
             }
         } catch (NumberFormatException e) {
-            throw wrong("KUBEONE_SIMULATION_SPEED", text, "a number above 0", e);
+            throw wrong("KUBEONE_SIMULATION_SPEED", text, "a number greater than 0", e);
         }
-        throw wrong("KUBEONE_SIMULATION_SPEED", text, "a number above 0", null);
+        throw wrong("KUBEONE_SIMULATION_SPEED", text, "a number greater than 0", null);
     }
 
     private static String choice(Map<String, String> environment, String name, String byDefault, String other) {

@@ -42,7 +42,7 @@ final class WorkerLiveness implements AutoCloseable {
             return new WorkerLiveness(
                     folder, process + "-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX));
         } catch (IOException cause) {
-            throw new UncheckedIOException("this worker cannot be registered in " + folder, cause);
+            throw new UncheckedIOException("could not register this worker in " + folder, cause);
         }
     }
 
@@ -94,7 +94,7 @@ final class WorkerLiveness implements AutoCloseable {
                 channel.close();
             }
         } catch (IOException cause) {
-            throw new UncheckedIOException("the lock of " + identity, cause);
+            throw new UncheckedIOException("could not release the lock of " + identity, cause);
         }
     }
 }

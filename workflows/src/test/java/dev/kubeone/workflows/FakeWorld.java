@@ -161,7 +161,7 @@ public final class FakeWorld implements ObservationActivities {
         looks.add(request);
         if (workersToLose.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
             throw ApplicationFailure.newNonRetryableFailure(
-                    "its worker ended", ActivityWorkerShutdownException.class.getName());
+                    "the worker stopped", ActivityWorkerShutdownException.class.getName());
         }
         var host = request.host().displayName();
         if (silent.getOrDefault(host, new AtomicInteger()).getAndDecrement() > 0) {

@@ -22,13 +22,13 @@ final class ApiCalls {
 
     /** What kubeadm binds admin.conf's group to its rights with; super-admin.conf needs no binding. */
     private static final String RIGHTS =
-            "an API server says so in its first seconds; if it stays, admin.conf has lost its rights: give them back on a"
+            "this is normal in the first seconds after an API server starts; if it persists, restore the permissions of admin.conf on a"
                     + " control plane with kubectl --kubeconfig"
                     + " /etc/kubernetes/super-admin.conf create clusterrolebinding kubeadm:cluster-admins"
                     + " --clusterrole=cluster-admin --group=kubeadm:cluster-admins";
 
     private static final String RENEWAL =
-            "kubeone-client apply renews it; if it finds nothing to renew, compare certificate-authority-data in"
+            "run kubeone-client apply to renew it; if it finds nothing to renew, compare certificate-authority-data in"
                     + " /etc/kubernetes/admin.conf with /etc/kubernetes/pki/ca.crt on the control plane";
 
     /** An exception may be its own cause by a detour. */
@@ -72,17 +72,17 @@ final class ApiCalls {
         return causes.stream()
                         .anyMatch(cause -> cause instanceof CertPathBuilderException
                                 || cause instanceof CertPathValidatorException)
-                ? Optional.of("the API server's certificate is not of the cluster's authority")
+                ? Optional.of("the API server's certificate is not signed by the cluster CA")
                 : Optional.empty();
     }
 
     private static String next(KubernetesClientException e) {
         if (e.getStatus() == null) {
-            return "see that the API servers run; their logs are under /var/log/pods on the control planes";
+            return "check that the API servers are running; their logs are under /var/log/pods on the control planes";
         }
         return firstLine(e).contains("forbidden: User \"kubernetes-admin\"")
                 ? RIGHTS
-                : "look at the API server and the object named";
+                : "check the API server and the object in the error message";
     }
 
     /** The same for a call that gives nothing. */

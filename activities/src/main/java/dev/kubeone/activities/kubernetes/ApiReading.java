@@ -81,7 +81,7 @@ final class ApiReading {
                 return Optional.of("pod " + name + " does not exist");
             }
             if (!running(pod)) {
-                return Optional.of("pod " + name + " does not run");
+                return Optional.of("pod " + name + " is not running");
             }
         }
         return Optional.empty();
@@ -132,7 +132,7 @@ final class ApiReading {
     Optional<String> whyNodeNotReady(String name) {
         var node = client.nodes().withName(name).get();
         if (node == null) {
-            return Optional.of("there is no node " + name);
+            return Optional.of("node " + name + " does not exist");
         }
         var facts = node(node);
         return facts.ready() ? Optional.empty() : Optional.of("the node is not Ready: " + facts.problem());

@@ -187,7 +187,7 @@ final class ApplySet {
             var digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return "applyset-" + Base64.getUrlEncoder().withoutPadding().encodeToString(digest) + "-v1";
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -23,7 +23,7 @@ record ControlPlaneSymptoms(KubernetesClient client) {
     List<Symptom> all() {
         return Stream.of(
                         pods(),
-                        leader("kube-controller-manager", "no pod is created or replaced"),
+                        leader("kube-controller-manager", "pods are not created or replaced"),
                         leader("kube-scheduler", "new pods stay Pending"))
                 .flatMap(Optional::stream)
                 .toList();
@@ -37,8 +37,8 @@ record ControlPlaneSymptoms(KubernetesClient client) {
                 .of(Fabric8ClusterApi.SYSTEM, selector)
                 .map(why -> new Symptom(
                         "control-plane",
-                        "a pod of the control plane is not ready: " + why,
-                        "correct on its host what it names; its log is under /var/log/pods there"));
+                        "a control plane pod is not ready: " + why,
+                        "fix the reported error on the pod's host; its log is in /var/log/pods on that host"));
     }
 
     private Optional<Symptom> leader(String component, String effect) {
@@ -46,8 +46,8 @@ record ControlPlaneSymptoms(KubernetesClient client) {
                 ? Optional.empty()
                 : Optional.of(new Symptom(
                         "leader/" + component,
-                        "no " + component + " holds its Lease, and " + effect,
-                        "its log says why: kubectl -n kube-system logs -l component=" + component));
+                        component + " has no leader, so " + effect,
+                        "check its log: kubectl -n kube-system logs -l component=" + component));
     }
 
     /** Without leader election there is no Lease. One that looks old is watched, for the clocks may differ. */

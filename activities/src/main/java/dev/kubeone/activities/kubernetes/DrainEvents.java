@@ -23,7 +23,7 @@ final class DrainEvents {
     /** One event a pod and node, however often it is asked for. */
     void warn(String node, NodePod pod, String why) {
         var now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        var note = "Node " + node + " is to be emptied: " + why;
+        var note = "Node " + node + " needs to be drained: " + why;
         var event = new EventBuilder()
                 .withNewMetadata()
                 .withName("kubeone-drain-" + pod.uid())

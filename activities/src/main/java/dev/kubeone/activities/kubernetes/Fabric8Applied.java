@@ -8,19 +8,19 @@ import java.util.Map;
 record Fabric8Applied(ApiCalls api) implements AppliedRecord {
     @Override
     public void add(String name, String digest) {
-        write("record what was applied", name, Map.of(name, digest));
+        write("record the applied state", name, Map.of(name, digest));
     }
 
     /** What a manager does not give any more goes. */
     @Override
     public void remove(String name) {
-        write("record what was removed", name, Map.of());
+        write("record the removal", name, Map.of());
     }
 
     /** By a manager of its own: what it does not give any more goes, what others gave stays. */
     @Override
     public void rememberFindings(Map<String, String> moments) {
-        write("remember what was found", "findings", moments);
+        write("record findings", "findings", moments);
     }
 
     private void write(String what, String manager, Map<String, String> data) {

@@ -40,7 +40,7 @@ final class Fabric8ClusterApi implements ClusterApi {
 
     @Override
     public ApiFacts facts() {
-        return calls.call("look at the cluster", client -> new ApiReading(client).facts());
+        return calls.call("observe the cluster", client -> new ApiReading(client).facts());
     }
 
     @Override

@@ -8,12 +8,12 @@ record Fabric8ControlPlanes(ApiCalls api) implements ControlPlanes {
     @Override
     public Optional<String> whyNotRunning(String node) {
         return api.call(
-                "look at the control plane of " + node, client -> new ApiReading(client).whyStaticPodsNotRunning(node));
+                "check the control plane on " + node, client -> new ApiReading(client).whyStaticPodsNotRunning(node));
     }
 
     @Override
     public Optional<String> leaseRenewal(String component) {
-        return api.call("look at the lease of " + component, client -> new ApiReading(client).leaseRenewal(component));
+        return api.call("check the lease of " + component, client -> new ApiReading(client).leaseRenewal(component));
     }
 
     @Override

@@ -22,7 +22,7 @@ record Fabric8Drains(ApiCalls api) implements Drains {
     @Override
     public Optional<String> whyUnhealthy(Budget budget) {
         return api.call(
-                "look at the pods of budget " + budget.key(), client -> new PodReading(client).whyUnhealthy(budget));
+                "check the pods of budget " + budget.key(), client -> new PodReading(client).whyUnhealthy(budget));
     }
 
     @Override

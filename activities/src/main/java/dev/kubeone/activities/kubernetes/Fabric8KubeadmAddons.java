@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
     @Override
     public List<Difference> differences() {
-        return api.call("look for what kubeadm keeps in the cluster", client -> {
+        return api.call("check the objects managed by kubeadm", client -> {
             var system = Fabric8ClusterApi.SYSTEM;
             var deployments = client.apps().deployments().inNamespace(system);
             var daemonSets = client.apps().daemonSets().inNamespace(system);
@@ -65,7 +65,7 @@ record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
 
     @Override
     public List<Difference> kubeProxyDifferences(Map<String, Object> wanted) {
-        return api.call("look at kube-proxy", client -> new KubeProxySettings(client).differences(wanted));
+        return api.call("check kube-proxy", client -> new KubeProxySettings(client).differences(wanted));
     }
 
     @Override
@@ -75,7 +75,7 @@ record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
 
     @Override
     public Map<String, String> changedByOthers() {
-        return api.call("look at CoreDNS and kube-proxy", client -> {
+        return api.call("check CoreDNS and kube-proxy", client -> {
             var apps = client.apps();
             var serialization = client.getKubernetesSerialization();
             var changed = new TreeMap<String, String>();

@@ -27,13 +27,13 @@ record Fabric8Machines(ApiCalls api) implements Machines {
 
     @Override
     public List<MachineDeployment> deployments() {
-        return api.call("look at MachineDeployments", client -> new MachineReading(client).deployments());
+        return api.call("list MachineDeployments", client -> new MachineReading(client).deployments());
     }
 
     @Override
     public boolean knowsClusterApi() {
         var group = MachineApi.CLUSTER_API.deployments().getGroup();
-        return api.call("ask for the group " + group, client -> client.getApiGroup(group) != null);
+        return api.call("look up API group " + group, client -> client.getApiGroup(group) != null);
     }
 
     @Override

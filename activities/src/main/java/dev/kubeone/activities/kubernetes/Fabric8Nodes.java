@@ -31,12 +31,12 @@ record Fabric8Nodes(ApiCalls api) implements Nodes {
 
     @Override
     public Map<String, Instant> silentBeside(String node, Duration longest) {
-        return api.call("look whether the other nodes live", client -> new StaleLeases(client, longest).beside(node));
+        return api.call("check the health of the other nodes", client -> new StaleLeases(client, longest).beside(node));
     }
 
     @Override
     public Optional<String> whyNotReady(String node) {
-        return api.call("look at node " + node, client -> new ApiReading(client).whyNodeNotReady(node));
+        return api.call("check node " + node, client -> new ApiReading(client).whyNodeNotReady(node));
     }
 
     @Override

@@ -19,7 +19,7 @@ record Fabric8Probes(ApiCalls api) implements Probes {
 
     @Override
     public Optional<String> whyNotRunning(String node) {
-        return api.call("look at the pod on " + node, client -> new ProbePods(client).whyNotRunning(node));
+        return api.call("check the pod on " + node, client -> new ProbePods(client).whyNotRunning(node));
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 record Fabric8Services(ApiCalls api) implements ServiceQueries {
     @Override
     public int status(ServiceUrl service) {
-        return api.call("ask service " + service.key(), client -> new ServiceProxyClient(client).status(service));
+        return api.call("query service " + service.key(), client -> new ServiceProxyClient(client).status(service));
     }
 
     @Override
@@ -25,8 +25,8 @@ record Fabric8Services(ApiCalls api) implements ServiceQueries {
                         FailureKind.KUBERNETES_API,
                         "look up service " + service,
                         "",
-                        "there is no service " + namespace + "/" + service,
-                        "look at the cluster's addons");
+                        "service " + namespace + "/" + service + " does not exist",
+                        "check the cluster's addons");
             }
             return found.getSpec().getClusterIP();
         });

@@ -20,7 +20,7 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
     @Override
     public Optional<String> whyNotAvailable(String namespace, String workload) {
         return api.call(
-                "look at " + workload, client -> new WorkloadReading(client).whyNotAvailable(namespace, workload));
+                "check " + workload, client -> new WorkloadReading(client).whyNotAvailable(namespace, workload));
     }
 
     @Override
@@ -31,7 +31,7 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
     @Override
     public List<Symptom> symptoms(List<String> nodes) {
         return api.call(
-                "look at what runs in " + SYSTEM,
+                "check the workloads in " + SYSTEM,
                 client -> Stream.of(
                                 new ControlPlaneSymptoms(client).all(),
                                 new WorkloadReading(client).symptoms(SYSTEM),
@@ -56,7 +56,7 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
 
     @Override
     public String whyNoControlPlanePods() {
-        return api.call("dry-run a pod of the control plane", client -> new PodDryRun(client).refusal());
+        return api.call("dry-run a control plane pod", client -> new PodDryRun(client).refusal());
     }
 
     @Override

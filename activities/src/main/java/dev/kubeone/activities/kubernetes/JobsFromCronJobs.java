@@ -41,8 +41,8 @@ final class JobsFromCronJobs {
                 FailureKind.KUBERNETES_API,
                 "start a Job from CronJob " + namespace + "/" + cronJob,
                 "",
-                MOST + " Jobs of this gate have failed already",
-                "see why, and delete them");
+                MOST + " Jobs for this gate have already failed",
+                "check why the Jobs failed, then delete them");
     }
 
     /** How a Job stands; one that was deleted has failed. */
@@ -92,8 +92,8 @@ final class JobsFromCronJobs {
                     FailureKind.WAITING_FOR_DECISION,
                     "start a Job from CronJob " + namespace + "/" + name,
                     "",
-                    "there is no such CronJob",
-                    "create it (suspended, if it should only run here), then retry");
+                    "the CronJob does not exist",
+                    "create it (suspended, if it should only run as a gate), then retry");
         }
         return found;
     }
@@ -111,7 +111,7 @@ final class JobsFromCronJobs {
         var active = status == null || status.getActive() == null ? 0 : status.getActive();
         return condition(job, "Complete").isPresent()
                 ? new JobRun(name, JobRun.State.SUCCEEDED, "")
-                : new JobRun(name, JobRun.State.RUNNING, active + (active == 1 ? " pod" : " pods") + " at work");
+                : new JobRun(name, JobRun.State.RUNNING, active + (active == 1 ? " pod" : " pods") + " active");
     }
 
     private static Optional<JobCondition> condition(Job job, String type) {

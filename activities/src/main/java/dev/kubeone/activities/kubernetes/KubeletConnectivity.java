@@ -32,7 +32,7 @@ final class KubeletConnectivity {
                     .toList();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new KubernetesClientException("interrupted while kubelets were asked", e);
+            throw new KubernetesClientException("interrupted while probing kubelets", e);
         }
     }
 
@@ -41,9 +41,9 @@ final class KubeletConnectivity {
                 ? Optional.empty()
                 : Optional.of(new Symptom(
                         "kubelet/" + node,
-                        "the API servers do not reach the kubelet of " + node
-                                + ", and logs, exec and metrics of its pods fail",
-                        "let them connect to TCP 10250 of the host: a firewall on it or before it refuses that"));
+                        "the API servers cannot reach the kubelet on " + node
+                                + ", so logs, exec and metrics for its pods fail",
+                        "allow connections from the API servers to TCP 10250 in the host firewall and in any network firewall"));
     }
 
     /**

@@ -28,7 +28,7 @@ final class MachineReading {
     private static final String COMING = "is not ready yet";
 
     /** Of a node without the condition. */
-    static final String SILENT = "its kubelet has said nothing yet";
+    static final String SILENT = "its kubelet has not reported a status yet";
 
     private final KubernetesClient client;
 

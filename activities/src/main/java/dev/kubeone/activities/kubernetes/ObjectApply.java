@@ -82,7 +82,7 @@ final class ObjectApply {
             }
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
             if (Thread.currentThread().isInterrupted()) {
-                throw new KubernetesClientException("interrupted while a webhook was awaited");
+                throw new KubernetesClientException("interrupted while waiting for a webhook");
             }
         }
     }
@@ -97,7 +97,7 @@ final class ObjectApply {
             definition.get(DEFINITION_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new KubernetesClientException(
-                    ObjectComparison.title(object) + ": nothing in the cluster defines its kind yet", e);
+                    ObjectComparison.title(object) + ": its kind is not defined in the cluster yet", e);
         } catch (ExecutionException e) {
             throw KubernetesClientException.launderThrowable(e.getCause());
         } catch (InterruptedException e) {

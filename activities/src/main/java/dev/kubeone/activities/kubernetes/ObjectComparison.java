@@ -77,9 +77,9 @@ final class ObjectComparison {
             if (e.getCode() != UNPROCESSABLE) {
                 throw e;
             }
-            found.add(Difference.because(title(wanted) + " cannot become what is wanted: "
+            found.add(Difference.because(title(wanted) + " cannot be updated: "
                     + e.getStatus().getMessage().lines().findFirst().orElse("")
-                    + "; delete it to have it made again"));
+                    + "; delete it so that it can be recreated"));
         }
         return found();
     }

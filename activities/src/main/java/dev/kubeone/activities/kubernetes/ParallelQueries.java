@@ -19,7 +19,7 @@ final class ParallelQueries {
             return Parallel.map(MOST, questions, ask);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new KubernetesClientException("interrupted while the API server was asked", e);
+            throw new KubernetesClientException("interrupted while querying the API server", e);
         }
     }
 }

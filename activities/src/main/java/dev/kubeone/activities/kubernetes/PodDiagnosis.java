@@ -109,7 +109,7 @@ final class PodDiagnosis {
         var waiting = status.getState() == null ? null : status.getState().getWaiting();
         var last = status.getLastState() == null ? null : status.getLastState().getTerminated();
         if (last != null && !Boolean.TRUE.equals(status.getReady())) {
-            return Optional.of(name + " has ended " + status.getRestartCount() + " times, with exit code "
+            return Optional.of(name + " has exited " + status.getRestartCount() + " times, with exit code "
                     + last.getExitCode() + lastWords(pod, status.getName()));
         }
         return waiting == null || waiting.getReason() == null || STARTING.contains(waiting.getReason())

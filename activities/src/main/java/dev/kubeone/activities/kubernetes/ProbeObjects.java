@@ -131,10 +131,10 @@ record ProbeObjects(KubernetesClient client, String name) {
         } catch (TimeoutException e) {
             return pods.list().getItems();
         } catch (ExecutionException e) {
-            throw new KubernetesClientException("the probe pods cannot be watched", e.getCause());
+            throw new KubernetesClientException("could not watch the probe pods", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new KubernetesClientException("interrupted while the probe pods started", e);
+            throw new KubernetesClientException("interrupted while waiting for the probe pods to start", e);
         } finally {
             settled.cancel(true);
         }

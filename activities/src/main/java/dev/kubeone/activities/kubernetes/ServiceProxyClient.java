@@ -28,9 +28,9 @@ final class ServiceProxyClient {
                     .code();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new KubernetesClientException("asking " + service.key() + " was interrupted", e);
+            throw new KubernetesClientException("the request to " + service.key() + " was interrupted", e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new KubernetesClientException("the API server did not answer for service " + service.key(), e);
+            throw new KubernetesClientException("the API server did not respond for service " + service.key(), e);
         }
     }
 }

@@ -64,7 +64,7 @@ record ServingRequest(CertificateSigningRequest request) {
                 new String(Base64.getDecoder().decode(request.getSpec().getRequest()), StandardCharsets.US_ASCII)))) {
             return pem.readObject() instanceof PKCS10CertificationRequest asked
                     ? excess(asked, node, names)
-                    : Optional.of("something else than a certificate");
+                    : Optional.of("something other than a certificate");
         } catch (IOException | IllegalArgumentException e) {
             return Optional.of("a certificate that cannot be read: " + e.getMessage());
         }

@@ -52,17 +52,17 @@ record ServingRequests(KubernetesClient client) {
                         .withType("Approved")
                         .withStatus("True")
                         .withReason("KubeoneNode")
-                        .withMessage("the names and addresses are those of the node's host in the manifest")
+                        .withMessage("the names and addresses match the node's host in the manifest")
                         .build());
     }
 
     private static void refuse(String node, String excess) {
         throw new OperatorException(new Failure(
                 FailureKind.MANIFEST,
-                "approve the kubelet's certificate",
+                "approve the kubelet serving certificate",
                 node,
-                "its kubelet asks for " + excess + ", which the manifest does not have for this host",
-                "add the name or address to the host in the manifest, or look who runs on " + node
+                "the kubelet requested " + excess + ", which is not in the manifest for this host",
+                "add the name or address to the host in the manifest, or investigate the request from " + node
                         + ": kubectl get csr"));
     }
 }

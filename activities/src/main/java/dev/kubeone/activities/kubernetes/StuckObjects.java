@@ -50,9 +50,9 @@ final class StuckObjects {
                         .filter(condition -> since(condition).isBefore(usual))
                         .map(condition -> new Symptom(
                                 "api/" + name,
-                                "nobody serves the API " + name + " (" + condition.getMessage()
-                                        + "), and no namespace can be deleted",
-                                "see why its pods do not answer, or where nobody needs it any more kubectl delete apiservice "
+                                "APIService " + name + " is unavailable (" + condition.getMessage()
+                                        + "), so namespaces cannot be deleted",
+                                "check why its pods do not respond; if it is no longer needed, run: kubectl delete apiservice "
                                         + name))
                         .findFirst();
     }
@@ -73,9 +73,9 @@ final class StuckObjects {
         var name = namespace.getMetadata().getName();
         return Optional.of(new Symptom(
                 "namespace/" + name,
-                "namespace " + name + " is being deleted since " + asked
+                "namespace " + name + " has been terminating since " + asked
                         + why.map(": "::concat).orElse(""),
-                "kubectl describe namespace " + name
-                        + " names what is left; bring back the controller of its finalizers, or remove them"));
+                "run kubectl describe namespace " + name
+                        + " to see what remains, then restore the controller for its finalizers or remove the finalizers"));
     }
 }

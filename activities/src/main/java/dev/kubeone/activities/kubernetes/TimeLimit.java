@@ -43,7 +43,7 @@ final class TimeLimit {
         } catch (RuntimeException e) {
             if (wasLate()) {
                 var failure = new KubernetesClientException(
-                        "the API server did not answer within " + longest.toSeconds() + " s");
+                        "the API server did not respond within " + longest.toSeconds() + " s");
                 failure.addSuppressed(e);
                 throw failure;
             }

@@ -131,6 +131,6 @@ public final class TunnelledApis implements ClusterApis {
                 what,
                 "",
                 "no control plane has admin credentials",
-                "check that the first control plane was initialised");
+                "check that the first control plane was initialized");
     }
 }

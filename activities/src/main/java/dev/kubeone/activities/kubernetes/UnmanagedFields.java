@@ -121,7 +121,7 @@ final class UnmanagedFields {
         try {
             return JSON.readTree(of.substring(2));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("an element was found by it", e);
+            throw new IllegalStateException("invalid key in managedFields", e);
         }
     }
 

@@ -67,7 +67,7 @@ record WebhookCertificate(String certificate, String key) {
                     pem("CERTIFICATE", signed.getEncoded()),
                     pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
         } catch (GeneralSecurityException | OperatorCreationException e) {
-            throw new IllegalStateException("every Java signs with ECDSA", e);
+            throw new IllegalStateException("could not sign with ECDSA", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -97,14 +97,14 @@ final class WebhookReading {
         var silent = withoutServer().stream()
                 .map(webhook -> new Symptom(
                         webhook,
-                        webhook + " has no ready pod behind it, and the API refuses what it should check",
+                        webhook + " has no ready pods, so the API server rejects the requests that it matches",
                         cure))
                 .toList();
         return silent.isEmpty()
                 ? new PodDryRun(client)
                                 .failingWebhook()
                                 .map(why -> new Symptom(
-                                        "webhook", "the API refuses new pods: " + PodDiagnosis.brief(why), cure))
+                                        "webhook", "the API server rejects new pods: " + PodDiagnosis.brief(why), cure))
                                 .stream()
                                 .toList()
                 : silent;

@@ -66,8 +66,8 @@ final class WorkloadReading {
                         .map(trouble -> new Symptom(
                                 "workload/" + name,
                                 namespace + ": " + why + ": " + trouble,
-                                "kubectl -n " + namespace
-                                        + " describe pods shows their events; what they lack is for you to change")))
+                                "run kubectl -n " + namespace
+                                        + " describe pods to see the pod events, then fix the cause manually")))
                 .stream();
     }
 

@@ -70,7 +70,7 @@ public final class Webhook implements Notices {
         try {
             var status = client.send(request, BodyHandlers.discarding()).statusCode();
             if (status / 100 != 2) {
-                throw new IOException("it answered with status " + status);
+                throw new IOException("it responded with status " + status);
             }
         } catch (ConnectException e) {
             // The library's own text is often empty.
@@ -87,7 +87,7 @@ public final class Webhook implements Notices {
             mac.init(new SecretKeySpec(secret.reveal().getBytes(StandardCharsets.UTF_8), ALGORITHM));
             return mac.doFinal(body);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JVM has " + ALGORITHM, e);
+            throw new IllegalStateException(ALGORITHM + " is not available", e);
         }
     }
 }

@@ -62,7 +62,7 @@ final class FindingStore {
             return true;
         } catch (IOException e) {
             LOG.warn(
-                    "No notice of the findings on {} was taken: {}; the next observation notifies again",
+                    "Could not send the findings for {}: {}; will retry after the next observation",
                     cluster,
                     e.getMessage());
             return false;

@@ -173,7 +173,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
                     .remember(request.manifest().name(), request.findings(), System.currentTimeMillis());
         } catch (OperatorException e) {
             // The API that does not answer is a finding itself; since when is then not known.
-            LOG.info("Findings are not remembered: {}", e.getMessage());
+            LOG.info("Could not record findings: {}", e.getMessage());
         }
     }
 
@@ -188,7 +188,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
                             "notify \"" + notice.event() + "\"",
                             "",
                             "the webhook did not accept it: " + e.getMessage(),
-                            "check KUBEONE_WEBHOOK_URL of the worker"),
+                            "check KUBEONE_WEBHOOK_URL on the worker"),
                     null);
         }
     }

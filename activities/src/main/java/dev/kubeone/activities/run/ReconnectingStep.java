@@ -51,7 +51,7 @@ final class ReconnectingStep {
         try {
             context.progress()
                     .await(
-                            "host " + host + " to come back by " + StepTime.text(until),
+                            "host " + host + " to become reachable by " + StepTime.text(until),
                             Duration.between(time.now(), until),
                             this::absence);
         } catch (OperatorException e) {

@@ -117,7 +117,7 @@ public final class RunLogs {
             var aside = file.resolveSibling(file.getFileName() + ".1");
             Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
             writer = writer(file);
-            writer.write("(what was before is in " + aside.getFileName() + "; older lines are not kept)\n");
+            writer.write("(earlier output is in " + aside.getFileName() + "; older lines are not kept)\n");
             left = MAX_BYTES;
         }
 

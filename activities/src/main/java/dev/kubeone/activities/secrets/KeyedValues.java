@@ -18,10 +18,10 @@ public record KeyedValues(WorkerKey key) implements SealedValues {
             throw new OperatorException(
                     new Failure(
                             FailureKind.CREDENTIALS,
-                            "open a sealed secret of the manifest",
+                            "decrypt a sealed secret in the manifest",
                             "",
                             closed.getMessage(),
-                            "if the worker's key was changed, cancel and start again: the client seals for the new key"),
+                            "if the worker's key has changed, cancel the run and start it again so that the client uses the new key"),
                     closed);
         }
     }

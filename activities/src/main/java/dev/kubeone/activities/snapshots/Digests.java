@@ -21,9 +21,9 @@ final class Digests {
         if (!found.equals(snapshot.sha256())) {
             throw new OperatorException(
                     FailureKind.RUNTIME,
-                    "read the snapshot back",
+                    "verify the stored snapshot",
                     where,
-                    "its digest is " + found + ", not " + snapshot.sha256() + " as on " + snapshot.member(),
+                    "its digest is " + found + ", expected " + snapshot.sha256() + " from " + snapshot.member(),
                     "check the disk and the network between the worker and the host, then retry");
         }
     }
@@ -40,7 +40,7 @@ final class Digests {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -32,7 +32,7 @@ final class S3Reader {
             } catch (BrokenException e) {
                 if (breaks == BREAKS) {
                     throw new IOException(
-                            "the connection broke " + (breaks + 1) + " times, the last time after " + done + " of "
+                            "the connection was lost " + (breaks + 1) + " times, most recently after " + done + " of "
                                     + size + " bytes: " + e.getMessage(),
                             e);
                 }
@@ -66,7 +66,7 @@ final class S3Reader {
         if (!whole()) {
             content.abort();
             // The JDK's client takes the end of a broken connection for the end of the content.
-            throw new BrokenException(new EOFException("it ended early"));
+            throw new BrokenException(new EOFException("unexpected end of stream"));
         }
     }
 

@@ -54,7 +54,7 @@ public final class S3Snapshots implements SnapshotStore {
     @Override
     public void keep(Snapshot snapshot, Content content) {
         var place = place(snapshot.cluster(), snapshot.name());
-        using("keep the snapshot " + place, () -> {
+        using("store the snapshot " + place, () -> {
             forgetHalves(snapshot.cluster());
             write(key(snapshot, CONTENT), content);
             Digests.require(snapshot, sink -> readKey(key(snapshot, CONTENT), sink), place);
@@ -168,7 +168,7 @@ public final class S3Snapshots implements SnapshotStore {
             throw failures.unreached(what, e);
         } catch (UncheckedIOException e) {
             throw failures.broken(
-                    what, Objects.requireNonNull(e.getCause(), "an unchecked exception of I/O has a cause"));
+                    what, Objects.requireNonNull(e.getCause(), "UncheckedIOException without a cause"));
         } catch (IOException e) {
             throw failures.broken(what, e);
         }

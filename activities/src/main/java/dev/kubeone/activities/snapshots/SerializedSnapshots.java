@@ -37,9 +37,9 @@ public final class SerializedSnapshots implements SnapshotStore {
             Thread.currentThread().interrupt();
             throw new OperatorException(
                     FailureKind.RUNTIME,
-                    "keep the snapshot " + place(snapshot.cluster(), snapshot.name()),
+                    "store the snapshot " + place(snapshot.cluster(), snapshot.name()),
                     "the worker",
-                    "it was interrupted while another attempt kept one",
+                    "interrupted while waiting for another attempt to store its snapshot",
                     "retry");
         }
         try {

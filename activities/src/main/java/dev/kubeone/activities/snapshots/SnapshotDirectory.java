@@ -40,9 +40,9 @@ public final class SnapshotDirectory implements SnapshotStore {
     @Override
     public void keep(Snapshot snapshot, Content content) {
         var file = file(snapshot.cluster(), snapshot.name(), CONTENT);
-        using("keep the snapshot " + file, () -> {
+        using("store the snapshot " + file, () -> {
             ownerOnly(folder);
-            var own = Objects.requireNonNull(file.getParent(), "a snapshot lies in its cluster's folder");
+            var own = Objects.requireNonNull(file.getParent(), "the snapshot has no parent directory");
             ownerOnly(own);
             forgetHalves(own);
             var fresh = file.resolveSibling(file.getFileName() + ".part");
@@ -142,7 +142,7 @@ public final class SnapshotDirectory implements SnapshotStore {
                             what,
                             "the worker",
                             e.getClass().getSimpleName() + ": " + e.getMessage(),
-                            "check the disk and the permissions of the worker's state folder"),
+                            "check the disk and the permissions of the worker's state directory"),
                     e);
         }
     }

@@ -43,7 +43,7 @@ public final class DirectWeb implements WebProbe {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the worker is shutting down");
         } catch (HttpTimeoutException e) {
-            throw new IOException("no answer within " + LIMIT.toSeconds() + " s", e);
+            throw new IOException("no response within " + LIMIT.toSeconds() + " s", e);
         } catch (ConnectException e) {
             // The library's own text is often empty.
             throw new IOException("connection refused, or unknown host", e);

@@ -39,8 +39,8 @@ class ApiCallsTest {
         try (var client = new KubernetesClientBuilder().withConfig(config).build()) {
             var failure = failure(client, asked -> asked.nodes().list());
 
-            assertThat(failure.why()).isEqualTo("the API server's certificate is not of the cluster's authority");
-            assertThat(failure.next()).startsWith("kubeone-client apply renews it");
+            assertThat(failure.why()).isEqualTo("the API server's certificate is not signed by the cluster CA");
+            assertThat(failure.next()).startsWith("run kubeone-client apply to renew it");
         } finally {
             server.stop(0);
         }

@@ -91,7 +91,7 @@ class PodDiagnosisIT {
         pod("crash", "", ENDED);
 
         assertThat(trouble("crash"))
-                .contains("crash has ended 3 times, with exit code 1;"
+                .contains("crash has exited 3 times, with exit code 1;"
                         + " see kubectl -n default logs crash -c main --previous");
     }
 
@@ -173,7 +173,7 @@ class PodDiagnosisIT {
 
         assertThat(new ControlPlaneSymptoms(client).all())
                 .extracting(Symptom::what)
-                .containsExactly("no kube-scheduler holds its Lease, and new pods stay Pending");
+                .containsExactly("kube-scheduler has no leader, so new pods stay Pending");
     }
 
     @Test
@@ -190,7 +190,7 @@ class PodDiagnosisIT {
                 .untilAsserted(() -> assertThat(new StuckObjects(client, Duration.ofMinutes(-1)).all())
                         .singleElement()
                         .asString()
-                        .contains("nobody serves the API v1.gone.example.com (")
+                        .contains("APIService v1.gone.example.com is unavailable (")
                         .contains("kubectl delete apiservice v1.gone.example.com"));
         assertThat(new StuckObjects(client).all())
                 .as("one that may still start")
@@ -243,7 +243,7 @@ class PodDiagnosisIT {
                 .singleElement()
                 .extracting(Symptom::what)
                 .asString()
-                .startsWith("namespace stays is being deleted since ");
+                .startsWith("namespace stays has been terminating since ");
         assertThat(new StuckObjects(client).all())
                 .as("one that is being emptied")
                 .isEmpty();

@@ -24,7 +24,7 @@ class RunLogsTest {
         }
         var file = folder.resolve("demo/run/cp-1-PrepareOs.log");
         assertThat(Files.readString(file))
-                .startsWith("(what was before is in cp-1-PrepareOs.log.1")
+                .startsWith("(earlier output is in cp-1-PrepareOs.log.1")
                 .endsWith("the last one\n");
         assertThat(Files.size(file)).isLessThan(11L * LARGE);
         assertThat(Files.size(file.resolveSibling("cp-1-PrepareOs.log.1"))).isLessThan(11L * LARGE);

@@ -71,6 +71,6 @@ class PayloadsInS3Test {
     @Test
     void aBucketWithoutAKeyIsRefusedByName() {
         assertThatThrownBy(() -> NamedStore.of(Map.of("KUBEONE_PAYLOADS", "s3://" + S3Server.BUCKET)))
-                .hasMessageContaining("KUBEONE_PAYLOADS_KEY is missing");
+                .hasMessageContaining("KUBEONE_PAYLOADS_KEY is not set");
     }
 }

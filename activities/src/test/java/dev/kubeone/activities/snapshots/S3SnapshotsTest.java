@@ -112,8 +112,8 @@ class S3SnapshotsTest extends SnapshotStoreContract {
                                         snapshot("b", digest(SnapshotStoreContract::large)),
                                         SnapshotStoreContract::large),
                         FailureKind.RUNTIME)
-                .hasMessageContaining("keep the snapshot s3://snapshots/" + prefix + "/demo/b.db")
-                .hasMessageContaining("the connection broke")
+                .hasMessageContaining("store the snapshot s3://snapshots/" + prefix + "/demo/b.db")
+                .hasMessageContaining("the connection was lost")
                 .hasMessageContaining("then retry");
         assertThat(files("demo")).containsExactlyInAnyOrder("a.db", "a.json");
         assertThat(server.unfinished()).isZero();
@@ -148,7 +148,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
                                 .list("demo"),
                         FailureKind.CREDENTIALS)
                 .hasMessageContaining("s3://snapshots at http://127.0.0.1:")
-                .hasMessageContaining("does not accept the worker's credentials")
+                .hasMessageContaining("rejected the worker's credentials")
                 .hasMessageContaining("AWS_ACCESS_KEY_ID")
                 .hasMessageNotContaining("marker");
     }
@@ -175,14 +175,14 @@ class S3SnapshotsTest extends SnapshotStoreContract {
                 })
                 .build();
         refusal(() -> store(S3Server.BUCKET, "", nobody).list("demo"), FailureKind.CREDENTIALS)
-                .hasMessageContaining("the worker has no credentials for it")
+                .hasMessageContaining("the worker has no credentials for the store")
                 .hasMessageContaining("a profile or a role");
     }
 
     @Test
     void aBucketThatIsNotThereIsNamed() {
         refusal(() -> store("elsewhere", "", OURS).list("demo"), FailureKind.RUNTIME)
-                .hasMessageContaining("there is no bucket elsewhere")
+                .hasMessageContaining("bucket elsewhere does not exist")
                 .hasMessageContaining("correct KUBEONE_SNAPSHOTS");
     }
 

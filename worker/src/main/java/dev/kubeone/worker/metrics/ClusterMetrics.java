@@ -52,14 +52,14 @@ public final class ClusterMetrics implements AutoCloseable {
         this.queue = queue;
         this.snapshots = snapshots;
         this.steps = gauge(metrics, "kubeone.run.steps", "Steps of open runs, by state", null);
-        this.started = gauge(metrics, "kubeone.run.started.timestamp", "When an open run was started", "seconds");
+        this.started = gauge(metrics, "kubeone.run.started.timestamp", "Start time of an open run", "seconds");
         this.waiting = gauge(
                 metrics,
                 "kubeone.run.waiting.since.timestamp",
-                "Since when an open run waits for a person's decision",
+                "Time at which an open run started waiting for an operator decision",
                 "seconds");
         this.taken = gauge(
-                metrics, "kubeone.snapshot.taken.timestamp", "When a cluster's newest snapshot was taken", "seconds");
+                metrics, "kubeone.snapshot.taken.timestamp", "Time of the cluster's most recent snapshot", "seconds");
     }
 
     private static MultiGauge gauge(Metrics metrics, String name, String description, @Nullable String unit) {
@@ -79,7 +79,7 @@ public final class ClusterMetrics implements AutoCloseable {
                         look.run();
                     } catch (RuntimeException cause) {
                         // What was known stays; whether the server answers is what /readyz tells.
-                        LOG.debug("metrics are not renewed", cause);
+                        LOG.debug("could not refresh metrics", cause);
                     }
                 },
                 0,
@@ -106,7 +106,7 @@ public final class ClusterMetrics implements AutoCloseable {
             return Optional.of(
                     client.newUntypedWorkflowStub(target, Optional.empty()).query("status", RunStatus.class));
         } catch (RuntimeException silent) {
-            LOG.debug("{} tells no status", run.getExecution().getWorkflowId(), silent);
+            LOG.debug("could not query the status of {}", run.getExecution().getWorkflowId(), silent);
             return Optional.empty();
         }
     }
@@ -148,7 +148,7 @@ public final class ClusterMetrics implements AutoCloseable {
                     .findFirst()
                     .map(snapshot -> Row.of(Tags.of("cluster", cluster), snapshot.takenAtMs() / 1000.0));
         } catch (OperatorException cause) {
-            LOG.warn("How old the snapshots of {} are is not known: {}", cluster, cause.getMessage());
+            LOG.warn("Could not check the age of the snapshots of {}: {}", cluster, cause.getMessage());
             return Optional.empty();
         }
     }

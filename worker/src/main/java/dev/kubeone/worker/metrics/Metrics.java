@@ -57,7 +57,7 @@ public final class Metrics implements AutoCloseable {
         try {
             temporal.close();
         } catch (ScopeCloseException cause) {
-            LOG.debug("the last numbers of the Temporal SDK are lost", cause);
+            LOG.debug("could not flush the Temporal SDK metrics", cause);
         }
         collections.close();
         registry.close();

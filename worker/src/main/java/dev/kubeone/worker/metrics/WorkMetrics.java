@@ -45,7 +45,7 @@ public final class WorkMetrics extends WorkerInterceptorBase {
 
     private void ended(String type, String outcome, Timer.Sample began) {
         began.stop(Timer.builder("kubeone.step.attempt")
-                .description("Attempts of steps and of observations, by how they ended")
+                .description("Step and observation attempts, by outcome")
                 .tags("step", type, "outcome", outcome)
                 .register(registry));
     }
@@ -55,7 +55,7 @@ public final class WorkMetrics extends WorkerInterceptorBase {
         if (host.reachable() && seconds != ComponentFacts.UNKNOWN) {
             set(
                     "kubeone.certificate.end.timestamp",
-                    "When the first certificate of a host ends",
+                    "Earliest certificate expiration time on a host",
                     Tags.of(
                             "cluster",
                             request.manifest().name(),
@@ -69,10 +69,10 @@ public final class WorkMetrics extends WorkerInterceptorBase {
         var cluster = Tags.of("cluster", request.manifest().name());
         set(
                 "kubeone.drift.findings",
-                "How much this worker's last look found otherwise than the manifest wants it",
+                "Number of findings in this worker's last drift check",
                 cluster,
                 request.findings().size());
-        set("kubeone.drift.looked.timestamp", "When this worker looked for drift last", cluster, now());
+        set("kubeone.drift.looked.timestamp", "Time of this worker's last drift check", cluster, now());
     }
 
     private static long now() {

@@ -38,15 +38,15 @@ final class InitialState {
     /** Why the models do not begin as the real hosts are. */
     private Optional<String> notObserved() {
         if (!order.request().from().isEmpty()) {
-            return Optional.of("as --from says");
+            return Optional.of("as specified by --from");
         }
         var silent = facts.hosts().stream().filter(host -> !host.reachable()).findFirst();
         if (silent.isPresent()) {
-            return Optional.of("assumed, because not every host could be looked at ("
+            return Optional.of("assumed, because not every host could be observed ("
                     + silent.get().host() + ": " + silent.get().silence().why() + ")");
         }
         if (!facts.api().reachable() && !facts.api().problem().isEmpty()) {
-            return Optional.of("assumed, because its API does not answer");
+            return Optional.of("assumed, because the Kubernetes API is unavailable");
         }
         return upgrades() && members().isEmpty()
                 ? Optional.of("assumed, because there is no cluster on the hosts yet")
@@ -56,10 +56,10 @@ final class InitialState {
     /** What the simulated cluster is, in words. */
     String basis() {
         if (observed()) {
-            return "the hosts as they are now";
+            return "the current state of the hosts";
         }
         return version()
-                .map(version -> "a cluster of Kubernetes " + version + ", "
+                .map(version -> "a Kubernetes " + version + " cluster, "
                         + notObserved().orElseThrow())
                 .orElseGet(() -> "bare hosts, " + notObserved().orElseThrow());
     }
@@ -89,8 +89,8 @@ final class InitialState {
                         FailureKind.USAGE,
                         "rehearse an upgrade to " + wanted,
                         "",
-                        "no release 1." + minor + " is known that the cluster could begin at",
-                        "name the version that the cluster has: --from 1.x.y"));
+                        "there is no known 1." + minor + " release to start from",
+                        "specify the cluster's current version with --from 1.x.y"));
     }
 
     /** Of everything that runs, what is furthest behind: the models are installed at it, and some then moved on. */

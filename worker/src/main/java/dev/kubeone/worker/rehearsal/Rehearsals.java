@@ -49,7 +49,7 @@ public final class Rehearsals implements RehearseActivities {
         try {
             return Files.createTempDirectory(Files.createDirectories(folder), "rehearsal-");
         } catch (IOException e) {
-            throw new UncheckedIOException("make a folder for a rehearsal in " + folder, e);
+            throw new UncheckedIOException("could not create a rehearsal directory in " + folder, e);
         }
     }
 
@@ -59,7 +59,7 @@ public final class Rehearsals implements RehearseActivities {
                 Files.deleteIfExists(path);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("remove the folder of a rehearsal, " + folder, e);
+            throw new UncheckedIOException("could not remove the rehearsal directory " + folder, e);
         }
     }
 }

@@ -116,10 +116,10 @@ final class RehearsedRun {
                 .findFirst()
                 .orElseThrow(() -> new OperatorException(
                         FailureKind.USAGE,
-                        "hold the pods of " + name,
+                        "simulate a blocked drain on " + name,
                         "",
-                        "the manifest has no static worker of that name",
-                        "name one of staticWorkers.hosts"));
+                        "the manifest has no static worker with that name",
+                        "specify a host from staticWorkers.hosts"));
     }
 
     private WorkerFactory worker(RehearsalServer server, SimulatedWorld world) {
@@ -157,7 +157,7 @@ final class RehearsedRun {
                 .collect(Collectors.toMap(
                         check -> URI.create(check.url()), UpgradeGates.Http::expectStatus, (first, second) -> first));
         return (url, service, api) ->
-                Objects.requireNonNull(expected.get(url), () -> "no gate of the manifest asks " + url);
+                Objects.requireNonNull(expected.get(url), () -> "no gate in the manifest checks " + url);
     }
 
     private Rehearsal walk(RehearsalServer server, SimulatedWorld world) {

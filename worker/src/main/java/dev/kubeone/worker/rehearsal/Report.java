@@ -97,7 +97,7 @@ final class Report {
                 .map(Lane::steps)
                 .flatMap(List::stream)
                 .map(step -> step(
-                        Objects.requireNonNull(steps.get(step.id()), "a run has a status for each step of its plan")))
+                        Objects.requireNonNull(steps.get(step.id()), "a step of the plan has no status")))
                 .sorted(Comparator.comparingLong(step -> step.startedAtMs() == 0 ? Long.MAX_VALUE : step.startedAtMs()))
                 .toList();
         var started = went.stream().mapToLong(RehearsedStep::startedAtMs).filter(at -> at > 0);

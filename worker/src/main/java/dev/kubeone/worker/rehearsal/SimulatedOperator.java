@@ -73,8 +73,8 @@ final class SimulatedOperator {
                 FailureKind.UNFORESEEN,
                 "rehearse",
                 manifest.name(),
-                "the rehearsal did not come to an end within " + LONGEST.toMinutes() + " min",
-                "see the worker's log; this is likely a bug");
+                "the rehearsal did not finish within " + LONGEST.toMinutes() + " min",
+                "check the worker log; this is likely a bug");
     }
 
     /** Nobody asks anything before a maintenance window opens. */
@@ -103,7 +103,7 @@ final class SimulatedOperator {
     }
 
     private void decide(RunStatus status, StepStatus step) {
-        var failure = Objects.requireNonNull(step.failure(), "a parked step has failed");
+        var failure = Objects.requireNonNull(step.failure(), "the parked step has no failure");
         var asks = step.host() + ": " + step.title() + ": " + failure.why();
         if (fixed.add(step.id())) {
             ask(asks, failure.next(), "fixed, then retry");
@@ -113,7 +113,7 @@ final class SimulatedOperator {
             ask(asks, command("skip", step), "skip");
             update("skip", step);
         } else {
-            ask(asks, failure.next(), "none: the rehearsal ends here");
+            ask(asks, failure.next(), "none: the rehearsal stops here");
             stuck = Optional.of(status);
             update("cancel", step);
         }

@@ -83,7 +83,7 @@ final class StartingCluster {
             var blocker = plan.blockers().get(0);
             throw new OperatorException(
                     FailureKind.USAGE,
-                    "make a simulated cluster of Kubernetes " + plan.kubernetesVersion(),
+                    "create a simulated cluster with Kubernetes " + plan.kubernetesVersion(),
                     blocker.where(),
                     blocker.why(),
                     blocker.next());
@@ -128,7 +128,7 @@ final class StartingCluster {
                 new SnapshotDirectory(folder.resolve("snapshots")),
                 secrets,
                 (url, service, api) -> {
-                    throw new IllegalStateException("a step of an install asked " + url);
+                    throw new IllegalStateException("an install step unexpectedly requested " + url);
                 },
                 components);
     }

@@ -18,8 +18,8 @@ final class ServerAddress {
                     FailureKind.USAGE,
                     "find the Temporal server",
                     address,
-                    "this is not a host and a port",
-                    "write it like temporal.example.com:7233, without http://; TLS has settings of its own");
+                    "the address is not in the form HOST:PORT",
+                    "use an address such as temporal.example.com:7233, without http://; TLS is configured separately");
         }
     }
 }

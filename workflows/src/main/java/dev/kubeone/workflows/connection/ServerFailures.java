@@ -25,28 +25,28 @@ public final class ServerFailures {
     private static final List<Cure> CURES = List.of(
             new Cure(
                     "NotSslRecord",
-                    "the server does not speak TLS there: set TEMPORAL_TLS=false (an API key switches it on), or correct the port"),
+                    "the server does not use TLS on this port; set TEMPORAL_TLS=false (an API key enables TLS), or correct the port"),
             new Cure(
                     "No subject alternative|No name matching",
-                    "the server's certificate is for another name: use that one, or set TEMPORAL_TLS_SERVER_NAME"),
+                    "the server certificate is for a different hostname; use that hostname, or set TEMPORAL_TLS_SERVER_NAME"),
             new Cure(
                     "CertificateExpired|CertificateNotYetValid",
                     "renew the server's certificate, or correct this machine's clock"),
             new Cure(
                     "CertPath",
-                    "the server's certificate is not trusted: name its authority in TEMPORAL_TLS_SERVER_CA_CERT_PATH"),
+                    "the server certificate is not trusted; set TEMPORAL_TLS_SERVER_CA_CERT_PATH to its CA certificate"),
             new Cure(
                     "SSL[A-Za-z]*Exception",
                     "check the client certificate: TEMPORAL_TLS_CLIENT_CERT_PATH, TEMPORAL_TLS_CLIENT_KEY_PATH"),
             new Cure(
                     "ProxyConnect",
-                    "let the proxy pass, or go past it: GRPC_PROXY_EXP, -Dhttps.proxyHost and -Dhttp.nonProxyHosts of the JVM"),
+                    "allow the connection in the proxy, or bypass the proxy; check GRPC_PROXY_EXP and the JVM options -Dhttps.proxyHost and -Dhttp.nonProxyHosts"),
             new Cure(
                     "Network closed|Connection reset|first 5 bytes: 1503",
-                    "it accepts connections and closes them: set TEMPORAL_TLS=true if it wants TLS, else check that the port is the frontend's (7233) and that a server stands behind it"),
+                    "the server accepts connections and then closes them; set TEMPORAL_TLS=true if it requires TLS, otherwise check that a Temporal frontend listens on this port (usually 7233)"),
             new Cure(
                     "Http2Exception|HTTP status code",
-                    "what answers there speaks no gRPC, as the Web UI or an HTTP proxy: name the port of Temporal's frontend, usually 7233"));
+                    "the endpoint does not support gRPC and may be the Web UI or an HTTP proxy; use the port of the Temporal frontend, usually 7233"));
 
     private ServerFailures() {}
 
@@ -92,7 +92,7 @@ public final class ServerFailures {
                 .map(Cure::next)
                 .findFirst()
                 .orElse(
-                        "check the address and that the server runs; a client without an address starts a local server");
+                        "check the address and that the server is running; if no address is set, the client starts a local server");
     }
 
     private static Stream<Throwable> causes(Status status) {
@@ -104,7 +104,7 @@ public final class ServerFailures {
     }
 
     private static Failure failure(FailureKind kind, String address, StatusRuntimeException cause, String next) {
-        return new Failure(kind, "ask the Temporal server", address, reason(cause.getStatus()), next);
+        return new Failure(kind, "contact the Temporal server", address, reason(cause.getStatus()), next);
     }
 
     private static String reason(Status status) {

@@ -73,7 +73,7 @@ public final class ServerProfile {
             throw new OperatorException(
                     new Failure(
                             FailureKind.USAGE,
-                            "find the store of large payloads",
+                            "configure the payload store",
                             "",
                             String.valueOf(wrong.getMessage()),
                             "correct the variable"),
@@ -138,10 +138,10 @@ public final class ServerProfile {
             throw new OperatorException(
                     new Failure(
                             FailureKind.USAGE,
-                            "prepare TLS to the Temporal server",
+                            "configure TLS for the Temporal server",
                             "",
                             FileFault.why(root),
-                            "correct the files that TEMPORAL_TLS_… or the profile name"),
+                            "check the files specified in TEMPORAL_TLS_… or in the profile"),
                     unusable);
         }
     }
@@ -166,7 +166,7 @@ public final class ServerProfile {
                         "read the Temporal profile",
                         "temporal.toml",
                         String.valueOf(cause.getMessage()),
-                        "correct the file or the TEMPORAL_… variables, or name another file with"
+                        "correct the file or the TEMPORAL_… variables, or specify a different file with"
                                 + " TEMPORAL_CONFIG_FILE"),
                 cause);
     }

@@ -55,7 +55,7 @@ final class StepDeltaEncoding {
     }
 
     private ObjectNode named(String id) {
-        return Objects.requireNonNull(first.get(id), () -> "a step is like " + id + ", which is not in front of it");
+        return Objects.requireNonNull(first.get(id), () -> "a step refers to " + id + ", which does not precede it");
     }
 
     private static void eachStep(ObjectNode plan, UnaryOperator<ObjectNode> change) {

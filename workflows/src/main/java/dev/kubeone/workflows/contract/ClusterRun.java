@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 public interface ClusterRun {
 
     /** Where the run stands. */
-    @QueryMethod(description = "where the run stands: state, progress, what it waits for")
+    @QueryMethod(description = "the state and progress of the run, and what it is waiting for")
     RunStatus status();
 
     /** The plan that is shown or runs; null while there is none. */
-    @QueryMethod(description = "the plan that is shown or runs")
+    @QueryMethod(description = "the current plan")
     @Nullable
     Plan plan();
 

@@ -87,8 +87,8 @@ public final class RunAttributes {
                 return true;
             }
             LOG.warn(
-                    "The Temporal server does not let us register search attributes ({}): runs work, but cannot be"
-                            + " filtered by cluster and state unless its operator adds {}",
+                    "Could not register search attributes with the Temporal server ({}). Runs work, but cannot be"
+                            + " filtered by cluster or state until an administrator adds {}",
                     refused.getStatus(),
                     ALL.stream().map(SearchAttributeKey::getName).toList());
             return false;

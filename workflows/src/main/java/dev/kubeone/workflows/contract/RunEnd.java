@@ -65,6 +65,6 @@ public final class RunEnd {
                 status.kind().verb() + " " + status.cluster(),
                 "",
                 "the run was cancelled",
-                "start it again to finish the work");
+                "run the same command again to complete the remaining steps");
     }
 }

@@ -61,7 +61,7 @@ final class ClusterObservation {
     /** Names the last hosts that have not answered: who watches asks why it takes so long. */
     private void awaited(List<String> hosts) {
         if (run.state() == RunState.OBSERVING && hosts.size() <= NAMED) {
-            run.phase().awaits(hosts.isEmpty() ? "facts of the cluster" : "facts of " + String.join(", ", hosts));
+            run.phase().awaits(hosts.isEmpty() ? "facts from the cluster" : "facts from " + String.join(", ", hosts));
         }
     }
 
@@ -80,7 +80,7 @@ final class ClusterObservation {
                 && Workflow.getVersion("connections-are-tried", Workflow.DEFAULT_VERSION, 1) == 1;
         return asked
                 ? HostObservations.begin(
-                        "cluster: try connections between hosts",
+                        "cluster: check connectivity between hosts",
                         look -> Async.function(look::observeConnections, request))
                 : Workflow.newPromise(ClosedPorts.NONE);
     }
@@ -163,7 +163,7 @@ final class ClusterObservation {
     void remember(Plan plan) {
         var request = new FindingsRequest(run.request().manifest(), plan.findings());
         HostObservations.begin(
-                        "cluster: remember " + plan.findings().size() + " findings",
+                        "cluster: record " + plan.findings().size() + " findings",
                         look -> Async.procedure(look::rememberFindings, request))
                 .get();
     }

@@ -26,18 +26,18 @@ final class Decisions {
         refuseOver("approve");
         refuseIf(
                 run.state() != RunState.AWAITING_APPROVAL,
-                "the run does not wait for approval: it is " + run.state() + stageText());
+                "the run is not waiting for approval; its state is " + run.state() + stageText());
         refuseIf(
                 !run.phase().awaitedPart().equals(request.part()),
                 run.phase().awaitedPart().isEmpty()
-                        ? "the run waits for approval of its plan, not of a part of it"
-                        : "the run waits for approval of another part: "
+                        ? "the run is waiting for approval of the whole plan, not of a stage"
+                        : "the run is waiting for approval of a different stage: "
                                 + run.phase().awaitedPart());
         var shown = run.plan().hash();
         refuseIf(
                 !shown.equals(request.planHash()),
-                "plan " + request.planHash() + " is not the plan that is shown now (" + shown
-                        + "): read it again and approve that one");
+                "plan " + request.planHash() + " is not the current plan (" + shown
+                        + "); review and approve the current plan");
     }
 
     Answer approve(ApproveRequest request) {
@@ -49,60 +49,59 @@ final class Decisions {
         run.decisions().approvePlan(request.planHash());
         run.decisions().add(request.who(), "approve", request.planHash());
         run.phase().enter(RunState.OBSERVING, "a second observation before the approved plan runs");
-        return answer("plan " + request.planHash() + " is approved; it runs if a second observation finds the same");
+        return answer("plan " + request.planHash() + " is approved; it runs if a second observation produces the same plan");
     }
 
     void refuseSetMaxUnavailable(LimitRequest request) {
         refuseOver("set max-unavailable");
         refuseCancelling();
-        refuseIf(!run.walking(), "no plan runs yet: change upgrade.maxUnavailable in the manifest and start again");
-        refuseIf(run.batchesLeft() == 0, "no batch of workers is left that could be larger or smaller");
+        refuseIf(!run.walking(), "the plan has not started; change upgrade.maxUnavailable in the manifest and start a new run");
+        refuseIf(run.batchesLeft() == 0, "no worker batches remain to be resized");
         refuseIf(
                 !Limit.wellFormed(request.maxUnavailable())
                         || Limit.parse(request.maxUnavailable()).number() == 0,
-                "'" + request.maxUnavailable() + "' is neither a number of hosts from 1 nor a percentage such as 25%");
+                "'" + request.maxUnavailable() + "' is not a positive number of hosts or a percentage such as 25%");
     }
 
     Answer setMaxUnavailable(LimitRequest request) {
         var reason = request.reason().isEmpty() ? "" : " (" + request.reason() + ")";
         run.decisions().add(request.who(), "set max-unavailable", request.maxUnavailable() + reason);
         run.limitTo(Limit.parse(request.maxUnavailable()));
-        return answer("batches that have not begun are of " + request.maxUnavailable() + " now: " + run.batchesLeft()
-                + " left");
+        return answer("max-unavailable is now " + request.maxUnavailable() + "; remaining batches: " + run.batchesLeft());
     }
 
     void refusePause(DecisionRequest request) {
         refuseOver("pause");
         refuseCancelling();
-        refuseIf(run.decisions().paused(), "the run is paused already" + by("pause"));
+        refuseIf(run.decisions().paused(), "the run is already paused" + by("pause"));
         refuseIf(
                 run.state() == RunState.AWAITING_APPROVAL,
-                "the run waits for approval: there is nothing to pause (approve or cancel it)");
+                "the run is waiting for approval and cannot be paused; approve or cancel it");
     }
 
     Answer pause(DecisionRequest request) {
         run.decisions().add(request.who(), "pause", request.reason());
         run.decisions().pause();
-        return answer("no new step starts" + Waiting.ending(run));
+        return answer("no new steps will start" + Waiting.ending(run));
     }
 
     void refuseResume(DecisionRequest request) {
         refuseOver("resume");
         refuseCancelling();
-        refuseIf(!run.decisions().paused(), "the run is not paused: it is " + run.state() + stageText());
+        refuseIf(!run.decisions().paused(), "the run is not paused; its state is " + run.state() + stageText());
     }
 
     Answer resume(DecisionRequest request) {
         run.decisions().add(request.who(), "resume", request.reason());
         run.decisions().resume();
-        return answer("the run goes on");
+        return answer("the run has resumed");
     }
 
     void refuseRetry(DecisionRequest request) {
         refuseOver("retry");
         refuseCancelling();
         if (request.stepId().isEmpty()) {
-            refuseIf(run.steps().parked().isEmpty(), "no step is parked: there is nothing to retry");
+            refuseIf(run.steps().parked().isEmpty(), "no step is parked, so there is nothing to retry");
         } else {
             refuseUnlessParked(request.stepId(), "retry");
         }
@@ -123,46 +122,46 @@ final class Decisions {
         refuseOver("skip");
         refuseCancelling();
         var parked = run.steps().parked();
-        refuseIf(parked.isEmpty(), "no step is parked: there is nothing to skip");
+        refuseIf(parked.isEmpty(), "no step is parked, so there is nothing to skip");
         if (request.stepId().isEmpty()) {
-            refuseIf(parked.size() > 1, "several steps are parked, name the one to skip: " + ids(parked));
+            refuseIf(parked.size() > 1, "several steps are parked; specify the one to skip: " + ids(parked));
         } else {
             refuseUnlessParked(request.stepId(), "skip");
         }
         var step = chosen(request);
         refuseIf(
                 !step.step().policy().skippable(),
-                "step " + step.step().id() + " cannot be skipped: what follows needs it (retry or cancel)");
+                "step " + step.step().id() + " cannot be skipped because later steps depend on it; retry it or cancel the run");
     }
 
     Answer skip(DecisionRequest request) {
         var step = chosen(request);
         run.decisions().add(request.who(), "skip", about(step, request));
         step.skip(request.who(), RunRecord.now());
-        return answer("the run goes on without " + step.text());
+        return answer("the run continues without " + step.text());
     }
 
     void refuseForce(DecisionRequest request) {
         refuseOver("force");
         refuseCancelling();
         var parked = run.steps().parked();
-        refuseIf(parked.isEmpty(), "no step is parked: there is nothing to force");
+        refuseIf(parked.isEmpty(), "no step is parked, so there is nothing to force");
         if (request.stepId().isEmpty()) {
-            refuseIf(parked.size() > 1, "several steps are parked, name the one to force: " + ids(parked));
+            refuseIf(parked.size() > 1, "several steps are parked; specify the one to force: " + ids(parked));
         } else {
             refuseUnlessParked(request.stepId(), "force");
         }
         var step = chosen(request);
         refuseIf(
                 !step.step().mayBeForced(),
-                "step " + step.step().id() + " cannot be forced: fix the cause, then retry");
+                "step " + step.step().id() + " cannot be forced; fix the cause, then retry");
     }
 
     Answer force(DecisionRequest request) {
         var step = chosen(request);
         run.decisions().add(request.who(), "force", about(step, request));
         step.force(request.who(), RunRecord.now());
-        return answer(step.text() + " is retried, forced by " + request.who());
+        return answer(step.text() + " will be retried, forced by " + request.who());
     }
 
     void refuseSign() {
@@ -188,7 +187,7 @@ final class Decisions {
     Answer cancel(DecisionRequest request) {
         run.decisions().add(request.who(), "cancel", request.reason());
         run.decisions().cancel();
-        return answer("no new step starts" + Waiting.ending(run));
+        return answer("no new steps will start" + Waiting.ending(run));
     }
 
     private StepRecord chosen(DecisionRequest request) {
@@ -204,29 +203,28 @@ final class Decisions {
                 "the plan has no step " + stepId
                         + (run.steps().parked().isEmpty()
                                 ? ""
-                                : "; parked are: " + ids(run.steps().parked())));
+                                : "; parked steps: " + ids(run.steps().parked())));
         if (step != null) {
             refuseIf(
                     step.state() != StepState.PARKED,
-                    "step " + stepId + " is " + step.state() + ", not parked: only parked steps can be decided on ("
-                            + verb + ")");
+                    "step " + stepId + " is " + step.state() + "; you can only " + verb + " a parked step");
         }
     }
 
     private void refuseOver(String verb) {
-        refuseIf(run.state().over(), "the run is over (" + run.state() + "): there is nothing to " + verb);
+        refuseIf(run.state().over(), "the run has finished (" + run.state() + "), so there is nothing to " + verb);
     }
 
     private void refuseCancelling() {
         refuseIf(
                 run.decisions().cancelRequested() && !run.state().over(),
-                "the run is being cancelled already" + by("cancel"));
+                "the run is already being cancelled" + by("cancel"));
     }
 
     private String by(String what) {
         return run.decisions()
                 .last(what)
-                .map(decision -> ", by " + decision.who())
+                .map(decision -> " by " + decision.who())
                 .orElse("");
     }
 

@@ -25,7 +25,7 @@ final class DetailsTable {
         if (run.steps().all().isEmpty()) {
             return "";
         }
-        var text = new StringBuilder("| host | steps done" + GAP + " | now | since |\n|:---|:---|:---|:---|\n");
+        var text = new StringBuilder("| host | steps done" + GAP + " | status | since |\n|:---|:---|:---|:---|\n");
         var rows = rows(run);
         // Of too many hosts those on which something happens.
         rows.entrySet().stream()
@@ -84,7 +84,7 @@ final class DetailsTable {
                     if (next.isEmpty()) {
                         next = heldBackBy
                                 .get()
-                                .map(other -> "waits for " + other)
+                                .map(other -> "waiting for " + other)
                                 .orElse("next: " + title);
                     }
                 }

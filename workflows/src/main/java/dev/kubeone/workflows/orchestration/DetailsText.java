@@ -66,14 +66,14 @@ final class DetailsText {
         var waiting = Waiting.of(run);
         if (waiting.text().isEmpty()) {
             var failure = run.status().failure();
-            return failure == null ? "" : "**Why:** " + shown(failure.sentence());
+            return failure == null ? "" : "**Reason:** " + shown(failure.sentence());
         }
         if (state == RunState.NEEDS_ATTENTION) {
-            return "**Waits for a decision** about failed steps" + since(waiting.sinceMs()) + ". " + answers();
+            return "**Waiting for a decision** on failed steps" + since(waiting.sinceMs()) + ". " + answers();
         }
         var busy = !run.steps().inState(StepState.RUNNING).isEmpty();
         var until = waiting.untilMs() == 0 || busy ? "" : ", until " + Markdown.time(waiting.untilMs());
-        return (state == RunState.RUNNING && busy ? "**Now:** " : "**Waits for** ") + shown(waiting.text())
+        return (state == RunState.RUNNING && busy ? "**In progress:** " : "**Waiting for** ") + shown(waiting.text())
                 + since(waiting.sinceMs()) + until + ". " + answer(busy);
     }
 
@@ -83,9 +83,9 @@ final class DetailsText {
 
     private String answer(boolean busy) {
         return switch (state) {
-            case AWAITING_APPROVAL -> "Answer with " + command("approve") + ".";
-            case PAUSED -> "Answer with " + command("resume") + ".";
-            default -> busy ? "If it takes long, the tab *Pending Activities* says what it waits for." : "";
+            case AWAITING_APPROVAL -> "To approve, run " + command("approve") + ".";
+            case PAUSED -> "To resume, run " + command("resume") + ".";
+            default -> busy ? "For details, see the *Pending Activities* tab." : "";
         };
     }
 
@@ -128,7 +128,7 @@ final class DetailsText {
                 .limit(LATEST)
                 .map(step -> Markdown.time(step.sinceMs()) + " " + shown(step.text()))
                 .toList();
-        return titled("Done last:", done);
+        return titled("Recently completed:", done);
     }
 
     private String decided() {
@@ -136,7 +136,7 @@ final class DetailsText {
         var latest = said.subList(Math.max(0, said.size() - LATEST), said.size()).stream()
                 .map(DetailsText::sentence)
                 .toList();
-        return titled("Decided:", latest);
+        return titled("Decisions:", latest);
     }
 
     private static String sentence(Decision decision) {

@@ -9,7 +9,7 @@ import io.temporal.workflow.Async;
 
 /** Carries out {@link KubeconfigWorkflow}. It fails with the activity's failure in the form of {@link FailureCodec}. */
 public final class KubeconfigWorkflowImpl implements KubeconfigWorkflow {
-    private static final String SUMMARY = "cluster: read the kubeconfig, seal it for the client";
+    private static final String SUMMARY = "cluster: read and encrypt the kubeconfig for the client";
 
     @Override
     public KubeconfigAnswer kubeconfig(KubeconfigRequest request) {

@@ -9,7 +9,7 @@ import io.temporal.workflow.Async;
 
 /** Carries out {@link MachinesWorkflow}. It fails with the activity's failure in the form of {@link FailureCodec}. */
 public final class MachinesWorkflowImpl implements MachinesWorkflow {
-    private static final String SUMMARY = "cluster: look at its machines";
+    private static final String SUMMARY = "cluster: inspect machines";
 
     @Override
     public MachinesAnswer machines(MachinesRequest request) {
@@ -17,7 +17,7 @@ public final class MachinesWorkflowImpl implements MachinesWorkflow {
             return HostObservations.begin(SUMMARY, look -> Async.function(look::machines, request))
                     .get();
         } catch (ActivityFailure failed) {
-            throw FailureCodec.encode(StepFailure.read(failed, "look at the cluster's machines", ""), failed);
+            throw FailureCodec.encode(StepFailure.read(failed, "inspect the cluster's machines", ""), failed);
         }
     }
 }

@@ -122,7 +122,7 @@ final class Notifier {
             notice.get();
         } catch (ActivityFailure nobody) {
             // The failed activity stands in the history; the run's own outcome is what counts.
-            Workflow.getLogger(Notifier.class).warn("No notice was taken: {}", nobody.getMessage());
+            Workflow.getLogger(Notifier.class).warn("Could not deliver the notification: {}", nobody.getMessage());
         }
     }
 }

@@ -19,7 +19,7 @@ final class Outcome {
         var more = plan.blockers().size() - 1;
         return new Failure(
                 kind(plan),
-                "check whether the plan may run",
+                "check the plan's preconditions",
                 first.where(),
                 first.why() + (more == 0 ? "" : " (and " + more + " more in the plan)"),
                 first.next());
@@ -33,7 +33,7 @@ final class Outcome {
 
     static Failure unforeseen(Plan plan, String problem) {
         return new Failure(
-                FailureKind.UNFORESEEN, "read the plan of " + plan.cluster(), "", problem, "this is a bug: report it");
+                FailureKind.UNFORESEEN, "read the plan of " + plan.cluster(), "", problem, "this is a bug; please report it");
     }
 
     static Failure found(Plan plan) {
@@ -44,13 +44,13 @@ final class Outcome {
                 "compare the cluster with its manifest",
                 first.host(),
                 first.what() + (more == 0 ? "" : " (and " + more + " more)"),
-                "see all of it: kubeone-client drift " + plan.cluster());
+                "to list all findings, run: kubeone-client drift " + plan.cluster());
     }
 
     /** @param quarantined workers that the run went on without, and why */
     static Failure left(Plan left, FailureKind kind, Map<String, Failure> quarantined) {
         var named = Stream.concat(quarantined(quarantined), stillDiffers(left)).collect(Collectors.joining("; "));
-        return new Failure(kind, "observe again after the last step", "", named, "run the same command again");
+        return new Failure(kind, "verify the cluster after the last step", "", named, "run the same command again");
     }
 
     private static Stream<String> quarantined(Map<String, Failure> quarantined) {
@@ -71,7 +71,7 @@ final class Outcome {
         }
         var named = String.join("; ", texts.subList(0, Math.min(NAMED, texts.size())));
         var what = left.kind().removesCluster()
-                ? "the reset left something behind: "
+                ? "the reset is incomplete: "
                 : "the cluster still differs from the manifest: ";
         return Stream.of(what + named + (texts.size() > NAMED ? " and " + (texts.size() - NAMED) + " more" : ""));
     }

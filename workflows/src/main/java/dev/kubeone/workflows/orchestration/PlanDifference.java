@@ -21,12 +21,12 @@ final class PlanDifference {
     static List<String> of(Plan shown, Plan now) {
         var difference = new PlanDifference();
         difference.steps(byId(shown), byId(now));
-        difference.texts("a guard fails now: ", sentences(shown.blockers()), sentences(now.blockers()));
+        difference.texts("new blocker: ", sentences(shown.blockers()), sentences(now.blockers()));
         difference.texts("new warning: ", shown.warnings(), now.warnings());
-        difference.texts("already right now: ", kept(shown), kept(now));
-        difference.texts("no longer right: ", kept(now), kept(shown));
+        difference.texts("now up to date: ", kept(shown), kept(now));
+        difference.texts("no longer up to date: ", kept(now), kept(shown));
         if (difference.lines.isEmpty()) {
-            difference.lines.add("the same steps are needed, in another order or with other bounds");
+            difference.lines.add("the same steps are needed, but their order or limits have changed");
         }
         return bounded(difference.lines);
     }
@@ -34,7 +34,7 @@ final class PlanDifference {
     private void steps(Map<String, PlannedStep> shown, Map<String, PlannedStep> now) {
         now.forEach((id, step) -> {
             if (!shown.containsKey(id)) {
-                lines.add("needed now: " + text(step) + " (" + Difference.sentences(step.why()) + ")");
+                lines.add("now needed: " + text(step) + " (" + Difference.sentences(step.why()) + ")");
             } else if (!shown.get(id).equals(step)) {
                 lines.add("changed: " + text(step) + " (" + changed(shown.get(id), step) + ")");
             }
@@ -63,7 +63,7 @@ final class PlanDifference {
         names.addAll(after.inputs().keySet());
         names.removeIf(name -> String.valueOf(before.inputs().get(name))
                 .equals(String.valueOf(after.inputs().get(name))));
-        return names.isEmpty() ? Difference.sentences(after.why()) : "other " + String.join(", ", names);
+        return names.isEmpty() ? Difference.sentences(after.why()) : "different " + String.join(", ", names);
     }
 
     private static List<String> bounded(List<String> lines) {

@@ -43,7 +43,7 @@ final class Readmission {
     boolean oneIsBack() {
         while (!run.decisions().cancelRequested() && RunRecord.now() < untilMs && !away().isEmpty()) {
             continuation.safePoint();
-            run.phase().enterUntil(untilMs, RunState.RUNNING, "quarantined hosts that cannot be reached: " + names());
+            run.phase().enterUntil(untilMs, RunState.RUNNING, "unreachable quarantined hosts: " + names());
             publish.run();
             Workflow.await(pause(), run.decisions()::cancelRequested);
             if (!run.decisions().cancelRequested() && readmitted()) {

@@ -21,7 +21,7 @@ public final class RehearseWorkflowImpl implements RehearseWorkflow {
         try {
             var rehearsals = Workflow.newActivityStub(
                     RehearseActivities.class,
-                    StepOptions.rehearsal("models: " + request.kind().verb()));
+                    StepOptions.rehearsal("simulation: " + request.kind().verb()));
             var order = new RehearsalOrder(request, facts(request));
             return WorkerLoss.survived(() -> Async.function(rehearsals::rehearse, order))
                     .get();

@@ -79,7 +79,7 @@ final class RunLifecycle {
     }
 
     private void begin() {
-        enter(RunState.OBSERVING, "the worker's answer");
+        enter(RunState.OBSERVING, "a worker");
         run.carriedOutBy(observation.worker());
         schedule.refusal().ifPresent(outdated -> run.end(RunState.REFUSED, outdated));
     }
@@ -87,7 +87,7 @@ final class RunLifecycle {
     private Plan observe() {
         enter(
                 RunState.OBSERVING,
-                "facts of " + Count.of(run.request().manifest().hosts().size(), "host"));
+                "facts from " + Count.of(run.request().manifest().hosts().size(), "host"));
         var facts = observation.cluster();
         enter(RunState.PLANNING, "the plan");
         return observation.plan(facts);
@@ -125,7 +125,7 @@ final class RunLifecycle {
         }
         var readmission = new Readmission(run, targets, publish, continuation);
         while (readmission.oneIsBack()) {
-            enter(RunState.RUNNING, "the first step of a re-admitted worker");
+            enter(RunState.RUNNING, "the first step of a readmitted worker");
             runner.walkWhatIsLeft();
         }
         if (cancelled()) {
@@ -133,7 +133,7 @@ final class RunLifecycle {
         }
         continuation.safePoint();
         run.enterStage("Observe again");
-        enter(RunState.RUNNING, "a last observation: nothing must be left to do");
+        enter(RunState.RUNNING, "the final observation to confirm that no changes remain");
         var left = settled(observation.whatIsLeft());
         if (left.nothingToDo() && run.steps().quarantined().isEmpty()) {
             endOr(RunState.DONE, left);

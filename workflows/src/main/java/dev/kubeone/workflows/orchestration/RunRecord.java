@@ -231,7 +231,7 @@ final class RunRecord {
     }
 
     void awaitApprovalOf(Stage next) {
-        phase.awaitApproval(next.title(), "approval to begin: " + next.title() + hosts(next));
+        phase.awaitApproval(next.title(), "approval to start: " + next.title() + hosts(next));
     }
 
     void approveAwaitedPart() {
@@ -241,7 +241,7 @@ final class RunRecord {
 
     void awaitWindow(Stage next, long opensAtMs) {
         phase.enterUntil(
-                opensAtMs, RunState.RUNNING, "the maintenance window, to begin: " + next.title() + hosts(next));
+                opensAtMs, RunState.RUNNING, "the maintenance window to start: " + next.title() + hosts(next));
     }
 
     /** " (w-2, w-3)" where the title does not say it. */

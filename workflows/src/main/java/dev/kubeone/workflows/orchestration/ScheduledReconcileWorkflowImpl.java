@@ -35,11 +35,10 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
             var opensAtMs = run.options().reportUntilMs();
             return opensAtMs == 0
                     ? outcome
-                    : outcome + "; drift is fixed from " + Instant.ofEpochMilli(opensAtMs) + " on";
+                    : outcome + "; drift repair is deferred until " + Instant.ofEpochMilli(opensAtMs);
         } catch (ChildWorkflowFailure e) {
             if (e.getCause() instanceof WorkflowExecutionAlreadyStarted) {
-                return "not started: another run holds "
-                        + request.run().manifest().name();
+                return "not started: " + request.run().manifest().name() + " is locked by another run";
             }
             // Failed as its run is, so that lists and alerts see it here, too.
             throw RunEnd.status(e).<RuntimeException>map(RunEnd::failure).orElse(e);

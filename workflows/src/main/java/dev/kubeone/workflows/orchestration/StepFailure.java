@@ -38,8 +38,8 @@ final class StepFailure {
                     FailureKind.RUNTIME,
                     what,
                     where,
-                    "worker after worker was lost over it",
-                    "see the worker's log, then retry");
+                    "the worker was lost repeatedly during this activity",
+                    "check the worker log, then retry");
         }
         if (cause instanceof ApplicationFailure application && LargePayloads.failed(application)) {
             return new Failure(FailureKind.RUNTIME, what, where, application.getOriginalMessage(), "");
@@ -50,10 +50,10 @@ final class StepFailure {
                     what,
                     where,
                     "timed out (" + timeout.getTimeoutType() + ")",
-                    "see the load of the host and the log of the run, then retry");
+                    "check the load on the host and the run log, then retry");
         }
         return new Failure(
-                FailureKind.UNFORESEEN, what, where, message(cause), "see the worker's log; this is likely a bug");
+                FailureKind.UNFORESEEN, what, where, message(cause), "check the worker log; this is likely a bug");
     }
 
     private static String message(Throwable cause) {

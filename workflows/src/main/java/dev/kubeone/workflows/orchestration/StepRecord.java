@@ -133,7 +133,7 @@ final class StepRecord {
     void skip(String who, long nowMs) {
         end(StepState.SKIPPED, "skipped by " + who, nowMs);
         if (step.gate()) {
-            warnings = List.of(who + " skipped a check that had failed (" + text() + ")");
+            warnings = List.of(who + " skipped a failed check (" + text() + ")");
         }
     }
 
@@ -174,7 +174,7 @@ final class StepRecord {
                 .startedAtMs(startedAtMs)
                 .endedAtMs(endedAtMs)
                 .hostMs(hostMs)
-                .message(state == StepState.PENDING && !heldBackBy.isEmpty() ? "waits for " + heldBackBy : message)
+                .message(state == StepState.PENDING && !heldBackBy.isEmpty() ? "waiting for " + heldBackBy : message)
                 .skippable(step.policy().skippable())
                 .failure(failure)
                 .kind(step.kind())

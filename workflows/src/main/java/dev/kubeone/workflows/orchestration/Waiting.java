@@ -26,7 +26,7 @@ record Waiting(String text, long sinceMs, long untilMs) {
                         0);
             case CANCELLING ->
                 new Waiting(
-                        "running steps to end" + ending(run), run.decisions().cancelSinceMs(), latestEnd(run));
+                        "running steps to finish" + ending(run), run.decisions().cancelSinceMs(), latestEnd(run));
             case NEEDS_ATTENTION -> decision(run);
             case RUNNING -> running(run);
             case OBSERVING, PLANNING ->
@@ -54,7 +54,7 @@ record Waiting(String text, long sinceMs, long untilMs) {
         var next =
                 first.failure().next().isEmpty() ? "" : " → " + first.failure().next();
         return new Waiting(
-                "a decision (" + choices + ") about " + first.text() + more + ": " + why + next + ending(run),
+                "a decision (" + choices + ") on " + first.text() + more + ": " + why + next + ending(run),
                 first.sinceMs(),
                 0);
     }

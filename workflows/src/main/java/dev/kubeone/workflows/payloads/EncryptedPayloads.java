@@ -56,8 +56,8 @@ final class EncryptedPayloads implements PayloadStore {
                             FailureKind.CREDENTIALS,
                             "decrypt a payload of " + place.owner(),
                             "",
-                            "it was encrypted with another key, or changed since",
-                            "give clients and workers the same KUBEONE_PAYLOADS_KEY; then retry"),
+                            "it was encrypted with a different key or has been modified",
+                            "use the same KUBEONE_PAYLOADS_KEY on all clients and workers, then retry"),
                     e);
         }
     }

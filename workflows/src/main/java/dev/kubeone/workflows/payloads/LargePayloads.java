@@ -89,7 +89,7 @@ public final class LargePayloads implements StorageDriver {
             return payload;
         }
         return driver(storage)
-                .orElseThrow(() -> new IllegalStateException("a client of ours has a driver of ours"))
+                .orElseThrow(() -> new IllegalStateException("the client has no payload storage driver"))
                 .get(claim(payload));
     }
 
@@ -165,16 +165,16 @@ public final class LargePayloads implements StorageDriver {
     private Payload get(Map<String, String> claim) {
         var key = new PayloadStore.Key(claim.getOrDefault(OWNER, ""), claim.getOrDefault(SHA256, ""));
         if (!key.sha256().matches("[0-9a-f]{64}")) {
-            throw damaged(key, "its name is no digest", null);
+            throw damaged(key, "its name is not a SHA-256 digest", null);
         }
         var bytes = store.get(key);
         if (!digest(bytes).equals(key.sha256())) {
-            throw damaged(key, "it is not what was put there", null);
+            throw damaged(key, "its content does not match its digest", null);
         }
         try {
             return Payload.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            throw damaged(key, "it is no payload", e);
+            throw damaged(key, "it is not a valid payload", e);
         }
     }
 
@@ -185,7 +185,7 @@ public final class LargePayloads implements StorageDriver {
                         "read a payload",
                         key.owner(),
                         why + " (" + key.sha256() + ")",
-                        "restore the store from a backup, or end the run and start it again"),
+                        "restore the store from a backup, or terminate the run and start it again"),
                 cause);
     }
 
@@ -193,7 +193,7 @@ public final class LargePayloads implements StorageDriver {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException every) {
-            throw new IllegalStateException("SHA-256 is in every Java", every);
+            throw new IllegalStateException("SHA-256 is not available", every);
         }
     }
 }

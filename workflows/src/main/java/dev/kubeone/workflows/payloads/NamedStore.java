@@ -45,8 +45,8 @@ public final class NamedStore {
     private static SecretKey key(String file) {
         if (file.isEmpty()) {
             throw new IllegalArgumentException(
-                    KEY + " is missing: it names the file with the key that clients and workers"
-                            + " encrypt with; make one with: openssl rand -base64 32");
+                    KEY + " is not set. It must point to a file with the encryption key that clients and workers"
+                            + " share. To generate a key, run: openssl rand -base64 32");
         }
         try {
             var bytes =
@@ -63,6 +63,6 @@ public final class NamedStore {
     }
 
     private static String notAKey(String file) {
-        return KEY + ": " + file + " must hold 32 bytes in base64; make them with: openssl rand -base64 32";
+        return KEY + ": " + file + " must contain 32 base64-encoded bytes. To generate a key, run: openssl rand -base64 32";
     }
 }

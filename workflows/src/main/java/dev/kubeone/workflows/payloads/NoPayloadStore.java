@@ -7,7 +7,7 @@ import java.util.List;
 /** Stands where no store is named: what is too large for a history is refused in one sentence. */
 final class NoPayloadStore implements PayloadStore {
     private static final String NEXT =
-            "name a store for clients and workers with KUBEONE_PAYLOADS, and restart the worker;" + " then retry";
+            "set KUBEONE_PAYLOADS on all clients and workers, restart the worker, then retry";
 
     @Override
     public void put(Key key, byte[] bytes) {
@@ -15,8 +15,8 @@ final class NoPayloadStore implements PayloadStore {
                 FailureKind.USAGE,
                 "send " + bytes.length / 1_000 + " KB to the Temporal server",
                 "",
-                "it takes no more than " + LargePayloads.MOST_INLINE / 1_000
-                        + " KB at once, and nothing names a store for more",
+                "the payload size limit is " + LargePayloads.MOST_INLINE / 1_000
+                        + " KB and no payload store is configured",
                 NEXT);
     }
 
@@ -26,7 +26,7 @@ final class NoPayloadStore implements PayloadStore {
                 FailureKind.USAGE,
                 "read a payload of " + key.owner(),
                 "",
-                "it lies in a store that nothing names here",
+                "it is in a payload store, but none is configured for this process",
                 NEXT);
     }
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class PayloadDirectory implements PayloadStore {
     private static final String NEXT =
-            "make room or correct KUBEONE_PAYLOADS, which must name the same folder for clients and workers; then retry";
+            "free up disk space or correct KUBEONE_PAYLOADS, which must be the same directory for clients and workers, then retry";
 
     private final Path folder;
 
@@ -45,7 +45,7 @@ public final class PayloadDirectory implements PayloadStore {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             write(file, bytes);
         } catch (IOException e) {
-            throw failure("keep a payload of " + bytes.length + " bytes", e);
+            throw failure("store a payload of " + bytes.length + " bytes", e);
         }
     }
 
@@ -87,7 +87,7 @@ public final class PayloadDirectory implements PayloadStore {
         try {
             return Files.getLastModifiedTime(file(key)).toInstant();
         } catch (IOException e) {
-            throw failure("look at a payload of " + key.owner(), e);
+            throw failure("inspect a payload of " + key.owner(), e);
         }
     }
 
@@ -123,7 +123,7 @@ public final class PayloadDirectory implements PayloadStore {
 
     private OperatorException failure(String what, IOException e) {
         var reason = e instanceof NoSuchFileException
-                ? "it is not there"
+                ? "the file does not exist"
                 : e instanceof FileSystemException system && system.getReason() != null
                         ? system.getReason()
                         : String.valueOf(e.getMessage());

@@ -38,7 +38,7 @@ final class S3Payloads implements PayloadStore {
 
     @Override
     public void put(Key key, byte[] bytes) {
-        using("keep a payload of " + bytes.length + " bytes", s3 -> {
+        using("store a payload of " + bytes.length + " bytes", s3 -> {
             if (!putSince(s3, key, Instant.now().minus(FRESH))) {
                 s3.putObject(request(key), RequestBody.fromBytes(bytes));
             }

@@ -69,7 +69,7 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
                     "manifest, addons and files are " + input.getSerializedSize() / 1_000
                             + " KB when packed, and the limit of a schedule is " + LargePayloads.MOST_INLINE / 1_000
                             + " KB",
-                    "run kubeone-client reconcile from a timer of your own, which takes up to 32 MB");
+                    "run kubeone-client reconcile from an external timer instead; it accepts up to 32 MB");
         }
         return input;
     }

@@ -29,7 +29,7 @@ public final class S3Failures {
             return failure(
                     FailureKind.RUNTIME,
                     what,
-                    "there is no bucket " + options.bucket(),
+                    "bucket " + options.bucket() + " does not exist",
                     "create it, or correct " + variable + " and restart the worker; then retry",
                     e);
         }
@@ -37,9 +37,9 @@ public final class S3Failures {
             return failure(
                     FailureKind.CREDENTIALS,
                     what,
-                    "the store does not accept the worker's credentials for this: " + said(e),
+                    "the store rejected the worker's credentials: " + said(e),
                     "check AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY of the worker (or its profile or role) and the"
-                            + " policy of the bucket, restart the worker if they change; then retry",
+                            + " bucket policy, restart the worker if you change the credentials, then retry",
                     e);
         }
         if (status == 301 || status == 307 || "AuthorizationHeaderMalformed".equals(code)) {
@@ -47,7 +47,7 @@ public final class S3Failures {
                     FailureKind.RUNTIME,
                     what,
                     "the bucket is in another region: " + said(e),
-                    "set AWS_REGION of the worker and restart it; then retry",
+                    "set AWS_REGION on the worker, restart it, then retry",
                     e);
         }
         if (status == 501 && options.algorithm().isPresent()) {
@@ -55,7 +55,7 @@ public final class S3Failures {
                     FailureKind.RUNTIME,
                     what,
                     "the store cannot encrypt with " + options.encryption() + ": " + said(e),
-                    "unset " + variable + "_ENCRYPTION if the store encrypts by itself, and restart the worker; then"
+                    "unset " + variable + "_ENCRYPTION if the store encrypts by default, and restart the worker; then"
                             + " retry",
                     e);
         }
@@ -69,8 +69,8 @@ public final class S3Failures {
             return failure(
                     FailureKind.CREDENTIALS,
                     what,
-                    "the worker has no credentials for it",
-                    "give the worker AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile or a role, and restart it;"
+                    "the worker has no credentials for the store",
+                    "configure AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile or a role on the worker and restart it;"
                             + " then retry",
                     e);
         }
@@ -78,8 +78,8 @@ public final class S3Failures {
             return failure(
                     FailureKind.RUNTIME,
                     what,
-                    "no region is known",
-                    "set AWS_REGION of the worker, or the address of the store in " + variable + "_ENDPOINT, and"
+                    "no region is configured",
+                    "set AWS_REGION on the worker, or the address of the store in " + variable + "_ENDPOINT, and"
                             + " restart the worker; then retry",
                     e);
         }
@@ -94,8 +94,8 @@ public final class S3Failures {
         return failure(
                 FailureKind.RUNTIME,
                 what,
-                "the store cannot be reached, or the connection broke: " + shown(why),
-                "look at the store and at the network between it and the worker, then retry",
+                "the store is unreachable or the connection was lost: " + shown(why),
+                "check the store and the worker's network connection to it, then retry",
                 e);
     }
 

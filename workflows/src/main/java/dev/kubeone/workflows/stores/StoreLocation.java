@@ -45,7 +45,7 @@ public record StoreLocation(Optional<Path> folder, Optional<S3Options> s3) {
             for (var setting : new String[] {ENDPOINT, PATH_STYLE, ENCRYPTION}) {
                 if (!environment.getOrDefault(variable + setting, "").isEmpty()) {
                     throw new IllegalArgumentException(variable + setting + " is set, but " + variable
-                            + " does not name a bucket: s3://BUCKET/PREFIX");
+                            + " is not a bucket URL (s3://BUCKET/PREFIX)");
                 }
             }
             return place.isEmpty()
@@ -91,7 +91,7 @@ public record StoreLocation(Optional<Path> folder, Optional<S3Options> s3) {
                 throw wrong(
                         variable + ENDPOINT,
                         text.replaceAll("//[^/]*@", "//…@"),
-                        "https://HOST[:PORT], or http:// on this machine: what is kept there is private",
+                        "https://HOST[:PORT]; http:// is only allowed for localhost because the stored data is sensitive",
                         null);
             }
             return Optional.of(URI.create(text));

@@ -9,8 +9,8 @@ final class Freshness {
     /** @throws NotProvenException if signing and coming are further apart than {@link ProvenRuns#FRESH} */
     static void require(long issuedMs, long cameMs) {
         if (Math.abs(cameMs - issuedMs) > ProvenRuns.FRESH.toMillis()) {
-            throw new NotProvenException("it was signed at " + Instant.ofEpochMilli(issuedMs) + " and came at "
-                    + Instant.ofEpochMilli(cameMs) + ": more than " + ProvenRuns.FRESH.toMinutes()
+            throw new NotProvenException("the request was signed at " + Instant.ofEpochMilli(issuedMs) + " and received at "
+                    + Instant.ofEpochMilli(cameMs) + ", more than " + ProvenRuns.FRESH.toMinutes()
                     + " min apart; check the clocks");
         }
     }

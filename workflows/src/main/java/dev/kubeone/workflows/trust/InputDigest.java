@@ -26,7 +26,7 @@ final class InputDigest {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException every) {
-            throw new IllegalStateException("SHA-256 is in every Java", every);
+            throw new IllegalStateException("SHA-256 is not available", every);
         }
     }
 }

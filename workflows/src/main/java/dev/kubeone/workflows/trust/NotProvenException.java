@@ -15,7 +15,7 @@ public final class NotProvenException extends RuntimeException {
     }
 
     static NotProvenException unsigned() {
-        return new NotProvenException("nobody has signed it");
+        return new NotProvenException("the request is unsigned");
     }
 
     /** Never null. */

@@ -49,7 +49,7 @@ record Proof(String statement, String namespace, String signature) {
     /** What is said, once somebody who may say so has signed it; the principal is that of the key. */
     Proven proven(Role role, Signatures signatures) {
         if (!namespace.equals(role.namespace())) {
-            throw new NotProvenException("it is signed for " + namespace + ", and needs " + role.namespace());
+            throw new NotProvenException("the request is signed for " + namespace + ", but requires " + role.namespace());
         }
         var principal = signatures.principal(namespace, statement.getBytes(StandardCharsets.UTF_8), signature);
         return new Proven(read(statement, Statement.class), principal);
@@ -65,7 +65,7 @@ record Proof(String statement, String namespace, String signature) {
     record Proven(Statement statement, String principal) {
         void mustSay(String what, String said, String actual) {
             if (!said.equals(actual)) {
-                throw new NotProvenException("what is signed is for " + what + " " + said + ", not for " + actual);
+                throw new NotProvenException("the signature is for " + what + " " + said + ", not for " + actual);
             }
         }
     }
@@ -82,7 +82,7 @@ record Proof(String statement, String namespace, String signature) {
         try {
             return JSON.readValue(json, type);
         } catch (JsonProcessingException broken) {
-            throw new NotProvenException("the proof cannot be read", broken);
+            throw new NotProvenException("the signature header is malformed", broken);
         }
     }
 }

@@ -25,7 +25,7 @@ final class ProvenDecision {
                 Workflow.getCurrentUpdateInfo().orElseThrow().getUpdateId());
         var argument = input.getArguments()[0];
         if (!Proof.read(said.input(), argument.getClass()).equals(argument)) {
-            throw new NotProvenException("what is signed is another decision: " + said.input());
+            throw new NotProvenException("the signature is for a different decision: " + said.input());
         }
         Freshness.require(said.issuedMs(), Workflow.currentTimeMillis());
     }

@@ -98,7 +98,7 @@ final class ProvenRuns {
         var original = start.event().getOriginalExecutionRunId();
         if (!original.equals(run)) {
             throw new NotProvenException(
-                    "the run was made by a reset of run " + original + ": start a new one with kubeone-client");
+                    "the run was created by a reset of run " + original + "; start a new run with kubeone-client");
         }
         if (start.continued()) {
             return ofBeginning(workflow, start);
@@ -115,13 +115,12 @@ final class ProvenRuns {
                 ? start.input(RunRequest.class).carried()
                 : null;
         if (carried == null) {
-            throw new NotProvenException("it goes on from nothing");
+            throw new NotProvenException("the continued run has no state from its previous history");
         }
         var worker = carried.worker();
         var text = vouched(workflow, start.event().getFirstExecutionRunId(), worker.askedBy());
         if (!vouchers.accepts(text, worker.voucher())) {
-            throw new NotProvenException("no worker with this one's key has seen who began it: workers of one namespace"
-                    + " need the same worker-key.json");
+            throw new NotProvenException("the run's requester was not verified by a worker with the same key; all workers in a" + " namespace need the same worker-key.json");
         }
         return worker.askedBy();
     }
@@ -138,7 +137,7 @@ final class ProvenRuns {
         var notice = type.equals(NOTICE) && RunTypes.TYPES.contains(starter.type());
         if (!scheduled && !notice) {
             throw new NotProvenException(
-                    "a " + type + " of " + workflow + " is nothing that " + parent.getWorkflowId() + " starts");
+                    parent.getWorkflowId() + " is not allowed to start a " + type + " with ID " + workflow);
         }
         return principal(parent.getWorkflowId(), parent.getRunId());
     }
@@ -148,7 +147,7 @@ final class ProvenRuns {
                 firing.event().getHeader(), firing.event().getInput(), firing.input(ScheduledRequest.class));
         var principal = schedules.principal(action, signatures);
         if (!workflow.startsWith(action.scheduleId())) {
-            throw new NotProvenException("what is signed is " + action.scheduleId() + ", not " + workflow);
+            throw new NotProvenException("the signature is for " + action.scheduleId() + ", not " + workflow);
         }
         return principal;
     }
@@ -158,14 +157,14 @@ final class ProvenRuns {
         var proven = proof.proven(Roles.toStart(start.type(), decoded(start)), signatures);
         proven.mustSay("a workflow of type", proven.statement().name(), start.type());
         proven.mustSay(
-                "an input of",
+                "input",
                 proven.statement().input(),
                 InputDigest.of(start.event().getInput()));
         proven.mustSay("a", proven.statement().request(), Statement.START);
         proven.mustSay("workflow", proven.statement().workflow(), workflow);
         Freshness.require(proven.statement().issuedMs(), start.time().toEpochMilli());
         if (!nonces.firstUse(proven.statement().nonce(), run).equals(run)) {
-            throw new NotProvenException("the request was used before, by another run");
+            throw new NotProvenException("the request was already used by another run");
         }
         return proven.principal();
     }

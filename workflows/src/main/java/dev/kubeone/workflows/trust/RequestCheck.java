@@ -22,11 +22,11 @@ import java.util.Optional;
  */
 public final class RequestCheck extends WorkerInterceptorBase {
     /** What failed, in a failure that reports a missing or rejected signature. */
-    public static final String ACTION = "check who asks";
+    public static final String ACTION = "verify the request signature";
 
     private static final String NEXT =
-            "ask with kubeone-client and a key that the worker's allowed signers name for this"
-                    + " (kubeone-client key shows yours); for an unsigned schedule or open run: kubeone-client sign";
+            "use kubeone-client with a key that the worker's allowed signers file permits for this request"
+                    + " (kubeone-client key shows yours); for an unsigned schedule or open run, use kubeone-client sign";
 
     private final Optional<ProvenRuns> runs;
     private final Optional<Signatures> signatures;

@@ -50,7 +50,7 @@ public record RunStart(WorkflowExecutionStartedEventAttributes event, Instant ti
     /** @throws NotProvenException if the workflow was started without an input */
     public <T> T input(Class<T> type) {
         if (event.getInput().getPayloadsCount() == 0) {
-            throw new NotProvenException("it was started with nothing");
+            throw new NotProvenException("the workflow was started without input");
         }
         return converter.fromPayload(event.getInput().getPayloads(0), type, type);
     }

@@ -85,7 +85,7 @@ public final class ScheduleProofs {
         var proven = proof.proven(role, known);
         proven.mustSay("a", proven.statement().request(), Statement.SCHEDULE);
         proven.mustSay("a workflow of type", proven.statement().name(), RunTypes.SCHEDULED);
-        proven.mustSay("an input of", proven.statement().input(), InputDigest.of(action.input()));
+        proven.mustSay("input", proven.statement().input(), InputDigest.of(action.input()));
         proven.mustSay("schedule", proven.statement().workflow(), action.scheduleId());
         return proven.principal();
     }

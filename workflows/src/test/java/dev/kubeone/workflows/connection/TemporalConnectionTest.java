@@ -78,7 +78,7 @@ class TemporalConnectionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "false, HTTP/1.1 400 Bad Request, speaks no gRPC",
+        "false, HTTP/1.1 400 Bad Request, does not support gRPC",
         "true, HTTP/1.1 400 Bad Request, TEMPORAL_TLS=false",
         "false, '', TEMPORAL_TLS=true"
     })

@@ -202,7 +202,7 @@ class ClusterRunIT {
         waitFor(() -> run.status().state() == RunState.AWAITING_APPROVAL);
         assertThatThrownBy(() -> run.approve(ApproveRequest.ofPlan("other", "ann@laptop")))
                 .rootCause()
-                .hasMessageContaining("is not the plan that is shown");
+                .hasMessageContaining("is not the current plan");
         run.approve(ApproveRequest.ofPlan(run.status().planHash(), "ann@laptop"));
         waitFor(() -> run.status().steps().stream()
                         .filter(step -> step.failure() != null)
@@ -230,7 +230,7 @@ class ClusterRunIT {
                 .query("__temporal_workflow_metadata", WorkflowMetadata.class)
                 .getCurrentDetails();
         assertThat(details.replace("\u00a0", ""))
-                .contains("**Running** · Prepare · 1 of 2 steps done", "**Now:** cp-1: do B, since 20")
+                .contains("**Running** · Prepare · 1 of 2 steps done", "**In progress:** cp-1: do B, since 20")
                 .contains("Z cp-1: do A", "| cp-1 | 1 of 2 | do B | 20");
         world.open("cp-1/B");
         end(run);

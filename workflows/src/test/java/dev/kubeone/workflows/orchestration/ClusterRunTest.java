@@ -127,7 +127,7 @@ class ClusterRunTest {
                 .filteredOn(step -> step.id().equals("cp-2/Join"))
                 .singleElement()
                 .matches(step -> step.state() == StepState.PENDING)
-                .matches(step -> step.message().equals("waits for cp-1: do Init"));
+                .matches(step -> step.message().equals("waiting for cp-1: do Init"));
         run.stub.retry(decision("cp-1/Init"));
         assertThat(run.end().state()).isEqualTo(RunState.DONE);
         assertThat(world.log).containsSubsequence("end cp-1/Init", "start cp-2/Join");
@@ -212,7 +212,7 @@ class ClusterRunTest {
                         .count()
                 == 2);
 
-        assertThat(parked.waitingFor()).startsWith("a decision (retry, skip, force or cancel) about ");
+        assertThat(parked.waitingFor()).startsWith("a decision (retry, skip, force or cancel) on ");
         refused(() -> run.stub.force(decision("")), "several steps are parked");
         refused(() -> run.stub.force(decision("cp-1/A")), "step cp-1/A cannot be forced");
         run.stub.force(decision("w-1/A"));
@@ -242,7 +242,7 @@ class ClusterRunTest {
         assertThat(run.end().state()).isEqualTo(RunState.DONE);
         assertThat(world.told).hasSize(2).allSatisfy(notice -> {
             assertThat(notice.event()).isEqualTo("waiting");
-            assertThat(notice.what()).startsWith("a decision (retry or cancel) about w-1: do A: ");
+            assertThat(notice.what()).startsWith("a decision (retry or cancel) on w-1: do A: ");
             assertThat(notice.next()).startsWith("kubeone-client status ");
         });
     }
@@ -321,11 +321,11 @@ class ClusterRunTest {
                 .doesNotContain("start cp-1/B")
                 .contains("end cp-2/B");
         assertThat(parked.waitingFor())
-                .isEqualTo("a decision (retry or cancel) about cp-1: do A: it was told to → look");
+                .isEqualTo("a decision (retry or cancel) on cp-1: do A: it was told to → look");
         assertThat(parked.waitingSinceMs()).isPositive();
         assertThat(parked.steps().get(0).failure().kind()).isEqualTo(FailureKind.NO_SUDO);
-        refused(() -> run.stub.retry(decision("cp-9/A")), "the plan has no step cp-9/A; parked are: cp-1/A");
-        refused(() -> run.stub.retry(decision("cp-1/B")), "step cp-1/B is PENDING, not parked");
+        refused(() -> run.stub.retry(decision("cp-9/A")), "the plan has no step cp-9/A; parked steps: cp-1/A");
+        refused(() -> run.stub.retry(decision("cp-1/B")), "step cp-1/B is PENDING; you can only retry a parked step");
         refused(() -> run.stub.skip(decision("cp-1/A")), "step cp-1/A cannot be skipped");
 
         var answer = run.stub.retry(decision("cp-1/A"));
@@ -345,7 +345,7 @@ class ClusterRunTest {
         world.fails("cp-1/A", FailureKind.COMMAND_FAILED);
         var run = new Run(world).autoApproved();
         var parked = run.await(RunState.NEEDS_ATTENTION);
-        assertThat(parked.waitingFor()).startsWith("a decision (retry, skip or cancel) about cp-1: do A");
+        assertThat(parked.waitingFor()).startsWith("a decision (retry, skip or cancel) on cp-1: do A");
         run.stub.skip(decision(""));
         var ended = run.end();
 
@@ -381,9 +381,9 @@ class ClusterRunTest {
         run.await(now -> now.state() == RunState.NEEDS_ATTENTION && world.log.contains("start cp-2/A"));
         run.stub.cancel(decision(""));
         var cancelling = run.await(RunState.CANCELLING);
-        assertThat(cancelling.waitingFor()).isEqualTo("running steps to end; still running: cp-2: do A");
-        refused(() -> run.stub.cancel(decision("")), "the run is being cancelled already, by bob@desk");
-        refused(() -> run.stub.retry(decision("")), "the run is being cancelled already");
+        assertThat(cancelling.waitingFor()).isEqualTo("running steps to finish; still running: cp-2: do A");
+        refused(() -> run.stub.cancel(decision("")), "the run is already being cancelled by bob@desk");
+        refused(() -> run.stub.retry(decision("")), "the run is already being cancelled");
         world.open("cp-2/A");
         var ended = run.end();
 
@@ -417,7 +417,7 @@ class ClusterRunTest {
         var world = new FakeWorld().wants("All", lane(step("cp-1", "A")));
         world.holds("cp-1");
         var run = new Run(world).autoApproved();
-        run.await(now -> now.waitingFor().equals("facts of cp-1"));
+        run.await(now -> now.waitingFor().equals("facts from cp-1"));
         world.open("cp-1");
 
         assertThat(run.end().state()).isEqualTo(RunState.DONE);
@@ -429,9 +429,9 @@ class ClusterRunTest {
         world.holds("cp-1/A");
         var run = new Run(world).autoApproved();
         run.await(now -> world.log.contains("start cp-1/A"));
-        refused(() -> run.stub.resume(decision("")), "the run is not paused: it is RUNNING (All)");
+        refused(() -> run.stub.resume(decision("")), "the run is not paused; its state is RUNNING (All)");
         assertThat(run.stub.pause(decision("")).state()).isEqualTo(RunState.PAUSED);
-        refused(() -> run.stub.pause(decision("")), "the run is paused already, by bob@desk");
+        refused(() -> run.stub.pause(decision("")), "the run is already paused by bob@desk");
         assertThat(run.stub.status().waitingFor())
                 .isEqualTo("resume (paused by bob@desk: because); still running: cp-1: do A");
         world.open("cp-1/A");
@@ -455,8 +455,8 @@ class ClusterRunTest {
         assertThat(run.stub.plan().hash()).isEqualTo(waiting.planHash());
         refused(
                 () -> run.stub.approve(ApproveRequest.ofPlan("other", "bob@desk")),
-                "plan other is not the plan that is shown");
-        refused(() -> run.stub.pause(decision("")), "the run waits for approval");
+                "plan other is not the current plan");
+        refused(() -> run.stub.pause(decision("")), "the run is waiting for approval");
         assertThat(world.log).isEmpty();
         run.stub.approve(ApproveRequest.ofPlan(waiting.planHash(), "bob@desk"));
 
@@ -477,7 +477,7 @@ class ClusterRunTest {
 
         assertThat(second.state()).isEqualTo(RunState.AWAITING_APPROVAL);
         assertThat(second.planHash()).isNotEqualTo(first.planHash());
-        assertThat(second.planChange()).containsExactly("needed now: cp-2: do B (it is missing)");
+        assertThat(second.planChange()).containsExactly("now needed: cp-2: do B (it is missing)");
         assertThat(world.log).isEmpty();
         run.stub.approve(ApproveRequest.ofPlan(second.planHash(), "bob@desk"));
         assertThat(run.end().state()).isEqualTo(RunState.DONE);

@@ -36,10 +36,10 @@ class PlanDifferenceTest {
                 step("cp-2", "C"));
         assertThat(PlanDifference.of(shown, now))
                 .containsExactly(
-                        "changed: cp-1: do B (other a)",
-                        "needed now: cp-2: do C (it is missing)",
+                        "changed: cp-1: do B (different a)",
+                        "now needed: cp-2: do C (it is missing)",
                         "no longer needed: cp-1: do A",
-                        "a guard fails now: cp-2: port 6443 is taken → free it");
+                        "new blocker: cp-2: port 6443 is taken → free it");
     }
 
     @Test
@@ -69,7 +69,7 @@ class PlanDifferenceTest {
         var lines = PlanDifference.of(
                 plan(List.of(), step("cp-1", "A"), step("cp-1", "B")),
                 plan(List.of(), step("cp-1", "B"), step("cp-1", "A")));
-        assertThat(lines).containsExactly("the same steps are needed, in another order or with other bounds");
+        assertThat(lines).containsExactly("the same steps are needed, but their order or limits have changed");
     }
 
     @Test

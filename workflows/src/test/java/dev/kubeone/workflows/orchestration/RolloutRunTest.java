@@ -233,11 +233,11 @@ class RolloutRunTest {
         var run = new Run(world);
         run.await(now -> world.log.contains("start w-2/A"));
         var answer = run.stub.setMaxUnavailable(new LimitRequest("3", "bob@desk", "slow night"));
-        refused(() -> run.stub.setMaxUnavailable(new LimitRequest("none", "bob@desk", "")), "neither a number");
+        refused(() -> run.stub.setMaxUnavailable(new LimitRequest("none", "bob@desk", "")), "is not a positive number");
         world.open("w-2/A");
         var status = run.end();
 
-        assertThat(answer.message()).isEqualTo("batches that have not begun are of 3 now: 2 left");
+        assertThat(answer.message()).isEqualTo("max-unavailable is now 3; remaining batches: 2");
         assertThat(status.state()).isEqualTo(RunState.DONE);
         assertThat(status.decisions())
                 .extracting(Decision::what, Decision::about)
@@ -258,7 +258,7 @@ class RolloutRunTest {
         var run = new Run(world);
         run.await(now -> world.log.contains("start w-1/A"));
 
-        refused(() -> run.stub.setMaxUnavailable(new LimitRequest("3", "bob@desk", "")), "no batch of workers is left");
+        refused(() -> run.stub.setMaxUnavailable(new LimitRequest("3", "bob@desk", "")), "no worker batches remain");
         world.open("w-1/A");
         assertThat(run.end().state()).isEqualTo(RunState.DONE);
     }
@@ -275,10 +275,10 @@ class RolloutRunTest {
                 "Upgrade workers, batch 2 of 2")) {
             var waits = run.await(now -> now.awaitedPart().equals(part));
             assertThat(waits.state()).isEqualTo(RunState.AWAITING_APPROVAL);
-            assertThat(waits.waitingFor()).startsWith("approval to begin: " + part);
+            assertThat(waits.waitingFor()).startsWith("approval to start: " + part);
             refused(
                     () -> run.stub.approve(ApproveRequest.ofPlan(waits.planHash(), "bob@desk")),
-                    "another part: " + part);
+                    "a different stage: " + part);
             run.stub.approve(new ApproveRequest(waits.planHash(), "bob@desk", part));
         }
         var status = run.end();
@@ -296,7 +296,7 @@ class RolloutRunTest {
     void aWorkerThatAnswersAgainInTimeIsFinishedByTheSameRun() {
         var world = awayAtBatchTwo(3);
         var run = new Run(world, waitsFor(240));
-        var waits = run.await(now -> now.waitingFor().startsWith("quarantined hosts that cannot be reached: w-3"));
+        var waits = run.await(now -> now.waitingFor().startsWith("unreachable quarantined hosts: w-3"));
 
         assertThat(waits.state()).isEqualTo(RunState.RUNNING);
         assertThat(waits.waitingUntilMs() - waits.waitingSinceMs())
@@ -325,7 +325,7 @@ class RolloutRunTest {
     @Test
     void aRunThatWaitsForAWorkerCanBeCancelled() {
         var run = new Run(awayAtBatchTwo(1000), waitsFor(10_080));
-        run.await(now -> now.waitingFor().startsWith("quarantined hosts that cannot be reached: w-3"));
+        run.await(now -> now.waitingFor().startsWith("unreachable quarantined hosts: w-3"));
         run.stub.cancel(new DecisionRequest("", "bob@desk", "it is scrapped"));
 
         assertThat(run.end().state()).isEqualTo(RunState.CANCELLED);
@@ -381,7 +381,7 @@ class RolloutRunTest {
         var waits = run.await(now -> now.waitingUntilMs() == opens.toEpochMilli());
 
         assertThat(waits.state()).isEqualTo(RunState.RUNNING);
-        assertThat(waits.waitingFor()).isEqualTo("the maintenance window, to begin: Upgrade control plane cp-1");
+        assertThat(waits.waitingFor()).isEqualTo("the maintenance window to start: Upgrade control plane cp-1");
         assertThat(world.log).contains("end cp-1/F").doesNotContain("start cp-1/C");
         var status = run.end();
         assertThat(status.state()).isEqualTo(RunState.DONE);

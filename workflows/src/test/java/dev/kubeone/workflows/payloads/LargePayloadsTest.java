@@ -52,7 +52,7 @@ class LargePayloadsTest {
         }
         assertThatThrownBy(() -> driver().retrieve(ANY, claims))
                 .isInstanceOf(OperatorException.class)
-                .hasMessageContaining("it is not what was put there");
+                .hasMessageContaining("its content does not match its digest");
     }
 
     private StorageDriver driver() {

@@ -5,8 +5,8 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import io.temporal.failure.ApplicationFailure;
 
 /**
- * What the worker's log says of what was thrown: of failures that are told to operators, as a plan that is refused, their
- * sentence; of all others, which nobody expects, where they come from.
+ * Formats exceptions in the worker log. Expected failures, such as a refused plan, are logged as their message. All
+ * other exceptions include a stack trace.
  */
 public final class FailuresInLog extends ThrowableProxyConverter {
     @Override

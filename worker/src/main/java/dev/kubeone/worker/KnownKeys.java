@@ -8,12 +8,12 @@ import dev.kubeone.workflows.trust.Signatures;
 import java.nio.file.Path;
 import java.time.Clock;
 
-/** Signatures as the worker's {@code allowed_signers} file lets them count. */
+/** Verifies signatures against the worker's {@code allowed_signers} file. */
 final class KnownKeys implements Signatures {
     private final AllowedSigners signers;
     private final Clock clock;
 
-    /** @throws SealingException if the file cannot be read or a line is not understood */
+    /** @throws SealingException if the file cannot be read or contains an invalid line */
     KnownKeys(Path file, Clock clock) {
         this.signers = AllowedSigners.in(file);
         this.clock = clock;

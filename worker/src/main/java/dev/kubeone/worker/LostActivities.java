@@ -26,20 +26,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives back to the server what it takes for being carried out and nobody does, so that it is taken up at once and not when
- * heartbeats time out: what workers of this state folder had when they died, and what was on its way to this worker when
- * the connection or the server broke. The server itself knows what that is.
+ * Releases activities that the server considers started but that no worker is executing, so that they restart without
+ * waiting for a heartbeat timeout. These are the activities of dead workers that shared this state directory, and
+ * activities that were lost in transit to this worker during a connection or server failure. They are found by querying
+ * the server.
  */
 final class LostActivities implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LostActivities.class);
 
-    /** How long after a loss is looked for more: lists of runs lag behind, and so may what was on its way. */
+    /** How long to keep checking after a loss, because workflow listings and in-flight tasks can lag. */
     private static final Duration SETTLED = Duration.ofSeconds(10);
 
     private final WorkflowClient client;
     private final InFlightActivities inHand;
     private final String queue;
-    private final WorkerLiveness presence;
+    private final WorkerLiveness liveness;
     private final Map<String, Long> sinceNanos = new HashMap<>();
     private final Set<String> missing = new HashSet<>();
     private volatile long brokenNanos = System.nanoTime() - SETTLED.toNanos();
@@ -49,20 +50,20 @@ final class LostActivities implements AutoCloseable {
         return thread;
     });
 
-    LostActivities(TemporalConnection connection, String queue, WorkerLiveness presence) {
+    LostActivities(TemporalConnection connection, String queue, WorkerLiveness liveness) {
         this.client = connection.client();
         this.inHand = connection.inHand();
         this.queue = queue;
-        this.presence = presence;
+        this.liveness = liveness;
     }
 
-    /** Looks now and every second. */
+    /** Checks immediately and then every second. */
     void start() {
         followConnection();
-        var unused = watch.scheduleWithFixedDelay(this::look, 0, 1, TimeUnit.SECONDS);
+        var unused = watch.scheduleWithFixedDelay(this::check, 0, 1, TimeUnit.SECONDS);
     }
 
-    /** The channel tells of one change only. */
+    /** The channel's callback fires only once, so it is registered again each time. */
     private void followConnection() {
         var channel = client.getWorkflowServiceStubs().getRawChannel();
         channel.notifyWhenStateChanged(channel.getState(false), () -> {
@@ -71,17 +72,17 @@ final class LostActivities implements AutoCloseable {
         });
     }
 
-    private void look() {
+    private void check() {
         try {
-            var dead = presence.dead();
+            var dead = liveness.dead();
             if (!dead.isEmpty() || System.nanoTime() - brokenNanos < SETTLED.toNanos()) {
-                runs().forEach(run -> giveBack(run, dead));
+                runs().forEach(run -> release(run, dead));
                 forgetSettled(dead);
             } else {
                 missing.clear();
             }
         } catch (IOException | RuntimeException later) {
-            // Looked at again in a second; at worst the heartbeats time out.
+            // The check is repeated in a second. At worst, the heartbeats time out.
             LOG.info("Could not release lost activities, will retry: {}", later.toString());
         }
     }
@@ -92,7 +93,7 @@ final class LostActivities implements AutoCloseable {
                 .toList();
     }
 
-    private void giveBack(WorkflowExecution run, Set<String> dead) {
+    private void release(WorkflowExecution run, Set<String> dead) {
         var lost = client
                 .getWorkflowServiceStubs()
                 .blockingStub()
@@ -108,14 +109,17 @@ final class LostActivities implements AutoCloseable {
         if (!lost.isEmpty()) {
             LOG.info("{}: releasing {} lost activities", run.getWorkflowId(), lost.size());
             forgetWorker(run);
-            lost.forEach(activity -> giveBack(run, activity));
+            lost.forEach(activity -> release(run, activity));
         }
     }
 
-    /** Given to this worker, and not here at two looks in a row: what is given just now may still be on its way. */
+    /**
+     * Returns whether an activity assigned to this worker is absent in two consecutive checks. A new one may still be
+     * in transit.
+     */
     private boolean isMissing(WorkflowExecution run, PendingActivityInfo activity) {
         var attempt = run.getRunId() + "/" + activity.getActivityId() + "/" + activity.getAttempt();
-        if (!activity.getLastWorkerIdentity().equals(presence.identity())
+        if (!activity.getLastWorkerIdentity().equals(liveness.identity())
                 || inHand.has(run.getRunId(), activity.getActivityId(), activity.getAttempt())) {
             missing.remove(attempt);
             return false;
@@ -123,7 +127,7 @@ final class LostActivities implements AutoCloseable {
         return !missing.add(attempt);
     }
 
-    /** The server would else wait whether the dead worker tells what the run does next. */
+    /** Resets the sticky queue. Otherwise, the server would wait for the dead worker to take the next workflow task. */
     private void forgetWorker(WorkflowExecution run) {
         client.getWorkflowServiceStubs()
                 .blockingStub()
@@ -133,14 +137,14 @@ final class LostActivities implements AutoCloseable {
                         .build());
     }
 
-    private void giveBack(WorkflowExecution run, PendingActivityInfo activity) {
+    private void release(WorkflowExecution run, PendingActivityInfo activity) {
         try {
             client.newActivityCompletionClient()
                     .completeExceptionally(
                             run.getWorkflowId(),
                             Optional.of(run.getRunId()),
                             activity.getActivityId(),
-                            // The run starts it anew, with fresh attempts.
+                            // The run restarts the activity with a new set of attempts.
                             ApplicationFailure.newNonRetryableFailure(
                                     "the worker stopped", ActivityWorkerShutdownException.class.getName()));
         } catch (ActivityCompletionException over) {
@@ -152,7 +156,7 @@ final class LostActivities implements AutoCloseable {
         for (var worker : dead) {
             var since = sinceNanos.computeIfAbsent(worker, first -> System.nanoTime());
             if (System.nanoTime() - since > SETTLED.toNanos()) {
-                presence.forget(worker);
+                liveness.forget(worker);
                 sinceNanos.remove(worker);
             }
         }
@@ -161,6 +165,6 @@ final class LostActivities implements AutoCloseable {
     @Override
     public void close() {
         watch.shutdownNow();
-        presence.close();
+        liveness.close();
     }
 }

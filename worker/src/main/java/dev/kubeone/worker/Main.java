@@ -6,7 +6,7 @@ import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The worker process: polls until it is told to end, then lets running steps hand over and ends. */
+/** The worker process. It polls for tasks until it is terminated, then hands over running steps and exits. */
 public final class Main {
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);
     private static final int CONFIGURATION = 15;
@@ -15,7 +15,8 @@ public final class Main {
 
     public static void main(String[] arguments) throws InterruptedException {
         if (arguments.length > 0) {
-            System.err.println("kubeone-worker takes no arguments; configure it with environment variables (see the documentation)");
+            System.err.println(
+                    "kubeone-worker takes no arguments; configure it with environment variables (see the documentation)");
             System.exit(2);
         }
         try {

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What monitoring can ask of this worker, at the address that its configuration names. */
+/** Serves the worker's metrics and health checks at the configured address. */
 final class Monitoring implements AutoCloseable {
     private static final long ANSWER_SECONDS = 2;
 
@@ -40,7 +40,7 @@ final class Monitoring implements AutoCloseable {
         return new WorkMetrics(metrics);
     }
 
-    /** @throws IllegalArgumentException if nobody can be answered at the address */
+    /** @throws IllegalArgumentException if the address cannot be bound */
     void start(
             TemporalConnection connection, WorkerFactory factory, String queue, Hosts hosts, SnapshotStore snapshots) {
         if (hosts instanceof SshHosts ssh) {
@@ -55,7 +55,7 @@ final class Monitoring implements AutoCloseable {
                     "an available local address (" + cause.getMessage() + ")",
                     cause);
         }
-        // The test server keeps no list of runs.
+        // The test server does not support listing runs.
         if (!connection.isTestServer()) {
             clusters = new ClusterMetrics(metrics, connection.client(), queue, snapshots);
             clusters.start();

@@ -10,18 +10,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Where the worker keeps snapshots of etcd.
- *
- * @param folder the folder, if it is one
- * @param s3 the bucket, if it is one
- */
+/** The location of etcd snapshots. Exactly one component is present. */
 record SnapshotConfig(Optional<Path> folder, Optional<S3Options> s3) {
 
     /**
-     * KUBEONE_SNAPSHOTS names the place, see {@link StoreLocation}; by default it is the state folder.
+     * Reads KUBEONE_SNAPSHOTS; see {@link StoreLocation}. The default is in the state directory.
      *
-     * @throws IllegalArgumentException that names the variable whose value is not understood
+     * @throws IllegalArgumentException if a variable has an invalid value
      */
     static SnapshotConfig from(Map<String, String> environment, Path state) {
         return StoreLocation.named("KUBEONE_SNAPSHOTS", environment)

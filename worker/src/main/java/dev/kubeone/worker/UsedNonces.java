@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 
-/** One small file for each request of the last hour; workers that share the folder share what they know. */
+/** Stores one small file for each request of the last hour. Workers that share the directory share the records. */
 final class UsedNonces implements Nonces {
     private static final Duration KEPT = Duration.ofHours(1);
 
@@ -23,7 +23,7 @@ final class UsedNonces implements Nonces {
 
     @Override
     public String firstUse(String nonce, String run) {
-        // A nonce comes from outside: its name must not lead out of the folder.
+        // The nonce is untrusted input, so sanitize it to prevent path traversal.
         var file = folder.resolve(nonce.replaceAll("[^A-Za-z0-9-]", "_"));
         try {
             Files.createDirectories(

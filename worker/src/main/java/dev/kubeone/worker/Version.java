@@ -4,7 +4,7 @@ package dev.kubeone.worker;
 final class Version {
     private Version() {}
 
-    /** As the jar's manifest says; "dev" when run from classes. */
+    /** Returns the version from the JAR manifest, or "dev" when running from class files. */
     static String current() {
         var version = Version.class.getPackage().getImplementationVersion();
         return version == null ? "dev" : version;

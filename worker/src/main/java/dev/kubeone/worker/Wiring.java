@@ -54,11 +54,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Puts the worker together, by hand and in one place. */
+/** Constructs and connects all components of the worker. */
 final class Wiring implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Wiring.class);
 
-    /** Steps on hosts go on without us: there is little to wait for. */
+    /** Jobs on hosts continue without the worker, so a short shutdown timeout is enough. */
     private static final long END_SECONDS = 5;
 
     private final TemporalConnection connection;
@@ -82,12 +82,12 @@ final class Wiring implements AutoCloseable {
         this.monitoring = monitoring;
     }
 
-    /** @throws dev.kubeone.model.failure.OperatorException if no Temporal server answers */
+    /** @throws dev.kubeone.model.failure.OperatorException if the Temporal server is unreachable */
     static Wiring from(WorkerConfig config, Map<String, String> environment) {
         return from(config, environment, UnaryOperator.identity());
     }
 
-    /** @param apis replaces the way to the clusters' APIs */
+    /** @param apis replaces or wraps the access to the Kubernetes APIs */
     static Wiring from(WorkerConfig config, Map<String, String> environment, UnaryOperator<ClusterApis> apis) {
         var world = config.simulated() ? simulated(config) : real(config);
         var catalog = OsCatalog.shipped();
@@ -130,7 +130,7 @@ final class Wiring implements AutoCloseable {
                 connection.client(presence.identity()),
                 Names.taskQueue(config.simulated()),
                 deployment(config),
-                // The first sees most.
+                // The first interceptor is the outermost.
                 Stream.<Optional<? extends WorkerInterceptor>>of(
                                 Telemetry.from(environment).map(StepTraces::new),
                                 monitoring.map(Monitoring::interceptor),
@@ -145,7 +145,7 @@ final class Wiring implements AutoCloseable {
         return new Wiring(connection, factory, services, lost, monitoring);
     }
 
-    /** Says where it polls, and polls. */
+    /** Starts polling and logs the task queue and server. */
     void start(WorkerConfig config) {
         factory.start();
         if (!connection.isTestServer()) {
@@ -170,15 +170,17 @@ final class Wiring implements AutoCloseable {
         NativeHelm.whyNot()
                 .ifPresent(why -> LOG.warn("{}; components, addons with templates and Helm releases need it", why));
         if (config.allowedSigners().isEmpty()) {
-            LOG.warn("KUBEONE_TRUST=server: request signatures are not verified; any client of the Temporal server can modify"
-                    + " hosts");
+            LOG.warn(
+                    "KUBEONE_TRUST=server: request signatures are not verified; any client of the Temporal server can modify"
+                            + " hosts");
         }
         if (connection.isTestServer()) {
-            LOG.warn("using the in-process test server; history is lost on exit, and schedules and the Web UI are unavailable");
+            LOG.warn(
+                    "using the in-process test server; history is lost on exit, and schedules and the Web UI are unavailable");
         }
     }
 
-    /** Once a day, and never in a run's way. */
+    /** Runs daily in the background, independently of runs. */
     private void tend() {
         try {
             new UnneededPayloads(connection.client()).remove(Instant.now());
@@ -199,7 +201,7 @@ final class Wiring implements AutoCloseable {
         factory.shutdown();
         factory.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
         factory.shutdownNow();
-        // What it could not end is given back by the next worker.
+        // The next worker releases the activities that did not finish.
         lost.close();
         monitoring.ifPresent(Monitoring::close);
         services.hosts().close();
@@ -230,7 +232,7 @@ final class Wiring implements AutoCloseable {
                 .map(build -> WorkerDeploymentOptions.newBuilder()
                         .setUseVersioning(true)
                         .setVersion(new WorkerDeploymentVersion(Names.taskQueue(config.simulated()), build))
-                        // A run ends on the code it began with.
+                        // A run finishes on the build that it started on.
                         .setDefaultVersioningBehavior(VersioningBehavior.PINNED)
                         .build());
     }

@@ -10,21 +10,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the worker's environment says.
+ * The worker's configuration, read from environment variables.
  *
- * @param simulated KUBEONE_HOSTS=simulated: hosts are models, kept under the state folder
- * @param state KUBEONE_STATE: where run logs and models live; default {@code $XDG_STATE_HOME/kubeone}
- * @param keys KUBEONE_KEYS: folder with the key pair that clients seal secrets for; default the state folder
- * @param knownHosts KUBEONE_KNOWN_HOSTS: file with the host keys that are accepted; default {@code ~/.ssh/known_hosts}
- * @param acceptNewHostKeys KUBEONE_ACCEPT_NEW_HOST_KEYS=true: a key seen for the first time is accepted and remembered
- * @param buildId KUBEONE_BUILD_ID: switches Worker Versioning on with this build id
- * @param allowedSigners KUBEONE_ALLOWED_SIGNERS: file with the keys whose requests are carried out; default {@code
- *     allowed_signers} in the state folder. Empty with KUBEONE_TRUST=server: whoever the Temporal server lets in may ask
- * @param webhook KUBEONE_WEBHOOK_URL: where it is told what was found on clusters
- * @param webhookSecret KUBEONE_WEBHOOK_SECRET: what that is signed with
- * @param snapshots KUBEONE_SNAPSHOTS…: where snapshots of etcd are kept; default the state folder
- * @param monitoring KUBEONE_MONITORING=HOST:PORT: where metrics and health can be asked for; nowhere without it
- * @param simulationSpeed KUBEONE_SIMULATION_SPEED: how many times faster than real ones simulated steps are
+ * @param simulated KUBEONE_HOSTS=simulated: use simulated hosts, stored in the state directory
+ * @param state KUBEONE_STATE: the directory for run logs and simulated hosts; default {@code $XDG_STATE_HOME/kubeone}
+ * @param keys KUBEONE_KEYS: the directory with the key pair for sealed secrets; defaults to the state directory
+ * @param knownHosts KUBEONE_KNOWN_HOSTS: the file with accepted host keys; default {@code ~/.ssh/known_hosts}
+ * @param acceptNewHostKeys KUBEONE_ACCEPT_NEW_HOST_KEYS=true: accept and record unknown host keys on first use
+ * @param buildId KUBEONE_BUILD_ID: enables Worker Versioning with this build ID
+ * @param allowedSigners KUBEONE_ALLOWED_SIGNERS: the file with the keys that may sign requests; default {@code
+ *     allowed_signers} in the state directory. Empty with KUBEONE_TRUST=server, which trusts all clients of the server
+ * @param webhook KUBEONE_WEBHOOK_URL: the URL that receives notifications
+ * @param webhookSecret KUBEONE_WEBHOOK_SECRET: the key that signs notifications
+ * @param snapshots KUBEONE_SNAPSHOTS…: the location of etcd snapshots; defaults to the state directory
+ * @param monitoring KUBEONE_MONITORING=HOST:PORT: the address for metrics and health checks; disabled if unset
+ * @param simulationSpeed KUBEONE_SIMULATION_SPEED: the speed of simulated steps relative to real ones
  */
 record WorkerConfig(
         boolean simulated,
@@ -40,7 +40,7 @@ record WorkerConfig(
         Optional<InetSocketAddress> monitoring,
         double simulationSpeed) {
 
-    /** @throws IllegalArgumentException that names the variable whose value is not understood */
+    /** @throws IllegalArgumentException if a variable has an invalid value */
     static WorkerConfig from(Map<String, String> environment) {
         var home = Path.of(System.getProperty("user.home"));
         var stateHome = environment.getOrDefault(
@@ -70,9 +70,10 @@ record WorkerConfig(
         var file = Path.of(environment.getOrDefault(
                 "KUBEONE_ALLOWED_SIGNERS", state.resolve("allowed_signers").toString()));
         if (!Files.isReadable(file)) {
-            throw new IllegalArgumentException(file + " cannot be read. It lists the keys that may send requests to this worker. Create it"
-                    + " from the output of `kubeone-client key`, specify a different file with KUBEONE_ALLOWED_SIGNERS, or"
-                    + " set KUBEONE_TRUST=server to accept every request from the Temporal server");
+            throw new IllegalArgumentException(
+                    file + " cannot be read. It lists the keys that may send requests to this worker. Create it"
+                            + " from the output of `kubeone-client key`, specify a different file with KUBEONE_ALLOWED_SIGNERS, or"
+                            + " set KUBEONE_TRUST=server to accept every request from the Temporal server");
         }
         return Optional.of(file);
     }

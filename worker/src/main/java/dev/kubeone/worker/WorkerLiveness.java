@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Which workers of a state folder live. Each holds the lock of a file that is named as the worker calls itself to the
- * server; the lock ends with its process, however that ends. Whoever gets the lock of another knows that it is dead.
+ * Tracks which of the workers that share a state directory are alive. Each worker locks a file named after its Temporal
+ * identity. The lock is released however the process exits, so a worker whose lock can be acquired is dead.
  */
 final class WorkerLiveness implements AutoCloseable {
     private static final String UNLOCKED = ".";
@@ -26,16 +26,16 @@ final class WorkerLiveness implements AutoCloseable {
     private WorkerLiveness(Path folder, String identity) throws IOException {
         this.folder = folder;
         this.identity = identity;
-        // Named only when it is locked: until then another worker would take this one for dead.
+        // Rename the file only after locking it. Otherwise, another worker could consider this one dead.
         var unlocked = folder.resolve(UNLOCKED + identity);
         this.mine = FileChannel.open(unlocked, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         mine.lock();
         Files.move(unlocked, folder.resolve(identity));
     }
 
-    /** @throws UncheckedIOException if the folder cannot be written to */
+    /** @throws UncheckedIOException if the directory is not writable */
     static WorkerLiveness in(Path folder) {
-        // Process ids come again, in containers at every start.
+        // Process IDs are reused, in containers on every start.
         var process = ManagementFactory.getRuntimeMXBean().getName().replace('/', '_');
         try {
             Files.createDirectories(folder);
@@ -46,12 +46,15 @@ final class WorkerLiveness implements AutoCloseable {
         }
     }
 
-    /** {@code 4711@host-mgx1k2}: no other worker has it, before or after. */
+    /** Returns an identity that is never reused, such as {@code 4711@host-mgx1k2}. */
     String identity() {
         return identity;
     }
 
-    /** Identities of workers that are dead and not {@linkplain #forget forgotten}; one living worker is told of each. */
+    /**
+     * Returns the dead workers that are not yet {@linkplain #forget forgotten}. Each is reported to only one live
+     * worker.
+     */
     Set<String> dead() throws IOException {
         try (var files = Files.newDirectoryStream(folder, file -> !dead.containsKey(name(file)))) {
             for (var file : files) {
@@ -76,7 +79,7 @@ final class WorkerLiveness implements AutoCloseable {
         return file.getFileName().toString();
     }
 
-    /** Nothing of a dead worker is left to be seen to. */
+    /** Removes a dead worker's record after its activities have been released. */
     void forget(String worker) throws IOException {
         Files.deleteIfExists(folder.resolve(worker));
         var lock = dead.remove(worker);
@@ -85,7 +88,7 @@ final class WorkerLiveness implements AutoCloseable {
         }
     }
 
-    /** Lets others know that this worker is no more. */
+    /** Releases the lock, which signals to other workers that this one has stopped. */
     @Override
     public void close() {
         try {

@@ -1,4 +1,4 @@
-/** The worker process: configuration, wiring by hand, start and orderly end. */
+/** The worker process: configuration, wiring, startup and graceful shutdown. */
 @NullMarked
 package dev.kubeone.worker;
 

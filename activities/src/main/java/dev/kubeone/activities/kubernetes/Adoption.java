@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves objects into a Helm release without recreating them. Only Helm knows what a chart renders for this cluster, so every
- * candidate is offered to it, and the revision's manifest shows which ones it took.
+ * Moves objects into a Helm release without recreating them. Only Helm can determine what a chart renders for this
+ * cluster, so every candidate is offered to it, and the revision's manifest shows which ones it adopted.
  */
 final class Adoption {
     private static final Logger LOG = LoggerFactory.getLogger(Adoption.class);
@@ -66,7 +66,7 @@ final class Adoption {
         }
     }
 
-    /** What {@link #settle} has kept from being pruned. */
+    /** Returns the objects that {@link #settle} protected from pruning. */
     Pruned kept() {
         return new Pruned(0, List.copyOf(kept));
     }

@@ -15,12 +15,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** How a real API is called: within a time limit, and with failures that an operator reads. */
+/** Calls the Kubernetes API with a time limit, and translates failures into errors for the operator. */
 final class ApiCalls {
-    /** Of all requests of one call, those of an addon with many objects included. */
+    /** The limit for all requests of one call combined, including an addon with many objects. */
     private static final Duration LONGEST = Duration.ofMinutes(2);
 
-    /** What kubeadm binds admin.conf's group to its rights with; super-admin.conf needs no binding. */
+    /** Restores the binding that kubeadm creates for the group of admin.conf. super-admin.conf needs no binding. */
     private static final String RIGHTS =
             "this is normal in the first seconds after an API server starts; if it persists, restore the permissions of admin.conf on a"
                     + " control plane with kubectl --kubeconfig"
@@ -31,7 +31,7 @@ final class ApiCalls {
             "run kubeone-client apply to renew it; if it finds nothing to renew, compare certificate-authority-data in"
                     + " /etc/kubernetes/admin.conf with /etc/kubernetes/pki/ca.crt on the control plane";
 
-    /** An exception may be its own cause by a detour. */
+    /** Guards against cycles in the chain of causes. */
     private static final int MOST_CAUSES = 20;
 
     private final ApiConnection connection;
@@ -41,9 +41,9 @@ final class ApiCalls {
     }
 
     /**
-     * What the call gives.
+     * Runs the call and returns its result.
      *
-     * @param what it does, for what is said where it fails
+     * @param what the operation, for error messages
      * @throws OperatorException of kind KUBERNETES_API
      */
     <T> T call(String what, Function<KubernetesClient, T> call) {
@@ -61,7 +61,7 @@ final class ApiCalls {
                 .orElseGet(() -> new Failure(FailureKind.KUBERNETES_API, what, "", firstLine(e), next(e)));
     }
 
-    /** Why the API server's certificate is not trusted, where that is what failed: Java's own words name classes. */
+    /** Explains a failure to verify the API server certificate, because Java's messages consist of class names. */
     private static Optional<String> untrusted(KubernetesClientException e) {
         var causes = Stream.iterate((Throwable) e, Objects::nonNull, Throwable::getCause)
                 .limit(MOST_CAUSES)
@@ -85,7 +85,7 @@ final class ApiCalls {
                 : "check the API server and the object in the error message";
     }
 
-    /** The same for a call that gives nothing. */
+    /** Like {@link #call}, without a result. */
     void run(String what, Consumer<KubernetesClient> call) {
         call(what, client -> {
             call.accept(client);

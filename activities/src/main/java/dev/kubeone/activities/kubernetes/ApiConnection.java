@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 
 /**
- * A client of one API server behind a tunnel, shared by the steps of a worker: making one costs more than most
- * questions. It is given up when it broke or when nobody asked for a while.
+ * A client for one API server behind an SSH tunnel. A worker's steps share it, because creating a client costs more
+ * than most requests. It is closed after a connection failure or when idle.
  */
 final class ApiConnection {
     private static final long IDLE_NANOS = Duration.ofMinutes(2).toNanos();
@@ -29,7 +29,7 @@ final class ApiConnection {
         return client;
     }
 
-    /** @return whether it may be used; every true wants one {@link #release()} */
+    /** Returns whether the connection is usable. If so, the caller must call {@link #release()} once. */
     synchronized boolean acquire() {
         if (broken || closed) {
             return false;
@@ -44,12 +44,12 @@ final class ApiConnection {
         closeIfUnwanted();
     }
 
-    /** An answer from the server is none of our business, unless it no longer knows our credentials. */
+    /** An error response does not invalidate the connection, unless the server rejects the credentials. */
     synchronized void failed(KubernetesClientException failure) {
         broken |= failure.getStatus() == null || failure.getCode() == UNAUTHORIZED;
     }
 
-    /** Closes it if nobody used it for a while. */
+    /** Closes the connection if it is idle. */
     synchronized void expire() {
         broken |= users == 0 && System.nanoTime() - lastUsed > IDLE_NANOS;
         closeIfUnwanted();

@@ -138,7 +138,10 @@ final class ApiReading {
         return facts.ready() ? Optional.empty() : Optional.of("the node is not Ready: " + facts.problem());
     }
 
-    /** A kubelet that was restarted calls its pods not ready until it has asked them again, ten seconds and more. */
+    /**
+     * A restarted kubelet reports its pods as not ready until it has probed them again, which takes at least ten
+     * seconds.
+     */
     private static boolean notYetAsked(Pod pod) {
         var since = Instant.now().minus(ASKED_AGAIN);
         return pod.getStatus().getConditions().stream()

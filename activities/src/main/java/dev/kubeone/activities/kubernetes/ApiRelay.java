@@ -28,7 +28,7 @@ final class ApiRelay implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
     private static final int CONNECT_MILLIS = 5_000;
 
-    /** Helm caches about 1.5 MB on disk for each address that it has used, so ports are used again. */
+    /** Helm caches about 1.5 MB on disk for each address that it has used, so ports are reused. */
     private static final Queue<Integer> USED_PORTS = new ConcurrentLinkedQueue<>();
 
     private final URI server;
@@ -36,7 +36,7 @@ final class ApiRelay implements AutoCloseable {
     private final Set<Socket> sockets = new HashSet<>();
     private boolean cut;
 
-    /** @param server with a port; its certificate must be valid for 127.0.0.1, as that of a tunnel's end is */
+    /** @param server a URL with a port; its certificate must be valid for 127.0.0.1, as it is for a tunnel */
     ApiRelay(URI server) {
         this.server = server;
         try {

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The fields that we applied to an object last, as the API server remembers them (managedFields). Where they are those that
- * are wanted, with the same values, another apply changes nothing, and the server need not be asked what it would do.
+ * Compares the desired fields with the last applied ones, as recorded in managedFields. If the fields and values match,
+ * another apply would change nothing and no dry run is needed.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/">Server-Side Apply</a>
  */
@@ -22,12 +22,12 @@ final class AppliedFields {
     private AppliedFields() {}
 
     /**
-     * Whether an apply would change nothing. False also where that cannot be told from here: values that the server writes
-     * in another way, such as 0.1 for 100m.
+     * Returns whether an apply would change nothing. Also returns false if this cannot be determined locally, for
+     * example for values that the server normalizes, such as 0.1 to 100m.
      *
-     * @param there the object in the cluster
-     * @param is the same as a tree, without status
-     * @param wanted what would be applied, as a tree without status
+     * @param there the live object
+     * @param is the live object as a tree, without status
+     * @param wanted the desired object as a tree, without status
      */
     static boolean same(HasMetadata there, JsonNode is, JsonNode wanted) {
         return there.getMetadata().getManagedFields().stream()
@@ -45,7 +45,7 @@ final class AppliedFields {
                 && (entry.getSubresource() == null || entry.getSubresource().isEmpty());
     }
 
-    /** What tells an object from others belongs to no field manager. */
+    /** Ignores the identifying fields, which belong to no field manager. */
     private static boolean identified(JsonNode set, JsonNode is, JsonNode wanted) {
         var fields = wanted.<ObjectNode>deepCopy();
         fields.remove("apiVersion");
@@ -76,7 +76,7 @@ final class AppliedFields {
                 return fieldSet != null && same(fieldSet, is.path(field.getKey()), field.getValue());
             });
         }
-        // Elements that others added are none of ours; where the order differs, the server is asked.
+        // If other managers added elements or the order differs, fall back to a dry run.
         return is.size() == wanted.size()
                 && IntStream.range(0, wanted.size())
                         .allMatch(n -> element(below, wanted.get(n))

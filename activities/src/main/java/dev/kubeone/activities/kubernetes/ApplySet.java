@@ -20,11 +20,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The inventory of a set, kept in the cluster as Kubernetes' ApplySet specification says (KEP-3659): a parent object that
- * names the kinds of all members, and one label on each of them.
+ * The inventory of a set, stored in the cluster according to the ApplySet specification (KEP-3659): a parent object
+ * that lists the kinds of all members, and a label on each member.
  */
 final class ApplySet {
-    /** On parents: what is ours among them, and by which name. */
+    /** The label that identifies KubeOne's parent objects and contains the set's name. */
     static final String NAME_LABEL = "kubeone.io/component";
 
     private static final String ID_LABEL = "applyset.kubernetes.io/id";
@@ -32,13 +32,16 @@ final class ApplySet {
     private static final String TOOL = "applyset.kubernetes.io/tooling";
     private static final String KINDS = "applyset.kubernetes.io/contains-group-kinds";
 
-    /** What KubeOne marks the objects of an addon with; those of a cluster that it made are members, too. */
+    /**
+     * The label that the original KubeOne puts on addon objects. In clusters that it created, these objects are members
+     * too.
+     */
     private static final String KUBEONE_LABEL = "kubeone.io/addon";
 
-    /** What members of any set have one of. */
+    /** Every member of any set has one of these labels. */
     static final List<String> MARKS = List.of(MEMBER_LABEL, KUBEONE_LABEL);
 
-    /** KubeOne's name for the files beside the folders is none. */
+    /** The set of files in the root of the addons directory, for which the original KubeOne uses an empty name. */
     private static final String ROOT = "user-addons";
 
     private final KubernetesClient client;
@@ -51,7 +54,7 @@ final class ApplySet {
         this.parent = "kubeone-" + name;
     }
 
-    /** Says on an object that it is a member. */
+    /** Labels an object as a member. */
     void mark(HasMetadata object) {
         var labels = new HashMap<String, String>();
         if (object.getMetadata().getLabels() != null) {
@@ -61,7 +64,7 @@ final class ApplySet {
         object.getMetadata().setLabels(labels);
     }
 
-    /** Kinds of which there may be members, as the parent has them: "ConfigMap", "Deployment.apps". */
+    /** Returns the member kinds recorded in the parent, such as "ConfigMap" and "Deployment.apps". */
     Set<String> kinds() {
         var found = parentObject().get();
         var kinds = found == null || found.getMetadata().getAnnotations() == null
@@ -76,7 +79,7 @@ final class ApplySet {
         return object.getKind() + (group.isEmpty() ? "" : "." + group);
     }
 
-    /** Before objects of a new kind are made, and when the last of a kind is gone. */
+    /** Call before creating objects of a new kind, and after deleting the last object of a kind. */
     void write(Collection<String> kinds) {
         var object = new ConfigMapBuilder()
                 .withNewMetadata()
@@ -97,8 +100,8 @@ final class ApplySet {
     }
 
     /**
-     * Whether an object of the cluster is a member. "kubectl expose" and others copy the labels of one to what they make, and
-     * that is nobody's to delete here.
+     * Returns whether a live object is a member. Commands such as "kubectl expose" copy a member's labels to new
+     * objects, which must not be pruned.
      */
     boolean has(HasMetadata object) {
         var labels = object.getMetadata().getLabels();
@@ -125,7 +128,7 @@ final class ApplySet {
         return Metadata.change().withLabel(MEMBER_LABEL, null).withLabel(KUBEONE_LABEL, null);
     }
 
-    /** The members among these objects that are ours to delete, each once. */
+    /** Returns the members among these objects that can be pruned, without duplicates. */
     List<HasMetadata> prunable(List<HasMetadata> objects) {
         var seen = new HashSet<String>();
         return objects.stream()
@@ -136,7 +139,7 @@ final class ApplySet {
                 .toList();
     }
 
-    /** The same of several sets, from the cluster. */
+    /** Lists the prunable members of several sets. */
     static List<HasMetadata> prunable(KubernetesClient client, List<ApplySet> sets) {
         var kinds = new TreeSet<String>();
         ParallelQueries.map(sets, ApplySet::kinds).forEach(kinds::addAll);
@@ -144,7 +147,7 @@ final class ApplySet {
         return sets.stream().flatMap(set -> set.prunable(there).stream()).toList();
     }
 
-    /** Those of the named objects that are prunable members of any set. */
+    /** Returns the named objects that are prunable members of any set. */
     static List<HasMetadata> named(KubernetesClient client, Set<String> ids) {
         if (ids.isEmpty()) {
             return List.of();
@@ -180,7 +183,7 @@ final class ApplySet {
         return client.configMaps().inNamespace(Fabric8ClusterApi.SYSTEM).withName(parent);
     }
 
-    /** As the specification makes it of the parent's name, namespace, kind and group. */
+    /** Derives the ID from the parent's name, namespace, kind and group, as the specification defines. */
     private String id() {
         try {
             var text = parent + "." + Fabric8ClusterApi.SYSTEM + ".ConfigMap.";

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Bootstrap tokens, as objects in the cluster: none is ever on a command line. Format and fields as in the Kubernetes
- * documentation, "Authenticating with Bootstrap Tokens".
+ * Manages bootstrap tokens as Secrets, so that they never appear on a command line. The format is described in
+ * "Authenticating with Bootstrap Tokens" in the Kubernetes documentation.
  */
 final class BootstrapTokens {
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789";
@@ -21,7 +21,7 @@ final class BootstrapTokens {
 
     private static final String GROUP = "system:bootstrappers:kubeadm:default-node-token";
 
-    /** Roles by the names under which kubeadm binds them to that group, in its phase "bootstrap-token". */
+    /** The bindings that kubeadm creates for this group in its "bootstrap-token" phase, mapped to their roles. */
     private static final Map<String, String> BOUND = Map.of(
             "kubeadm:kubelet-bootstrap",
             "system:node-bootstrapper",
@@ -34,7 +34,7 @@ final class BootstrapTokens {
         this.client = client;
     }
 
-    /** With the rights that a host needs to become a node with it, where somebody has deleted them. */
+    /** Creates a token, and recreates any missing role bindings that a host needs to join with it. */
     Secret create(Duration lifetime) {
         BOUND.forEach(this::bind);
         var id = random(6);

@@ -7,27 +7,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Changes to objects that controllers, kubelets and people write to at the same time. */
+/** Retries changes to objects that controllers, kubelets and users modify concurrently. */
 final class ConflictRetry {
     /**
-     * The object is no longer the one that was read: 409 says so of its version, 422 of a JSON patch whose path is gone.
-     * The API server applies the whole patch before it compares versions.
+     * The status codes for an object that changed after it was read: 409 for a version conflict, and 422 for a JSON
+     * patch whose path no longer exists. The API server applies the whole patch before it compares versions.
      */
     private static final Set<Integer> CHANGED = Set.of(409, 422);
 
-    /** A node that starts is written to several times a second, and the API server may be slow meanwhile. */
+    /** A starting node is updated several times per second, and the API server may be slow during that time. */
     private static final int TRY_SECONDS = 30;
 
-    /** Of random length, so that nobody keeps step with a controller. */
+    /** The delay is randomized to avoid running in lockstep with a controller. */
     private static final int MAX_PAUSE_MILLIS = 50;
 
     private ConflictRetry() {}
 
     /**
-     * What the change gives.
+     * Runs the change and returns its result.
      *
-     * @param change reads the object and writes it; again where somebody else wrote in between
-     * @throws KubernetesClientException of the last try, after 30 s at the latest
+     * @param change reads and writes the object; repeated after a conflict
+     * @throws KubernetesClientException from the last attempt, after at most 30 s
      */
     static <T> T change(Supplier<T> change) {
         var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TRY_SECONDS);

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** What of the control plane does not work although the API answers: its pods end, or nobody leads. */
+/** Detects control plane problems while the API is available: crashing pods and missing leaders. */
 record ControlPlaneSymptoms(KubernetesClient client) {
-    /** A Lease lasts 15 seconds (--leader-elect-lease-duration); then the next one takes it. */
+    /** A Lease expires after 15 seconds (--leader-elect-lease-duration), and another candidate then acquires it. */
     private static final Duration STALE = Duration.ofSeconds(25);
-    /** A leader renews it every two. */
+    /** A leader renews its Lease every two seconds. */
     private static final int RENEWED_SECONDS = 5;
-    /** Startup probes of these pods begin after ten seconds and come every ten. */
+    /** The startup probes of these pods start after ten seconds and repeat every ten seconds. */
     private static final Duration STARTS = Duration.ofSeconds(45);
 
     List<Symptom> all() {
@@ -50,7 +50,9 @@ record ControlPlaneSymptoms(KubernetesClient client) {
                         "check its log: kubectl -n kube-system logs -l component=" + component));
     }
 
-    /** Without leader election there is no Lease. One that looks old is watched, for the clocks may differ. */
+    /**
+     * There is no Lease without leader election. A Lease that appears stale is watched, because of possible clock skew.
+     */
     private boolean led(String component) {
         var resource = client.leases().inNamespace(Fabric8ClusterApi.SYSTEM).withName(component);
         var lease = resource.get();

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The Service by which pods find DNS: kubelets write its address into each of them when it starts. kubeadm gives it the tenth
- * of the service network, where the API has the first.
+ * Checks the cluster DNS Service, whose address kubelets write into each pod at startup. kubeadm assigns it the tenth
+ * address of the service network; the API has the first.
  */
 final class DnsService {
     private static final String NAME = "kube-dns";
@@ -33,13 +33,13 @@ final class DnsService {
         if (service == null) {
             return List.of(Difference.missing(NAME));
         }
-        // Who leads it to other pods runs a DNS of his own, and kubeadm's Service would cut that off.
+        // A different selector indicates user-managed DNS, which kubeadm's Service would break.
         if (!PODS.equals(service.getSpec().getSelector())) {
             return List.of();
         }
         var differences = new ArrayList<Difference>();
         var is = service.getSpec().getClusterIP();
-        told(client)
+        configuredAddress(client)
                 .filter(should -> !IpAddress.parse(should).equals(IpAddress.parse(is)))
                 .ifPresent(should -> differences.add(Difference.of(NAME + ".clusterIP", is, should)));
         var ports = ports(service);
@@ -55,8 +55,11 @@ final class DnsService {
         return ports;
     }
 
-    /** What new pods are told, where it is kubeadm's choice: whoever runs DNS at another address has told the kubelets. */
-    private static Optional<String> told(KubernetesClient client) {
+    /**
+     * Returns the DNS address in the kubelet configuration if it is kubeadm's default. Any other address is
+     * user-managed.
+     */
+    private static Optional<String> configuredAddress(KubernetesClient client) {
         var api = client.services()
                 .inNamespace("default")
                 .withName("kubernetes")
@@ -81,7 +84,7 @@ final class DnsService {
                 .findFirst();
     }
 
-    /** What matters here of a KubeletConfiguration. */
+    /** The relevant part of a KubeletConfiguration. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record KubeletDns(List<String> clusterDNS) {
         KubeletDns {

@@ -7,11 +7,13 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Events on pods that are in the way of a drain: what their owners see with {@code kubectl describe} and alerting. */
+/**
+ * Creates events on pods that block a drain, so that their owners see them in {@code kubectl describe} and in alerts.
+ */
 final class DrainEvents {
     private static final int CONFLICT = 409;
 
-    /** What the API server accepts. */
+    /** The API server's length limit. */
     private static final int LONGEST_NOTE = 1000;
 
     private final KubernetesClient client;
@@ -20,7 +22,7 @@ final class DrainEvents {
         this.client = client;
     }
 
-    /** One event a pod and node, however often it is asked for. */
+    /** Creates at most one event per pod and node. */
     void warn(String node, NodePod pod, String why) {
         var now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         var note = "Node " + node + " needs to be drained: " + why;
@@ -49,7 +51,7 @@ final class DrainEvents {
         try {
             client.resource(event).create();
         } catch (KubernetesClientException e) {
-            // It was told before, by an attempt that was cut off.
+            // A conflict means that an interrupted attempt has already created the event.
             if (e.getCode() != CONFLICT) {
                 throw e;
             }

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.stream.Collectors;
 
-/** Asks pods to leave. Only the very pod that was seen is meant, not one that has taken its name since. */
+/** Evicts and deletes pods. A UID precondition protects a newer pod with the same name. */
 final class Evictions {
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
@@ -23,7 +23,7 @@ final class Evictions {
     }
 
     Eviction evict(NodePod pod) {
-        var wish = new EvictionBuilder()
+        var eviction = new EvictionBuilder()
                 .withNewMetadata()
                 .withNamespace(pod.namespace())
                 .withName(pod.name())
@@ -31,19 +31,19 @@ final class Evictions {
                 .withDeleteOptions(thisPod(pod).build())
                 .build();
         try {
-            client.raw(path(pod) + "/eviction", "POST", wish);
+            client.raw(path(pod) + "/eviction", "POST", eviction);
             return Eviction.GRANTED;
         } catch (KubernetesClientException e) {
             return switch (e.getCode()) {
                 case NOT_FOUND, CONFLICT -> Eviction.GRANTED;
-                // 500 is how the server says that a pod has more than one budget.
+                // The server returns 500 if a pod has more than one budget.
                 case TOO_MANY_REQUESTS, SERVER_ERROR -> refused(e);
                 default -> throw e;
             };
         }
     }
 
-    /** Past every budget. */
+    /** Deletes the pod, bypassing disruption budgets. */
     void delete(NodePod pod, boolean atOnce) {
         var options = thisPod(pod);
         if (atOnce) {
@@ -58,7 +58,7 @@ final class Evictions {
         }
     }
 
-    /** The server's own words: "The disruption budget web needs 2 healthy pods and has 2 currently". */
+    /** Uses the server's message, such as "The disruption budget web needs 2 healthy pods and has 2 currently". */
     private static Eviction refused(KubernetesClientException e) {
         var status = e.getStatus();
         if (status == null) {

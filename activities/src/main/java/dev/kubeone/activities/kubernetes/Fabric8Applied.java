@@ -4,20 +4,20 @@ import dev.kubeone.steps.kubernetes.AppliedRecord;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.Map;
 
-/** A config map of a real cluster that holds what was done to it. */
+/** Records the applied state in a ConfigMap. */
 record Fabric8Applied(ApiCalls api) implements AppliedRecord {
     @Override
     public void add(String name, String digest) {
         write("record the applied state", name, Map.of(name, digest));
     }
 
-    /** What a manager does not give any more goes. */
+    /** Server-side apply removes the fields that a manager no longer sets. */
     @Override
     public void remove(String name) {
         write("record the removal", name, Map.of());
     }
 
-    /** By a manager of its own: what it does not give any more goes, what others gave stays. */
+    /** Uses a separate field manager, so that resolved findings are removed and other entries are preserved. */
     @Override
     public void rememberFindings(Map<String, String> moments) {
         write("record findings", "findings", moments);

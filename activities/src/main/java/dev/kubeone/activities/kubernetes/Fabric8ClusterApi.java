@@ -19,20 +19,20 @@ import dev.kubeone.steps.kubernetes.pods.Workloads;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** The API of a real cluster. */
+/** Implements {@link ClusterApi} with the Fabric8 client. */
 final class Fabric8ClusterApi implements ClusterApi {
-    /** Who we are to server-side apply. */
+    /** The field manager for server-side apply. */
     static final String MANAGER = "kubeone";
 
     static final String SYSTEM = "kube-system";
 
-    /** Holds what was applied last, by name. */
+    /** The ConfigMap that records the last applied state, by name. */
     static final String STATE = "kubeone-state";
 
     private final ApiConnection connection;
     private final ApiCalls calls;
 
-    /** @param connection acquired; {@link #close()} releases it */
+    /** @param connection an acquired connection; {@link #close()} releases it */
     Fabric8ClusterApi(ApiConnection connection) {
         this.connection = connection;
         this.calls = new ApiCalls(connection);

@@ -3,7 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import dev.kubeone.steps.kubernetes.ControlPlanes;
 import java.util.Optional;
 
-/** The static pods of a real cluster's control planes. */
+/** Reads the static pods and configuration of the control plane. */
 record Fabric8ControlPlanes(ApiCalls api) implements ControlPlanes {
     @Override
     public Optional<String> whyNotRunning(String node) {

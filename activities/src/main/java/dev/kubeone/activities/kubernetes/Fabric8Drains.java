@@ -7,7 +7,7 @@ import dev.kubeone.steps.kubernetes.pods.NodePod;
 import java.util.List;
 import java.util.Optional;
 
-/** How pods leave a node of a real cluster. */
+/** Implements {@link Drains} with the Fabric8 client. */
 record Fabric8Drains(ApiCalls api) implements Drains {
     @Override
     public List<NodePod> podsOn(String node) {

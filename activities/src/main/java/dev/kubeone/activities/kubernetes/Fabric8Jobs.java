@@ -3,7 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import dev.kubeone.steps.kubernetes.pods.GateJobs;
 import dev.kubeone.steps.kubernetes.pods.JobRun;
 
-/** Jobs of a real cluster that say whether a run may go on. */
+/** Runs the Jobs that gate a run. */
 record Fabric8Jobs(ApiCalls api) implements GateJobs {
     @Override
     public JobRun start(String namespace, String cronJob, String name) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What kubeadm deployed into a real cluster. */
+/** Checks and configures the objects that kubeadm deploys. */
 record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
     @Override
     public List<Difference> differences() {
@@ -39,7 +39,10 @@ record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
         });
     }
 
-    /** Without them nothing ends: DNS and kube-proxy learn nothing new, no host joins, no kubelet renews its certificate. */
+    /**
+     * Without these objects, nothing crashes, but DNS and kube-proxy stop updating, hosts cannot join, and kubelets
+     * cannot renew their certificates.
+     */
     private static Stream<String> rights(KubernetesClient client) {
         var bindings = Stream.of(
                         "system:coredns",

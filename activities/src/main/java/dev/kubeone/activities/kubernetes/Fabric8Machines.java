@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** MachineDeployments of a real cluster. */
+/** Implements {@link Machines} with the Fabric8 client. */
 record Fabric8Machines(ApiCalls api) implements Machines {
     private static final String KUBELET_CLIENT = "kubernetes.io/kube-apiserver-client-kubelet";
 
-    /** Tells machine-controller to leave the pods of a node alone. */
+    /** The node annotation that makes machine-controller skip the drain. */
     private static final Map<String, String> WITHOUT_DRAIN = Map.of("kubermatic.io/skip-eviction", "true");
 
-    /** Tells Cluster API the same of a machine. */
+    /** The machine patch that makes Cluster API skip the drain. */
     private static final String MACHINE_WITHOUT_DRAIN =
             "{\"metadata\": {\"annotations\": {\"machine.cluster.x-k8s.io/exclude-node-draining\": \"\"}}}";
 
@@ -57,7 +57,7 @@ record Fabric8Machines(ApiCalls api) implements Machines {
             if (!drains) {
                 leaveOutDrains(client, name);
             }
-            // In the foreground: it is there until the last of its machines is gone.
+            // Foreground deletion keeps the MachineDeployment until its last machine is deleted.
             return MachineApi.find(client, name)
                     .filter(found -> !found.deployment()
                             .withPropagationPolicy(DeletionPropagation.FOREGROUND)

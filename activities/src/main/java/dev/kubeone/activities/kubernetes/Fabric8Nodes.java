@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Node objects of a real cluster. */
+/** Implements {@link Nodes} with the Fabric8 client. */
 record Fabric8Nodes(ApiCalls api) implements Nodes {
     @Override
     public boolean setMetadata(

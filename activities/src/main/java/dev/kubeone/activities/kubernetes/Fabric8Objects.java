@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Comparator;
 import java.util.List;
 
-/** Objects of any kind in a real cluster. */
+/** Applies and compares objects of any kind. */
 record Fabric8Objects(ApiCalls api) implements ClusterObjects {
     @Override
     public int apply(List<KubeObject> objects) {
@@ -30,7 +30,7 @@ record Fabric8Objects(ApiCalls api) implements ClusterObjects {
                         .toList());
     }
 
-    /** What others build on goes first. */
+    /** Parses the objects and sorts dependencies first. */
     static List<HasMetadata> typed(KubernetesClient client, List<KubeObject> objects) {
         return objects.stream()
                 .map(object -> (HasMetadata) client.getKubernetesSerialization().unmarshal(object.json()))
@@ -38,13 +38,15 @@ record Fabric8Objects(ApiCalls api) implements ClusterObjects {
                 .toList();
     }
 
-    /** Whether the server knows its kind: some are defined by programs that run in the cluster. */
+    /** Returns whether the server serves the object's kind. Some kinds are registered by workloads in the cluster. */
     static boolean isServed(KubernetesClient client, HasMetadata object) {
         return !(object instanceof GenericKubernetesResource)
                 || client.supports(object.getApiVersion(), object.getKind());
     }
 
-    /** What nothing else needs is last: a webhook that nobody serves yet would refuse the others. */
+    /**
+     * Webhooks and APIServices are last, because a webhook without a running backend would reject the other objects.
+     */
     static int order(HasMetadata object) {
         return switch (object.getKind()) {
             case "Namespace", "CustomResourceDefinition" -> 0;

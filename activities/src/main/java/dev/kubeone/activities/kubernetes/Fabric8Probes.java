@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Pods that checks of a real cluster are run from. */
+/** Manages the probe pods from which cluster checks are run. */
 record Fabric8Probes(ApiCalls api) implements Probes {
     private static final Duration STARTS = Duration.ofSeconds(30);
 

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
 import java.util.Set;
 
-/** Helm releases of a real cluster. */
+/** Implements {@link Releases} with the Fabric8 client and Helm. */
 record Fabric8Releases(ApiCalls api) implements Releases {
     private static final Finished UNCHANGED = new Finished(new Result(false, Pruned.NOTHING));
 

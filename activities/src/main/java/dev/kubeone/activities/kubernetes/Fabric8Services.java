@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Services of a real cluster. */
+/** Implements {@link ServiceQueries} with the Fabric8 client. */
 record Fabric8Services(ApiCalls api) implements ServiceQueries {
     @Override
     public int status(ServiceUrl service) {

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Sets of objects in a real cluster. */
+/** Applies, compares and prunes sets of objects. */
 record Fabric8Sets(ApiCalls api) implements ObjectSets {
     @Override
     public int apply(Map<String, List<KubeObject>> sets) {
@@ -38,8 +38,10 @@ record Fabric8Sets(ApiCalls api) implements ObjectSets {
     }
 
     /**
-     * @param kinds of the wanted objects
-     * @param left members that are no longer wanted
+     * The result of applying one set.
+     *
+     * @param kinds the kinds of the desired objects
+     * @param left the members that are no longer desired
      */
     private record Applied(String name, Set<String> kinds, int changed, Set<String> uids, List<HasMetadata> left) {}
 

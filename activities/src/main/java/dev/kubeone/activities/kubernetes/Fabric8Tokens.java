@@ -4,7 +4,7 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.steps.kubernetes.JoinTokens;
 import java.time.Duration;
 
-/** Join tokens of a real cluster. */
+/** Implements {@link JoinTokens} with the Fabric8 client. */
 record Fabric8Tokens(ApiCalls api) implements JoinTokens {
     @Override
     public Secret create(Duration lifetime) {

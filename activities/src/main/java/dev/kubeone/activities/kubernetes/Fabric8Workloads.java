@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What runs in a real cluster for its users. */
+/** Implements {@link Workloads} with the Fabric8 client. */
 record Fabric8Workloads(ApiCalls api) implements Workloads {
     private static final String SYSTEM = "kube-system";
 

@@ -8,23 +8,23 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import java.util.List;
 import java.util.Optional;
 
-/** Who set a field of an object last, as the API server remembers it for server-side apply. */
+/** Looks up the manager of a field in an object's managedFields. */
 final class FieldOwners {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final List<ManagedFieldsEntry> entries;
     private final JsonNode object;
 
-    /** @param tree the same object as a tree */
+    /** @param tree the object as a JSON tree */
     FieldOwners(HasMetadata object, JsonNode tree) {
         this.entries = object.getMetadata().getManagedFields();
         this.object = tree;
     }
 
     /**
-     * The field manager that has a field, unless that is ours.
+     * Returns the manager that owns a field, unless it is KubeOne.
      *
-     * @param path names of fields, and numbers of elements in lists
+     * @param path field names and list indexes
      */
     Optional<String> other(List<Object> path) {
         return entries.stream()
@@ -37,7 +37,7 @@ final class FieldOwners {
                 .findFirst();
     }
 
-    /** A set without anything below has all that is below. */
+    /** An empty field set owns the whole subtree. */
     private static boolean has(JsonNode set, JsonNode value, List<Object> path) {
         if (path.isEmpty() || set.isEmpty()) {
             return true;
@@ -53,14 +53,14 @@ final class FieldOwners {
         return set.has("f:" + name) && has(set.get("f:" + name), value.path(name), rest);
     }
 
-    /** Elements go by the fields that tell them from others, or by their value. */
+    /** List elements are identified by their key fields or by their value. */
     static boolean isFor(String key, JsonNode element) {
         try {
-            var told = key.length() < 2 ? JSON.missingNode() : JSON.readTree(key.substring(2));
+            var identity = key.length() < 2 ? JSON.missingNode() : JSON.readTree(key.substring(2));
             return key.startsWith("v:")
-                    ? told.equals(element)
+                    ? identity.equals(element)
                     : key.startsWith("k:")
-                            && told.properties().stream()
+                            && identity.properties().stream()
                                     .allMatch(each -> each.getValue().equals(element.path(each.getKey())));
         } catch (JsonProcessingException unknown) {
             return false;

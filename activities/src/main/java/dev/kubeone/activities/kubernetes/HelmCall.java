@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** One call of Helm's library, on a thread of its own so that it can be watched and stopped. */
+/** One call of Helm's library, on a separate thread so that it can be monitored and stopped. */
 final class HelmCall {
     private final ApiRelay relay;
     private final CompletableFuture<Optional<String>> error = new CompletableFuture<>();
@@ -47,7 +47,7 @@ final class HelmCall {
         return error.join();
     }
 
-    /** Helm changes nothing from now on, although its thread runs until it gives up. */
+    /** Prevents further changes by Helm, although its thread runs until the call fails. */
     void stop() {
         relay.cut();
     }

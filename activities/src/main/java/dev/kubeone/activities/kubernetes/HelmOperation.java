@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Watches a call of Helm: marks its revision, reports what it waits for, and stops it when waiting cannot help. */
 final class HelmOperation implements Releases.Operation {
-    /** Begins the description of a revision that a later attempt took over. */
+    /** The prefix of the description of a revision that a later attempt took over. */
     static final String INTERRUPTED = "Interrupted";
 
     private static final long INSPECTION_NANOS = Duration.ofSeconds(1).toNanos();
@@ -22,7 +22,7 @@ final class HelmOperation implements Releases.Operation {
             "if the chart or its values are wrong, cancel the run, correct them and apply again;"
                     + " otherwise fix the cause and retry";
 
-    /** What differs between deploying and uninstalling. */
+    /** The operations that differ between deploying and uninstalling. */
     interface Work {
         /** The number of the revision that Helm writes. */
         int revision();

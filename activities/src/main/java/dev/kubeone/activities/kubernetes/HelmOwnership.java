@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The label and annotations by which Helm recognises the objects of a release. An instance reads each release once. */
+/** The label and annotations by which Helm recognizes the objects of a release. An instance reads each release once. */
 final class HelmOwnership {
     private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
     private static final String HELM = "Helm";
@@ -56,7 +56,7 @@ final class HelmOwnership {
                 .withAnnotation(NAMESPACE, namespace);
     }
 
-    /** The same for an object that is about to be applied. */
+    /** Adds the ownership metadata to an object that is about to be applied. */
     static void grant(ObjectNode object, String namespace, String name) {
         var metadata = object.withObjectProperty("metadata");
         metadata.withObjectProperty("labels").put(MANAGED_BY, HELM);
@@ -75,7 +75,10 @@ final class HelmOwnership {
         return value.isEmpty() ? null : value;
     }
 
-    /** Removes the ownership, except what an addon sets itself, as one does that was rendered from the chart. */
+    /**
+     * Removes the ownership metadata, except for fields that the addon sets itself, for example if it was rendered from
+     * the chart.
+     */
     static Metadata revoke(HasMetadata object) {
         var change = Metadata.change();
         if (!isApplied(object, "labels", MANAGED_BY)) {

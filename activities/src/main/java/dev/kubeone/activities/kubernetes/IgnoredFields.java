@@ -10,21 +10,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Fields that a person leaves to somebody else, by an annotation of the object in the cluster: they are neither applied nor
- * compared. Without it an apply takes fields over.
+ * Excludes the fields listed in an annotation on the live object from apply and comparison. Without the annotation, an
+ * apply takes ownership of those fields.
  */
 final class IgnoredFields {
-    /** Paths as differences name them, with commas between: "spec.replicas,data.Corefile". */
+    /** Comma-separated field paths as they appear in differences, such as "spec.replicas,data.Corefile". */
     static final String ANNOTATION = "kubeone.io/leave";
 
     private IgnoredFields() {}
 
-    /** @param there the object in the cluster, or null */
+    /** @param there the live object, or null */
     static HasMetadata without(KubernetesClient client, HasMetadata wanted, HasMetadata there) {
         var annotations = there == null ? null : there.getMetadata().getAnnotations();
-        var told = annotations == null ? "" : annotations.getOrDefault(ANNOTATION, "");
-        var left = Stream.of(told.split(",")).map(String::strip).collect(Collectors.toSet());
-        if (told.isBlank()) {
+        var annotation = annotations == null ? "" : annotations.getOrDefault(ANNOTATION, "");
+        var left = Stream.of(annotation.split(",")).map(String::strip).collect(Collectors.toSet());
+        if (annotation.isBlank()) {
             return wanted;
         }
         var serialization = client.getKubernetesSerialization();
@@ -51,7 +51,7 @@ final class IgnoredFields {
         }
     }
 
-    /** The path of a field, or of an element of a list. */
+    /** Returns the path of a child field or list element. */
     static String below(String path, Object next) {
         return next instanceof Integer ? path + "[" + next + "]" : path.isEmpty() ? next.toString() : path + "." + next;
     }

@@ -10,9 +10,9 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 
-/** Jobs made from the templates of CronJobs, as {@code kubectl create job --from} makes them. */
+/** Creates Jobs from CronJob templates, like {@code kubectl create job --from}. */
 final class JobsFromCronJobs {
-    /** Ended Jobs are looked at by people who ask why; Kubernetes removes them then. */
+    /** How long finished Jobs are retained for troubleshooting before Kubernetes deletes them. */
     private static final int KEPT_SECONDS = 86_400;
 
     private static final int MOST = 100;
@@ -25,7 +25,7 @@ final class JobsFromCronJobs {
         this.namespace = namespace;
     }
 
-    /** Attaches to the first of a row of names whose Job has not failed; makes it if it is not there. */
+    /** Attaches to the first Job in a numbered sequence that has not failed, and creates it if it does not exist. */
     JobRun start(String cronJob, String name) {
         for (var n = 1; n <= MOST; n++) {
             var found = find(name + "-" + n);
@@ -45,7 +45,7 @@ final class JobsFromCronJobs {
                 "check why the Jobs failed, then delete them");
     }
 
-    /** How a Job stands; one that was deleted has failed. */
+    /** Returns the Job's state. A deleted Job counts as failed. */
     JobRun look(String name) {
         return find(name)
                 .map(JobsFromCronJobs::run)

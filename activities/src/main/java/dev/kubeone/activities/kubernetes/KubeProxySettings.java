@@ -16,15 +16,15 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration that kubeadm keeps for kube-proxy in a config map. */
+/** Manages the kube-proxy configuration that kubeadm stores in a ConfigMap. */
 final class KubeProxySettings {
     static final String NAME = "kube-proxy";
     private static final String KEY = "config.conf";
 
-    /** Pods read their configuration when they start: another digest replaces them. */
+    /** Pods read their configuration only at startup. Changing this annotation replaces them. */
     private static final String DIGEST = "kubeone.io/configuration";
 
-    /** Durations as Go writes them: 1m0s. */
+    /** Matches Go durations such as 1m0s. */
     private static final Pattern DURATION = Pattern.compile("(?:(\\d+)h)?(?:(\\d+)m)?(?:(\\d+)s)?");
 
     private final KubernetesClient client;
@@ -61,7 +61,7 @@ final class KubeProxySettings {
         return changed;
     }
 
-    /** As our own field: an upgrade gives back what others set. */
+    /** Applied with KubeOne's field manager, because an upgrade restores the fields that other managers set. */
     private void restartWith(String digest) {
         client.resource(new DaemonSetBuilder()
                         .withNewMetadata()
@@ -81,7 +81,7 @@ final class KubeProxySettings {
                 .serverSideApply();
     }
 
-    /** Null where kube-proxy does not run, or runs without kubeadm's configuration. */
+    /** Returns null if kube-proxy is not deployed or does not use kubeadm's configuration. */
     private @Nullable String configuration() {
         var map = map().get();
         return map == null ? null : map.getData().get(KEY);
@@ -121,7 +121,7 @@ final class KubeProxySettings {
         }
     }
 
-    /** Without a mode it is iptables. */
+    /** An empty mode means iptables. */
     private static boolean same(String path, JsonNode is, JsonNode should) {
         if (path.equals("mode") && is.asText("").isEmpty()) {
             return should.asText().equals("iptables");

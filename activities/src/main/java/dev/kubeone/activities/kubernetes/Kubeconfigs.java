@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Kubeconfigs for programs that do not use our client, through the same tunnel. */
+/** Generates kubeconfigs that let other Kubernetes clients use the same tunnel. */
 final class Kubeconfigs {
     private static final String NAME = "kubeone";
 

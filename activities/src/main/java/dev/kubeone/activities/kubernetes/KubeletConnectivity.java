@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether the API servers reach the kubelets. A node stays Ready without: its kubelet reports to them, and they connect to it
- * only for logs, exec and metrics.
+ * Checks whether the API servers can reach the kubelets. A node remains Ready if they cannot, because the kubelet
+ * reports its status itself. The API servers only connect to it for logs, exec and metrics.
  */
 final class KubeletConnectivity {
     private static final int AT_ONCE = 16;
     private static final Duration SOON = Duration.ofSeconds(4);
-    /** For a second try: the kubelet may only be busy. */
+    /** The timeout of the second attempt, in case the kubelet is only busy. */
     private static final Duration LATE = Duration.ofSeconds(10);
 
     private final KubernetesClient client;
@@ -24,10 +24,10 @@ final class KubeletConnectivity {
         this.client = client;
     }
 
-    /** One for each of the nodes whose kubelet does not answer. */
+    /** Returns one symptom for each node whose kubelet does not respond. */
     List<Symptom> missing(List<String> nodes) {
         try {
-            return Parallel.map(AT_ONCE, nodes, this::look).stream()
+            return Parallel.map(AT_ONCE, nodes, this::probe).stream()
                     .flatMap(Optional::stream)
                     .toList();
         } catch (InterruptedException e) {
@@ -36,21 +36,22 @@ final class KubeletConnectivity {
         }
     }
 
-    private Optional<Symptom> look(String node) {
-        return answers(node, SOON) || answers(node, LATE)
+    private Optional<Symptom> probe(String node) {
+        return responds(node, SOON) || responds(node, LATE)
                 ? Optional.empty()
-                : Optional.of(new Symptom(
-                        "kubelet/" + node,
-                        "the API servers cannot reach the kubelet on " + node
-                                + ", so logs, exec and metrics for its pods fail",
-                        "allow connections from the API servers to TCP 10250 in the host firewall and in any network firewall"));
+                : Optional.of(
+                        new Symptom(
+                                "kubelet/" + node,
+                                "the API servers cannot reach the kubelet on " + node
+                                        + ", so logs, exec and metrics for its pods fail",
+                                "allow connections from the API servers to TCP 10250 in the host firewall and in any network firewall"));
     }
 
     /**
-     * An answer may be a refusal; 502 to 504 are the API server's own, when it has none. One that shows no good certificate is
-     * there.
+     * An error response or an invalid certificate still proves that the kubelet is reachable. The API server itself
+     * returns 502 to 504 if the kubelet does not respond.
      */
-    private boolean answers(String node, Duration longest) {
+    private boolean responds(String node, Duration longest) {
         try {
             TimeLimit.within(longest, () -> client.raw("/api/v1/nodes/" + node + "/proxy/healthz"));
             return true;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Objects of a cluster that lists gave, by what tells them from others. */
+/** An index of listed objects by API version, kind, namespace and name. */
 final class ListedObjects {
     static final ListedObjects NONE = new ListedObjects(List.of());
 
@@ -18,7 +18,7 @@ final class ListedObjects {
         listed.forEach(object -> objects.put(key(object), object));
     }
 
-    /** The same object of the same version of the API. */
+    /** Returns the listed object with the same identity and API version. */
     Optional<HasMetadata> find(HasMetadata object) {
         return Optional.ofNullable(objects.get(key(object)));
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The two APIs that have MachineDeployments. A cluster may know both, one, or none. */
+/** The two APIs that define MachineDeployments. A cluster may serve both, one or neither. */
 enum MachineApi {
     MACHINE_CONTROLLER(MachineProvisioner.MACHINE_CONTROLLER, "cluster.k8s.io", "v1alpha1"),
     CLUSTER_API(MachineProvisioner.CLUSTER_API, "cluster.x-k8s.io", "v1beta2");
@@ -43,7 +43,6 @@ enum MachineApi {
         return maker;
     }
 
-    /** Their kind, for the client. */
     ResourceDefinitionContext deployments() {
         return kind("MachineDeployment", "machinedeployments");
     }
@@ -52,19 +51,18 @@ enum MachineApi {
         return kind("Machine", "machines");
     }
 
-    /** None where the cluster does not know the kind. */
+    /** Returns an empty list if the cluster does not serve the kind. */
     List<GenericKubernetesResource> deployments(KubernetesClient client) {
         var all = client.genericKubernetesResources(deployments());
         return known(() -> this == MACHINE_CONTROLLER
                 ? all.inNamespace(Fabric8ClusterApi.SYSTEM).list().getItems()
-                // A cluster with Cluster API may make the machines of others too, which are nobody's here.
+                // Cluster API may also manage machines of other clusters, which are ignored.
                 : all.inAnyNamespace()
                         .withLabel(MachineDeployment.OWNER_LABEL, MachineDeployment.OWNER)
                         .list()
                         .getItems());
     }
 
-    /** All machines of a namespace. */
     List<GenericKubernetesResource> machines(KubernetesClient client, String namespace) {
         return known(() -> client.genericKubernetesResources(machines())
                 .inNamespace(namespace)
@@ -78,7 +76,7 @@ enum MachineApi {
                 .withName(name);
     }
 
-    /** The MachineDeployment of that name, of whichever API. */
+    /** Finds a MachineDeployment by name in either API. */
     static Optional<Found> find(KubernetesClient client, String name) {
         return Stream.of(values())
                 .flatMap(api -> api.deployments(client).stream()
@@ -91,13 +89,13 @@ enum MachineApi {
                 .findFirst();
     }
 
-    /** A MachineDeployment that is there. */
+    /** An existing MachineDeployment and its API. */
     record Found(MachineApi api, Resource<GenericKubernetesResource> deployment) {}
 
-    /** The change with which every machine is replaced by one like it. */
+    /** Returns the patch that triggers the replacement of all machines. */
     String replacingAll() {
         return this == MACHINE_CONTROLLER
-                // A template that differs, in whatever, is another one.
+                // Any change to the template triggers a rollout.
                 ? "{\"spec\": {\"template\": {\"spec\": {\"metadata\": {\"annotations\": {\"kubeone.io/rolled-out-at\": \""
                         + Instant.now() + "\"}}}}}}"
                 : "{\"spec\": {\"rollout\": {\"after\": \"" + Instant.now() + "\"}}}";

@@ -24,10 +24,10 @@ import java.util.stream.StreamSupport;
 final class MachineReading {
     private static final List<String> BEFORE_INSTANCE = List.of("BootstrapConfigReady", "InfrastructureReady");
 
-    /** How it says that the machine's start-up configuration is being written, which takes it a moment. */
+    /** The suffix of the transient event that reports that a machine's bootstrap configuration is being generated. */
     private static final String COMING = "is not ready yet";
 
-    /** Of a node without the condition. */
+    /** The problem reported for a node without a Ready condition. */
     static final String SILENT = "its kubelet has not reported a status yet";
 
     private final KubernetesClient client;
@@ -36,7 +36,10 @@ final class MachineReading {
         this.client = client;
     }
 
-    /** Those of machine-controller first; none where the cluster does not know the kind. */
+    /**
+     * Lists the MachineDeployments of machine-controller first, then those of Cluster API. Skips APIs that are not
+     * served.
+     */
     List<MachineDeployment> deployments() {
         return Stream.of(MachineApi.values())
                 .flatMap(api -> deployments(api).stream())
@@ -70,8 +73,8 @@ final class MachineReading {
     }
 
     /**
-     * What the provider answered last to the making of an instance, by machine. The controller writes into the machine's
-     * status only what no further attempt can cure: a quota is not among it.
+     * Returns the provider's latest instance creation error for each machine. The controller writes only terminal
+     * errors to the machine's status, which excludes quota errors.
      */
     private Map<String, String> refusals() {
         var last = new TreeMap<String, Event>();
@@ -84,7 +87,7 @@ final class MachineReading {
                 .forEach(event -> last.merge(
                         event.getInvolvedObject().getName(),
                         event,
-                        (one, other) -> said(one).compareTo(said(other)) > 0 ? one : other));
+                        (one, other) -> timestamp(one).compareTo(timestamp(other)) > 0 ? one : other));
         return last.entrySet().stream()
                 .filter(each -> each.getValue().getType().equals("Warning"))
                 .filter(each -> !each.getValue().getMessage().endsWith(COMING))
@@ -92,7 +95,7 @@ final class MachineReading {
                         Map.Entry::getKey, each -> each.getValue().getMessage().strip()));
     }
 
-    private static String said(Event event) {
+    private static String timestamp(Event event) {
         return Objects.toString(event.getLastTimestamp(), event.getMetadata().getCreationTimestamp());
     }
 
@@ -173,7 +176,9 @@ final class MachineReading {
                         .orElse(null));
     }
 
-    /** What Cluster API passes on of its providers while a machine is being made; what says no more than that is left out. */
+    /**
+     * Returns the provider message that Cluster API reports during provisioning, ignoring the generic NotReady reason.
+     */
     private static String condition(JsonNode status) {
         return StreamSupport.stream(status.path("conditions").spliterator(), false)
                 .filter(each -> BEFORE_INSTANCE.contains(each.path("type").asText()))
@@ -185,7 +190,7 @@ final class MachineReading {
                 .orElse("");
     }
 
-    /** What no further attempt cures, in the words of either API. */
+    /** Returns the terminal error from the status of either API. */
     private static String error(JsonNode status) {
         var older = status.path("deprecated").path("v1beta1");
         var reason =
@@ -208,7 +213,7 @@ final class MachineReading {
                         .orElse(node.getMetadata().getCreationTimestamp())));
     }
 
-    /** Why a node is not Ready, by that condition of it; "" if it is. */
+    /** Returns why a node is not Ready according to its condition, or "" if it is Ready. */
     static String problem(NodeCondition ready) {
         return ready.getStatus().equals("True")
                 ? ""

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and changes labels and annotations of objects in a cluster. */
 final class Metadata {
-    /** Not the manager that applies objects: the next apply would remove what is written here. */
+    /** Differs from the manager that applies objects, because the next apply would otherwise remove these changes. */
     private static final String MANAGER = Fabric8ClusterApi.MANAGER + "-marks";
 
     private final ObjectNode metadata = JsonNodeFactory.instance.objectNode();

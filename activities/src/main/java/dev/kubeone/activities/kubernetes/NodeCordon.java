@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Closes a node for new pods and opens it again, and leaves a note on it of who closed it. */
+/** Cordons and uncordons a node, and records in annotations which drain cordoned it. */
 final class NodeCordon {
     private final KubernetesClient client;
     private final String name;
@@ -65,7 +65,7 @@ final class NodeCordon {
         return annotations == null ? Map.of() : annotations;
     }
 
-    /** When this same drain began, if it is noted. */
+    /** Returns the start time of this drain, if it is recorded. */
     private static Optional<Instant> began(Node node, String drain) {
         var note = annotations(node).getOrDefault(Cordon.DRAINING, "");
         if (!note.startsWith(drain + " ")) {
@@ -78,7 +78,7 @@ final class NodeCordon {
         }
     }
 
-    /** Only if nobody has changed the node since it was read. */
+    /** Fails with a conflict if the node has changed since it was read. */
     private void patch(Node read, boolean closed, Map<String, String> notes) {
         var metadata = new HashMap<String, Object>();
         metadata.put("resourceVersion", read.getMetadata().getResourceVersion());

@@ -32,7 +32,7 @@ final class NodeMetadata {
 
     private static Node changed(
             Node node, Map<String, String> labels, Map<String, String> annotations, @Nullable List<Taint> taints) {
-        // The annotations tell which taints are ours, until they are changed.
+        // Merge the taints first, because the current annotations record which taints KubeOne manages.
         if (taints != null) {
             var own = new ManagedTaints(
                     Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.of()));
@@ -55,7 +55,7 @@ final class NodeMetadata {
         return merged;
     }
 
-    /** A taint that stays keeps what else it says, such as since when it is there. */
+    /** An unchanged taint keeps its other fields, such as timeAdded. */
     private static List<io.fabric8.kubernetes.api.model.Taint> merged(
             List<io.fabric8.kubernetes.api.model.Taint> seen, List<Taint> wanted, ManagedTaints own) {
         var byTaint = new HashMap<Taint, io.fabric8.kubernetes.api.model.Taint>();

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
-/** Server-side apply of many objects, in their order. */
+/** Applies objects in order with server-side apply. */
 final class ObjectApply {
     private static final int DEFINITION_SECONDS = 30;
     private static final int WEBHOOK_SECONDS = 60;
@@ -28,14 +28,14 @@ final class ObjectApply {
     }
 
     /**
-     * What was done.
+     * The result of an apply.
      *
-     * @param changed how many objects were created or changed
-     * @param uids of all of them
+     * @param changed the number of objects that were created or changed
+     * @param uids the UIDs of all applied objects
      */
     record Result(int changed, Set<String> uids) {}
 
-    /** Definitions of kinds are in force before anything else is applied. */
+    /** Waits for CRDs to be established before applying other objects. */
     Result all(List<HasMetadata> objects) {
         var definitions = new ArrayList<HasMetadata>();
         for (var object : objects) {
@@ -58,14 +58,14 @@ final class ObjectApply {
             var before = client.resource(object).get();
             var after = admitted(IgnoredFields.without(client, object, before));
             uids.add(after.getMetadata().getUid());
-            // The server leaves the version alone where an apply changes nothing.
+            // The resource version does not change if the apply is a no-op.
             changed += version(before).equals(version(after)) ? 0 : 1;
         } catch (KubernetesClientException e) {
             throw named(object, e);
         }
     }
 
-    /** An admission webhook may have been deployed a moment ago, and its pod not be ready yet. */
+    /** Retries webhook failures, because the pod of a newly deployed admission webhook may not be ready yet. */
     private HasMetadata admitted(HasMetadata object) {
         var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WEBHOOK_SECONDS);
         while (true) {
@@ -87,7 +87,7 @@ final class ObjectApply {
         }
     }
 
-    /** Whoever defines the kind may have been started a moment ago; a step that comes too early is tried again. */
+    /** The controller that registers the kind may have just started. If this wait times out, the step is retried. */
     private void awaitDefinition(HasMetadata object) {
         var definition = client.apiextensions()
                 .v1()
@@ -134,7 +134,7 @@ final class ObjectApply {
         return object == null ? "" : object.getMetadata().getResourceVersion();
     }
 
-    /** The server's message does not always say which object it is about. */
+    /** Adds the object's name, which the server's message does not always include. */
     private static KubernetesClientException named(HasMetadata object, KubernetesClientException e) {
         if (e.getStatus() == null) {
             return e;

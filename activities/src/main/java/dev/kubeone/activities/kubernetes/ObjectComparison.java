@@ -15,16 +15,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One object of the cluster beside what a server-side apply would make of it, asked of the server as a dry run: so only
- * fields that we give count, with the server's own defaults.
+ * Compares a live object with the result of a server-side apply dry run. Only the applied fields are compared, and the
+ * server's defaults are taken into account.
  */
 final class ObjectComparison {
     private static final int LONGEST_VALUE = 80;
 
-    /** What the server says of a field that cannot be changed. */
+    /** The status code for a change to an immutable field. */
     static final int UNPROCESSABLE = 422;
 
-    /** They change with every write. */
+    /** Metadata that the server maintains and that is excluded from the comparison. */
     private static final List<String> BOOKKEEPING =
             List.of("managedFields", "resourceVersion", "generation", "creationTimestamp", "uid");
 
@@ -34,24 +34,24 @@ final class ObjectComparison {
     private final List<Difference> found = new ArrayList<>();
     private @Nullable HasMetadata live;
 
-    /** @param listed objects of the cluster; the server is asked for one that is not among them */
+    /** @param listed already listed objects; any other object is fetched from the server */
     ObjectComparison(KubernetesClient client, HasMetadata wanted, ListedObjects listed) {
         this.client = client;
         this.wanted = wanted;
         this.listed = listed;
     }
 
-    /** The object in the cluster, known after {@link #differences()}. */
+    /** Returns the live object, which is available after {@link #differences()}. */
     Optional<HasMetadata> live() {
         return Optional.ofNullable(live);
     }
 
-    /** What {@link #differences()} gave. */
+    /** Returns the result of {@link #differences()}. */
     List<Difference> found() {
         return List.copyOf(found);
     }
 
-    /** One for each field. Values of secrets are not shown. */
+    /** Returns one difference per field. Secret values are not shown. */
     List<Difference> differences() {
         var is = there();
         if (is == null) {
@@ -133,14 +133,14 @@ final class ObjectComparison {
                 .toString();
     }
 
-    /** "Deployment kube-system/coredns", "ClusterRole view". */
+    /** Returns a label such as "Deployment kube-system/coredns" or "ClusterRole view". */
     static String title(HasMetadata object) {
         var metadata = object.getMetadata();
         return object.getKind() + " " + (metadata.getNamespace() == null ? "" : metadata.getNamespace() + "/")
                 + metadata.getName();
     }
 
-    /** Where texts that are shortened begin, so that one sees what differs: their first other line, or 0 for short ones. */
+    /** Returns the offset from which long values are shown: near their first difference, or 0 for short values. */
     private static int firstDifference(String one, String other) {
         if (Math.max(one.length(), other.length()) <= LONGEST_VALUE) {
             return 0;
@@ -153,12 +153,12 @@ final class ObjectComparison {
         return same - line < LONGEST_VALUE / 2 ? line : same - LONGEST_VALUE / 2;
     }
 
-    /** Lists and objects as JSON; "" for nothing. */
+    /** Formats lists and objects as JSON, and a missing value as "". */
     private static String string(JsonNode value) {
         return value.isContainerNode() ? value.toString() : value.asText();
     }
 
-    /** @param from where a text is shown from; what stands before is the same on both sides */
+    /** @param from the offset from which the value is shown; the text before it is identical on both sides */
     private String text(JsonNode value, int from) {
         if (value.isMissingNode() || value.isNull()) {
             return Difference.ABSENT;

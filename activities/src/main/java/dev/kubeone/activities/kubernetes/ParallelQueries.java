@@ -6,9 +6,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
-/** Asks an API server several questions at a time. */
+/** Sends requests to an API server in parallel. */
 final class ParallelQueries {
-    /** A small part of what an API server serves at a time. */
+    /** A small fraction of an API server's concurrency limit. */
     private static final int MOST = 8;
 
     private ParallelQueries() {}

@@ -20,9 +20,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Says in a few words why pods of a workload do not run or are not ready, as "kubectl describe" and "kubectl logs" would. */
+/**
+ * Summarizes why a workload's pods are not running or not ready, using the data behind "kubectl describe" and "kubectl
+ * logs".
+ */
 final class PodDiagnosis {
-    /** A pod that is not ready for less is only starting. */
+    /** A pod that has been unready for less than this is considered to be starting. */
     private static final Duration STARTS = Duration.ofSeconds(15);
 
     private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
@@ -36,24 +39,24 @@ final class PodDiagnosis {
         this(client, STARTS);
     }
 
-    /** @param starts how long a pod may be not ready before anything is said of it */
+    /** @param starts how long a pod can be unready before it is diagnosed */
     PodDiagnosis(KubernetesClient client, Duration starts) {
         this.client = client;
         this.starts = starts;
     }
 
-    /** Of the first pod that has a reason; empty while all of them only start. */
+    /** Returns the first diagnosis among the selected pods, or empty if they are all still starting. */
     Optional<String> of(String namespace, LabelSelector selector) {
         return first(client.pods().inNamespace(namespace).withLabelSelector(selector).list().getItems().stream());
     }
 
-    /** The same of a node's pods in the host's network. They need no pod network, and one of them brings it. */
+    /** Diagnoses a node's host network pods. They do not need the pod network, and one of them provides it. */
     Optional<String> inHostNetwork(String node) {
         return first(client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems().stream()
                 .filter(pod -> Boolean.TRUE.equals(pod.getSpec().getHostNetwork()) && !ProbePods.ended(pod)));
     }
 
-    /** The same of the given pods. */
+    /** Returns the first diagnosis among the given pods. */
     Optional<String> first(Stream<Pod> pods) {
         var started = Instant.now().minus(starts);
         return pods.filter(pod -> !ready(pod) && notReadySince(pod).isBefore(started))
@@ -103,14 +106,14 @@ final class PodDiagnosis {
                 .flatMap(List::stream);
     }
 
-    /** Why a container does not run: its image, its configuration, or how it ended. */
+    /** Explains why a container is not running: its image, its configuration or its last exit. */
     private Optional<String> stopped(Pod pod, ContainerStatus status) {
         var name = pod.getMetadata().getName();
         var waiting = status.getState() == null ? null : status.getState().getWaiting();
         var last = status.getLastState() == null ? null : status.getLastState().getTerminated();
         if (last != null && !Boolean.TRUE.equals(status.getReady())) {
             return Optional.of(name + " has exited " + status.getRestartCount() + " times, with exit code "
-                    + last.getExitCode() + lastWords(pod, status.getName()));
+                    + last.getExitCode() + lastLogLine(pod, status.getName()));
         }
         return waiting == null || waiting.getReason() == null || STARTING.contains(waiting.getReason())
                 ? Optional.empty()
@@ -118,8 +121,8 @@ final class PodDiagnosis {
                         + (waiting.getMessage() == null ? "" : ": " + waiting.getMessage()));
     }
 
-    /** The last line that a container logged before it ended. One that knows secrets may have logged them. */
-    private String lastWords(Pod pod, String container) {
+    /** Returns the last log line of the exited container, unless it has access to Secrets and may have logged them. */
+    private String lastLogLine(Pod pod, String container) {
         var metadata = pod.getMetadata();
         var where = "; see kubectl -n " + metadata.getNamespace() + " logs " + metadata.getName() + " -c " + container
                 + " --previous";
@@ -134,12 +137,12 @@ final class PodDiagnosis {
                     .terminated()
                     .tailingLines(1)
                     .getLog();
-            // The kubelet answers with that where it has removed the container.
+            // The kubelet returns this text if it has removed the container.
             return log.isBlank() || log.startsWith("unable to retrieve container logs")
                     ? where
                     : ": " + Redactor.ofPatterns().redact(log.strip());
         } catch (KubernetesClientException e) {
-            // The API server asks the kubelet, which may be away or have removed the container.
+            // The kubelet may be unreachable or may have removed the container.
             return where;
         }
     }
@@ -164,8 +167,8 @@ final class PodDiagnosis {
     }
 
     /**
-     * The last warning about a pod that neither runs nor has ended: no network yet, no volume, a probe that fails. What was
-     * in the way of containers that have started since is over.
+     * Returns the latest warning event of a pod, such as a missing network or volume or a failed probe. Warnings that
+     * predate the latest container start are ignored.
      */
     private Optional<Event> lastWarning(Pod pod) {
         var started = statuses(pod)
@@ -177,7 +180,7 @@ final class PodDiagnosis {
         return lastWarning(pod, started);
     }
 
-    /** @param since a time as the API writes it, or "" */
+    /** @param since an API timestamp, or "" */
     Optional<Event> lastWarning(HasMetadata object, String since) {
         var metadata = object.getMetadata();
         return client
@@ -193,7 +196,7 @@ final class PodDiagnosis {
                 .max(Comparator.comparing(PodDiagnosis::when));
     }
 
-    /** A pod that waits to be scheduled is on no node. */
+    /** Includes the node name if the pod has been scheduled. */
     static String titled(Pod pod) {
         var node = pod.getSpec().getNodeName();
         return pod.getMetadata().getName() + (node == null ? "" : " on " + node);
@@ -224,7 +227,10 @@ final class PodDiagnosis {
                 .orElse("");
     }
 
-    /** What went wrong first stands last: each program puts its own words in front of those of the one that it called. */
+    /**
+     * Shortens the text in the middle. The root cause is at the end, because each caller prefixes the error that it
+     * wraps.
+     */
     static String brief(String text) {
         var line = text.replaceAll("\\s+", " ")
                 .replaceAll("rpc error: code = \\w+ desc = |( for)? sandbox \"\\w{64}\"", "");

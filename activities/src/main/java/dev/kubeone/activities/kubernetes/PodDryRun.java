@@ -10,25 +10,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Asks the API whether it would take a pod like those of the control plane, in a dry run: levels of Pod Security, quotas,
- * limits and policies all have their say, and nothing is made.
+ * Checks with a dry run whether the API server would admit a pod similar to the control plane pods. Pod Security
+ * levels, quotas, limits and policies all apply, and nothing is created.
  */
 record PodDryRun(KubernetesClient client) {
     /** Bad request, forbidden, invalid. */
     private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
-    /** So it answers where a webhook cannot be called, or no address is left for a Service. */
+    /** The message prefix if a webhook cannot be called or no Service IP is available. */
     private static final String INTERNAL = "Internal error occurred";
 
     private static final String WEBHOOK = "failed calling webhook";
 
-    /** What was said against it, or "". */
+    /** Returns the rejection message, or "" if the pod would be admitted. */
     String refusal() {
         return refusal(Fabric8ClusterApi.SYSTEM);
     }
 
-    /** What the API says of a webhook that it cannot call. Such webhooks often spare kube-system. */
+    /**
+     * Returns the error for a webhook that cannot be called. Uses the default namespace, because webhooks often exclude
+     * kube-system.
+     */
     Optional<String> failingWebhook() {
-        return Optional.of(refusal("default")).filter(said -> said.contains(WEBHOOK));
+        return Optional.of(refusal("default")).filter(message -> message.contains(WEBHOOK));
     }
 
     private String refusal(String namespace) {
@@ -45,9 +48,9 @@ record PodDryRun(KubernetesClient client) {
     }
 
     /**
-     * Why the API does not admit an object.
+     * Returns the reason why the API server rejected an object.
      *
-     * @throws KubernetesClientException the same, where it is no refusal
+     * @throws KubernetesClientException the given exception, if it is not a rejection
      */
     static String refusal(KubernetesClientException e) {
         if (e.getStatus() == null

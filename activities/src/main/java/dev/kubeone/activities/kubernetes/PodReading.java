@@ -80,7 +80,7 @@ final class PodReading {
         return ProbePods.ended(pod) && (grace == null || grace == 0);
     }
 
-    /** A Deployment's ReplicaSet is called after it and its template; nobody thinks of pods as the ReplicaSet's. */
+    /** Reports the Deployment instead of its ReplicaSet, whose name is the Deployment's name plus the template hash. */
     private static String owner(OwnerReference owner, Map<String, String> labels) {
         var suffix = "-" + labels.getOrDefault(TEMPLATE, "");
         return owner.getKind().equals("ReplicaSet")
@@ -127,7 +127,7 @@ final class PodReading {
                 .orElse(null);
     }
 
-    /** An empty selector is for all pods of the namespace, none at all for no pod. */
+    /** An empty selector matches all pods in the namespace; a null selector matches none. */
     private static @Nullable List<Requirement> requirements(@Nullable LabelSelector selector) {
         if (selector == null) {
             return null;

@@ -26,7 +26,7 @@ final class PodReasons {
 
     private final ContainerLogs logs = new ContainerLogs();
 
-    /** By pod and container, since when its image could not be pulled. */
+    /** The time of the first failed image pull, by pod and container. */
     private final Map<String, Long> pullFailsSince = new HashMap<>();
 
     /** @param owner the workload or hook that the pod belongs to */

@@ -21,17 +21,17 @@ import java.util.stream.Stream;
 /**
  * The objects of a {@link ProbeSet}.
  *
- * @param name of the set and its Service; names of its pods begin with it
+ * @param name the name of the set and its Service, and the prefix of its pod names
  */
 record ProbeObjects(KubernetesClient client, String name) {
     private static final String SYSTEM = Fabric8ClusterApi.SYSTEM;
     static final String LABEL = "kubeone.io/probe";
-    /** No look takes so long: older objects are those of one that was cut off. */
+    /** No observation takes this long, so older objects belong to an interrupted one. */
     private static final Duration ABANDONED = Duration.ofMinutes(10);
-    /** A kubelet refuses a pod for these reasons and works: it is full, or its taint tells of the pressure already. */
+    /** A healthy kubelet rejects pods for these reasons: the node is full, or a taint already reports the pressure. */
     private static final Set<String> NO_FAULT = Set.of("OutOfpods", "Evicted");
 
-    /** @param longest how long the pods may take */
+    /** @param longest the timeout for the pods to start */
     ProbeSet start(List<String> nodes, String image, Duration longest, Runnable remove) {
         deleteAbandoned();
         String service;
@@ -68,7 +68,7 @@ record ProbeObjects(KubernetesClient client, String name) {
         client.services().inNamespace(SYSTEM).withName(name).delete();
     }
 
-    /** So that the same fault reads the same on all nodes and in all looks. */
+    /** Removes generated names, so that the same fault has the same text on all nodes and in all observations. */
     private String withoutNames(String text) {
         return text.replaceAll(name + "[-a-z0-9]*", "kubeone-probe");
     }
@@ -97,7 +97,7 @@ record ProbeObjects(KubernetesClient client, String name) {
                 .build();
     }
 
-    /** Its name, or "" where the cluster has no DNS to lead to. */
+    /** Returns the Service's name, or "" if the cluster has no DNS pods to select. */
     private String createService() {
         var dns = client.services().inNamespace(SYSTEM).withName("kube-dns").get();
         if (dns == null || dns.getSpec().getSelector().isEmpty()) {
@@ -121,7 +121,7 @@ record ProbeObjects(KubernetesClient client, String name) {
         return name;
     }
 
-    /** The pods as they are when all run or have ended, or when the time is over. */
+    /** Returns the pods once all are running or terminated, or after the timeout. */
     private List<Pod> await(Duration longest) {
         var pods = client.pods().inNamespace(SYSTEM).withLabel(LABEL, name);
         var settled = pods.informOnCondition(

@@ -12,7 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Small pods, one a node, whose network namespace checks are run from. They need no image but the sandbox's. */
+/**
+ * Manages one small pod per node, whose network namespace is used to run checks. The pods need only the sandbox image.
+ */
 final class ProbePods {
     private static final int GONE_SECONDS = 30;
 
@@ -50,7 +52,7 @@ final class ProbePods {
         var resource = client.resource(pod(node, image));
         var present = resource.get();
         if (present != null && ended(present)) {
-            // Evicted, for one. It never runs again.
+            // A terminated pod, such as an evicted one, never runs again.
             resource.withGracePeriod(0).delete();
             resource.waitUntilCondition(Objects::isNull, GONE_SECONDS, TimeUnit.SECONDS);
         } else if (present != null && present.getMetadata().getDeletionTimestamp() == null) {
@@ -74,13 +76,13 @@ final class ProbePods {
         return "Running".equals(pod.getStatus().getPhase());
     }
 
-    /** Its phase, with what the kubelet says of it. */
+    /** Describes the pod's phase and the reason that the kubelet reports. */
     String state(Pod pod) {
         var status = pod.getStatus();
-        var said = Stream.of(status.getReason(), status.getMessage())
+        var reported = Stream.of(status.getReason(), status.getMessage())
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining(": "));
-        var why = Optional.of(said)
+        var why = Optional.of(reported)
                 .filter(text -> !text.isEmpty())
                 .or(() -> new PodDiagnosis(client).lastWarning(pod, "").map(warning -> cause(pod, warning)))
                 .or(() -> status.getContainerStatuses().stream()

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** Works out what a run would prune, in the order in which it prunes: sets first, then Helm releases. Changes nothing. */
+/** Determines what a run would prune, in pruning order: sets first, then Helm releases. Changes nothing. */
 final class PruningPreview {
     private final KubernetesClient client;
     private final Set<String> wanted;

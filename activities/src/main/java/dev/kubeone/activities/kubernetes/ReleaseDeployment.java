@@ -37,7 +37,7 @@ final class ReleaseDeployment implements HelmOperation.Work {
         this.adoption = adoption;
     }
 
-    /** Clears the way for Helm. No revision may be unfinished. */
+    /** Prepares the cluster for the Helm operation. No revision may be unfinished. */
     static ReleaseDeployment prepare(KubernetesClient client, Release release, String digest, Transfers transfers) {
         var records = new ReleaseRecords(client, release.namespace(), release.name());
         var earlier = records.revisions();

@@ -15,7 +15,7 @@ final class ReleaseObjects {
 
     private static final String KEEP = "keep";
 
-    /** Beside the policy where we set it, as opposed to the chart or an operator. */
+    /** Marks a resource policy that KubeOne set, as opposed to the chart or an operator. */
     private static final String PROTECTED = "kubeone.io/protected";
 
     private ReleaseObjects() {}
@@ -37,12 +37,12 @@ final class ReleaseObjects {
         }
     }
 
-    /** All that exist. */
+    /** Returns the revision's objects that exist in the cluster. */
     static List<Live> live(KubernetesClient client, Revision revision) {
         return live(client, revision, revision.manifest().objects());
     }
 
-    /** Those of the given objects that exist. */
+    /** Returns the given objects that exist in the cluster. */
     static List<Live> live(KubernetesClient client, Revision revision, List<KubeObject> objects) {
         return ParallelQueries.map(
                         objects,

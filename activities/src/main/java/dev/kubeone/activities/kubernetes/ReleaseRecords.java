@@ -18,7 +18,7 @@ final class ReleaseRecords {
 
     static final String STEP = "kubeone.io/step";
 
-    /** KubeOne's own: releases that it installed are taken over. */
+    /** The label that the original KubeOne uses, so that releases that it installed are adopted. */
     private static final String OURS = "kubeone.k8c.io/released-by-kubeone";
 
     private static final String DIGEST = "kubeone.io/release-digest";

@@ -99,7 +99,7 @@ record RolloutReading(KubernetesClient client) {
         var live = all.stream()
                 .filter(pod -> PodDiagnosis.nodeOf(pod).filter(silent::contains).isEmpty())
                 .toList();
-        // A pod on a silent node also blocks the rolling update, so the other pods are accepted at any revision.
+        // A pod on an unresponsive node also blocks the rolling update, so the other pods are accepted at any revision.
         var onlySilentAreMissing = live.size() < all.size()
                 && all.size() >= wanted
                 && live.stream().allMatch(PodDiagnosis::ready);

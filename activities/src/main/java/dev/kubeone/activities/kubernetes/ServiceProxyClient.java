@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Asks services of the cluster through the API server's proxy. */
+/** Sends requests to Services through the API server proxy. */
 final class ServiceProxyClient {
     private static final int SECONDS = 10;
 

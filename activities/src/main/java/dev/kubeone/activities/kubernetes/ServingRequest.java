@@ -24,13 +24,13 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 
-/** A kubelet's request for the certificate that it serves with. */
+/** A kubelet's request for a serving certificate. */
 record ServingRequest(CertificateSigningRequest request) {
     private static final String SIGNER = "kubernetes.io/kubelet-serving";
     private static final String NODES = "system:nodes";
     private static final Set<String> USAGES = Set.of("digital signature", "key encipherment", "server auth");
 
-    /** Whether it comes from this node; the API server has put the user there, and nobody else can. */
+    /** Returns whether this node sent the request. The API server sets the username, so it cannot be forged. */
     boolean from(String node) {
         var spec = request.getSpec();
         return SIGNER.equals(spec.getSignerName()) && user(node).equals(spec.getUsername());
@@ -55,52 +55,52 @@ record ServingRequest(CertificateSigningRequest request) {
     }
 
     /**
-     * What it asks for beyond a certificate of this node for these names and addresses, or empty.
+     * Describes anything in the request beyond a serving certificate for this node's names and addresses.
      *
-     * @param names names and addresses of the node's host
+     * @param names the names and addresses of the node's host
      */
     Optional<String> excess(String node, Set<String> names) {
         try (var pem = new PEMParser(new StringReader(
                 new String(Base64.getDecoder().decode(request.getSpec().getRequest()), StandardCharsets.US_ASCII)))) {
-            return pem.readObject() instanceof PKCS10CertificationRequest asked
-                    ? excess(asked, node, names)
+            return pem.readObject() instanceof PKCS10CertificationRequest csr
+                    ? excess(csr, node, names)
                     : Optional.of("something other than a certificate");
         } catch (IOException | IllegalArgumentException e) {
             return Optional.of("a certificate that cannot be read: " + e.getMessage());
         }
     }
 
-    private Optional<String> excess(PKCS10CertificationRequest asked, String node, Set<String> names) {
+    private Optional<String> excess(PKCS10CertificationRequest csr, String node, Set<String> names) {
         if (!USAGES.containsAll(request.getSpec().getUsages())) {
             return Optional.of("the usages " + request.getSpec().getUsages());
         }
-        if (!subject(asked, BCStyle.CN).equals(List.of(user(node)))
-                || !subject(asked, BCStyle.O).equals(List.of(NODES))) {
-            return Optional.of("the subject " + asked.getSubject());
+        if (!subject(csr, BCStyle.CN).equals(List.of(user(node)))
+                || !subject(csr, BCStyle.O).equals(List.of(NODES))) {
+            return Optional.of("the subject " + csr.getSubject());
         }
         var known = names.stream().map(ServingRequest::plain).collect(Collectors.toSet());
-        return alternatives(asked).stream()
+        return alternatives(csr).stream()
                 .filter(name -> !known.contains(name))
                 .findFirst()
                 .map(name -> "the name " + name);
     }
 
-    private static List<String> subject(PKCS10CertificationRequest asked, ASN1ObjectIdentifier part) {
-        return Arrays.stream(asked.getSubject().getRDNs())
+    private static List<String> subject(PKCS10CertificationRequest csr, ASN1ObjectIdentifier part) {
+        return Arrays.stream(csr.getSubject().getRDNs())
                 .flatMap(each -> Arrays.stream(each.getTypesAndValues()))
                 .filter(each -> each.getType().equals(part))
                 .map(each -> IETFUtils.valueToString(each.getValue()))
                 .toList();
     }
 
-    private static List<String> alternatives(PKCS10CertificationRequest asked) {
-        var names = GeneralNames.fromExtensions(asked.getRequestedExtensions(), Extension.subjectAlternativeName);
+    private static List<String> alternatives(PKCS10CertificationRequest csr) {
+        var names = GeneralNames.fromExtensions(csr.getRequestedExtensions(), Extension.subjectAlternativeName);
         return names == null
                 ? List.of()
                 : Arrays.stream(names.getNames()).map(ServingRequest::text).toList();
     }
 
-    /** Anything but a DNS name or an address is in no list of names. */
+    /** Other name types never match an allowed name. */
     private static String text(GeneralName name) {
         return switch (name.getTagNo()) {
             case GeneralName.dNSName -> plain(name.getName().toString());
@@ -118,7 +118,7 @@ record ServingRequest(CertificateSigningRequest request) {
         }
     }
 
-    /** Addresses of IPv6 can be written in several ways. */
+    /** Normalizes a name. An IPv6 address has several textual forms. */
     private static String plain(String name) {
         try {
             return name.matches("[0-9a-fA-F:.]*[:.][0-9a-fA-F:.]*")

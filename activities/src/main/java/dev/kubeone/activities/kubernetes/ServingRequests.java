@@ -9,19 +9,19 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.Set;
 
-/** Requests of kubelets for the certificates that they serve with. */
+/** Approves kubelet serving certificate requests. */
 record ServingRequests(KubernetesClient client) {
     /**
-     * Approves those of a node that ask for its names and nothing else.
+     * Approves a node's pending requests if they contain only its names.
      *
-     * @throws OperatorException of kind MANIFEST where one asks for more
+     * @throws OperatorException of kind MANIFEST if a request contains anything else
      */
     ServingCertificate approve(String node, Set<String> names) {
-        var asked = client.certificates().v1().certificateSigningRequests().list().getItems().stream()
+        var requests = client.certificates().v1().certificateSigningRequests().list().getItems().stream()
                 .map(ServingRequest::new)
                 .filter(request -> request.from(node))
                 .toList();
-        var waiting = asked.stream().filter(ServingRequest::waits).toList();
+        var waiting = requests.stream().filter(ServingRequest::waits).toList();
         for (var request : waiting) {
             request.excess(node, names).ifPresent(excess -> refuse(node, excess));
             approve(request);
@@ -29,12 +29,15 @@ record ServingRequests(KubernetesClient client) {
         if (!waiting.isEmpty()) {
             return ServingCertificate.APPROVED;
         }
-        return asked.stream().anyMatch(request -> request.approved() && ofThisNode(request, node))
+        return requests.stream().anyMatch(request -> request.approved() && ofThisNode(request, node))
                 ? ServingCertificate.APPROVED_BEFORE
                 : ServingCertificate.NOT_ASKED;
     }
 
-    /** Requests of a node that was removed and came back stay for an hour; a kubelet asks about when it makes its node. */
+    /**
+     * Requests of a removed node remain for an hour after it rejoins. A kubelet sends its request at about the time it
+     * registers the node.
+     */
     private boolean ofThisNode(ServingRequest request, String name) {
         var node = client.nodes().withName(name).get();
         return node != null

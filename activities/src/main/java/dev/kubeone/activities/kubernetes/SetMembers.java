@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Objects of the cluster that belong to any set: a kind is looked up and listed once, however many sets have some of it. */
+/** Lists the members of all sets. Each kind is discovered and listed once, regardless of how many sets contain it. */
 final class SetMembers {
     private final KubernetesClient client;
 
@@ -19,7 +19,7 @@ final class SetMembers {
         this.client = client;
     }
 
-    /** @param kinds as parents of sets have them: "ConfigMap", "Deployment.apps" */
+    /** @param kinds in the format of ApplySet parents, such as "ConfigMap" or "Deployment.apps" */
     static List<HasMetadata> of(KubernetesClient client, Collection<String> kinds) {
         return labelled(client, kinds, ApplySet.MARKS);
     }
@@ -44,7 +44,7 @@ final class SetMembers {
         return lists.stream().flatMap(List::stream).toList();
     }
 
-    /** Those of one group that the server knows; a kind whose definition went has no objects. */
+    /** Returns the served resources of one API group. A kind whose CRD was deleted has no objects. */
     private List<ResourceDefinitionContext> served(Map.Entry<String, Set<String>> wanted) {
         var group = wanted.getKey();
         var found = group.isEmpty() ? null : client.getApiGroup(group);

@@ -19,20 +19,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Nodes whose kubelets give no sign of life, though Kubernetes may still call them Ready. Each renews a lease every ten seconds;
- * those that matter most are asked, too.
+ * Finds nodes whose kubelets are unresponsive, although Kubernetes may still report them as Ready. Each kubelet renews
+ * its Lease every ten seconds. The most relevant kubelets are also probed directly.
  */
 final class StaleLeases {
     private static final Duration SILENT = Duration.ofSeconds(20);
 
-    /** What the API server says where it does not reach a kubelet; it says nothing while it believes an old connection. */
+    /**
+     * The status codes for an unreachable kubelet. The API server does not respond at all while it uses a stale
+     * connection.
+     */
     private static final Set<Integer> NOT_REACHED = Set.of(502, 503, 504);
 
     private final KubernetesClient client;
     private final Map<String, Instant> renewed = new TreeMap<>();
     private final Instant newest;
 
-    /** @param longest those that are silent for longer are left out */
+    /** @param longest nodes that have been unresponsive for longer than this are ignored */
     StaleLeases(KubernetesClient client, Duration longest) {
         this.client = client;
         for (var lease : client.leases().inNamespace("kube-node-lease").list().getItems()) {
@@ -42,12 +45,15 @@ final class StaleLeases {
                         lease.getSpec().getRenewTime().toInstant());
             }
         }
-        // This machine's clock may be another.
+        // Compare with the newest Lease, because the local clock may be skewed.
         newest = renewed.values().stream().max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
         renewed.values().removeIf(last -> last.plus(longest).isBefore(newest));
     }
 
-    /** Those that pods of a node could go to, and those that run other pods of its workloads; with their last signs of life. */
+    /**
+     * Returns the unresponsive nodes, with their last renewal times, that could receive this node's pods or that run
+     * other pods of its workloads.
+     */
     Map<String, Instant> beside(String node) {
         var silent = new TreeMap<>(renewed);
         silent.values().removeIf(last -> last.plus(SILENT).isAfter(newest));
@@ -68,7 +74,7 @@ final class StaleLeases {
                 && node.getSpec().getTaints().stream().noneMatch(StaleLeases::keepsPodsAway);
     }
 
-    /** Kubernetes' own taints tell how a node is, not what it is for. */
+    /** Built-in taints describe a node's condition, not its purpose, and are ignored. */
     private static boolean keepsPodsAway(Taint taint) {
         return taint.getEffect().equals("NoSchedule") && !taint.getKey().startsWith("node.kubernetes.io/");
     }
@@ -92,7 +98,7 @@ final class StaleLeases {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The controller whose pods stand in for each other. */
+    /** Returns the pod's controller, if its pods are interchangeable replicas. */
     private static Optional<String> owner(Pod pod) {
         return Optional.ofNullable(pod.getMetadata().getOwnerReferences()).orElse(List.of()).stream()
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()))
@@ -101,7 +107,7 @@ final class StaleLeases {
                 .findFirst();
     }
 
-    /** Whether the API server reaches its kubelet; where that cannot be known, its lease has to do. */
+    /** Returns whether the API server can reach the kubelet. If that cannot be determined, only the Lease is used. */
     private boolean answers(String node) {
         try {
             client.raw("/api/v1/nodes/" + node + "/proxy/healthz");

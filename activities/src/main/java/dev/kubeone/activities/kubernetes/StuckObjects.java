@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * APIs that nobody serves and namespaces that cannot go. The one often causes the other: a namespace is gone only when every
- * API was asked what is in it.
+ * Finds unavailable APIServices and namespaces that are stuck terminating. The former often causes the latter, because
+ * deleting a namespace requires listing its contents in every API.
  */
 final class StuckObjects {
-    /** Servers that start and namespaces that are being emptied are left out for so long. */
+    /** The grace period for starting API servers and terminating namespaces. */
     private static final Duration USUAL = Duration.ofMinutes(2);
 
     private final KubernetesClient client;
@@ -62,8 +62,8 @@ final class StuckObjects {
     }
 
     private Optional<Symptom> terminating(Namespace namespace) {
-        var asked = namespace.getMetadata().getDeletionTimestamp();
-        if (asked == null || OffsetDateTime.parse(asked).toInstant().isAfter(usual)) {
+        var deletedAt = namespace.getMetadata().getDeletionTimestamp();
+        if (deletedAt == null || OffsetDateTime.parse(deletedAt).toInstant().isAfter(usual)) {
             return Optional.empty();
         }
         var why = namespace.getStatus().getConditions().stream()
@@ -71,11 +71,12 @@ final class StuckObjects {
                 .map(NamespaceCondition::getMessage)
                 .findFirst();
         var name = namespace.getMetadata().getName();
-        return Optional.of(new Symptom(
-                "namespace/" + name,
-                "namespace " + name + " has been terminating since " + asked
-                        + why.map(": "::concat).orElse(""),
-                "run kubectl describe namespace " + name
-                        + " to see what remains, then restore the controller for its finalizers or remove the finalizers"));
+        return Optional.of(
+                new Symptom(
+                        "namespace/" + name,
+                        "namespace " + name + " has been terminating since " + deletedAt
+                                + why.map(": "::concat).orElse(""),
+                        "run kubectl describe namespace " + name
+                                + " to see what remains, then restore the controller for its finalizers or remove the finalizers"));
     }
 }

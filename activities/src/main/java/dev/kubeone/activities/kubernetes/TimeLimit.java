@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Bounds a call of the Kubernetes client. Its own timeout ends with the headers of the answer: for the body it waits
- * for ever, also on a connection that has gone silent.
+ * Limits the duration of a Kubernetes client call. The client's timeout only covers the response headers; it waits
+ * indefinitely for the body, even on a dead connection.
  */
 final class TimeLimit {
     private static final ScheduledExecutorService CLOCK = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -28,9 +28,9 @@ final class TimeLimit {
     }
 
     /**
-     * The call's result.
+     * Runs the call and returns its result.
      *
-     * @throws KubernetesClientException without a status if it did not end in time
+     * @throws KubernetesClientException without a status if the call times out
      */
     static <T> T within(Duration longest, Supplier<T> call) {
         return new TimeLimit(longest).run(call);
@@ -65,7 +65,10 @@ final class TimeLimit {
         return late;
     }
 
-    /** The interrupt was ours. Whoever else wants the caller to stop repeats it every second. */
+    /**
+     * Clears the interrupt that the timeout caused. Other callers that stop this thread repeat their interrupt every
+     * second.
+     */
     private synchronized void end() {
         over = true;
         if (late) {

@@ -27,8 +27,8 @@ import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reaches API servers through SSH: the admin's credentials are read from a control plane at the moment of use and its
- * own API server is asked through a tunnel, so that neither firewalls nor a load balancer stand between.
+ * Connects to API servers over SSH. The admin credentials are read from a control plane when needed, and that host's
+ * API server is reached through a tunnel, which avoids firewalls and the load balancer.
  */
 public final class TunnelledApis implements ClusterApis {
     private static final Duration READ = Duration.ofSeconds(20);
@@ -46,7 +46,7 @@ public final class TunnelledApis implements ClusterApis {
         connections.values().forEach(ApiConnection::expire);
         Failure last = null;
         var reachable = new ArrayList<>(controlPlanes);
-        // Where no API server is ready, the first one says why.
+        // If no API server is ready, connect to the first one so that its error is reported.
         for (var onlyReady : controlPlanes.size() > 1 ? List.of(true, false) : List.of(false)) {
             for (var host : List.copyOf(reachable)) {
                 try {
@@ -64,7 +64,10 @@ public final class TunnelledApis implements ClusterApis {
         throw last != null ? new OperatorException(last) : none("reach the Kubernetes API");
     }
 
-    /** The shared connection if it is any good, else a new one; null where the host hands out no credentials. */
+    /**
+     * Returns the shared connection if it is usable, otherwise a new one. Returns null if the host provides no
+     * credentials.
+     */
     private @Nullable ApiConnection acquired(@Nullable ApiConnection shared, HostConfig host, boolean onlyReady) {
         if (shared != null && shared.acquire()) {
             return shared;
@@ -120,7 +123,7 @@ public final class TunnelledApis implements ClusterApis {
                 .withNoProxy("127.0.0.1")
                 .withConnectionTimeout(5_000)
                 .withRequestTimeout(20_000)
-                // Steps wait and retry by themselves, and say so.
+                // Steps handle waiting and retries themselves, and report them.
                 .withRequestRetryBackoffLimit(0)
                 .build();
     }

@@ -13,24 +13,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The fields of one of kubeadm's objects that somebody else set, as the API server remembers them (managedFields): enough of
- * an object to be applied again once kubeadm has replaced it.
+ * Extracts the fields that other managers set on a kubeadm object, according to managedFields. The result is a partial
+ * object that can be reapplied after kubeadm has replaced the original.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/">Server-Side Apply</a>
  */
 final class UnmanagedFields {
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Ours are applied by steps of their own. */
+    /** KubeOne's fields are reapplied by separate steps. */
     private static final Set<String> NOT_OTHERS =
             Set.of("kubeadm", "kube-controller-manager", Fabric8ClusterApi.MANAGER);
 
-    /** kubectl's notes about one change, such as a restart. */
+    /** The prefix of kubectl annotations that record a single change, such as a restart. */
     private static final String NOTES = "kubectl.kubernetes.io/";
 
     private UnmanagedFields() {}
 
-    /** @param tree the same object as a tree */
+    /** @param tree the object as a JSON tree */
     static Optional<JsonNode> of(HasMetadata object, JsonNode tree) {
         var entries = object.getMetadata().getManagedFields().stream()
                 .filter(entry ->
@@ -63,7 +63,7 @@ final class UnmanagedFields {
                 .toList();
     }
 
-    /** What of a value is in a set of fields, and in none of kubeadm's sets for the same place. */
+    /** Returns the part of a value that is in the field set and in none of kubeadm's field sets for the same path. */
     private static Optional<JsonNode> below(JsonNode set, JsonNode value, List<JsonNode> theirs) {
         var names = set.properties().stream()
                 .filter(each -> !each.getKey().equals("."))
@@ -82,7 +82,7 @@ final class UnmanagedFields {
         var found = JSON.createObjectNode();
         for (var each : names) {
             var name = each.getKey().substring(2);
-            // The new version comes with a new image for kubeadm's own containers.
+            // An upgrade sets new images for kubeadm's containers.
             if (!(name.equals("image") && !theirs.isEmpty()) && !name.startsWith(NOTES)) {
                 below(each.getValue(), value.path(name), in(theirs, each.getKey()))
                         .ifPresent(field -> found.set(name, field));
@@ -91,7 +91,7 @@ final class UnmanagedFields {
         return found.isEmpty() ? Optional.empty() : Optional.of(found);
     }
 
-    /** Elements that are objects keep the fields that tell them from others. */
+    /** Elements that are objects retain their key fields. */
     private static Optional<JsonNode> elements(
             List<Map.Entry<String, JsonNode>> keys, JsonNode value, List<JsonNode> theirs) {
         var found = JSON.createArrayNode();
@@ -125,7 +125,7 @@ final class UnmanagedFields {
         }
     }
 
-    /** Two people may have changed one container. */
+    /** Several managers may have changed the same container. */
     private static void merge(ObjectNode into, ObjectNode more) {
         more.properties().forEach(field -> {
             var is = into.get(field.getKey());

@@ -32,14 +32,14 @@ final class UserData {
     /** Beyond this many objects of a kind, the rest is counted without being read. */
     private static final long PAGE = 500;
 
-    /** What Kubernetes and controllers create in a namespace for their own use. */
+    /** Kinds that Kubernetes and controllers create in a namespace for internal use. */
     private static final Set<String> TRANSIENT_KINDS =
             Set.of("Event", "Event.events.k8s.io", "Lease.coordination.k8s.io");
 
     private static final Set<String> IN_EVERY_NAMESPACE =
             Set.of("ServiceAccount/default", "ConfigMap/kube-root-ca.crt");
 
-    /** It stores nothing, and is unavailable whenever metrics-server is. */
+    /** This API stores nothing, and is unavailable whenever metrics-server is. */
     private static final String METRICS = "metrics.k8s.io";
 
     private final KubernetesClient client;
@@ -170,7 +170,7 @@ final class UserData {
         return client.getKubernetesSerialization().unmarshal(body, type);
     }
 
-    /** By kind, the number of objects that would otherwise stay. */
+    /** Counts, by kind, the objects that would not otherwise be deleted. */
     private static Map<String, Long> count(List<Page> pages, Set<String> deleted) {
         var gone = withDependents(pages, deleted);
         var counts = new TreeMap<String, Long>();

@@ -30,18 +30,18 @@ import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
 /**
- * What a service of the cluster serves with: signed by itself, and trusted by those alone who are given it.
+ * A self-signed serving certificate for a Service, trusted only by clients that are configured with it.
  *
- * @param certificate in PEM
- * @param key in PEM
+ * @param certificate in PEM format
+ * @param key in PEM format
  */
 record WebhookCertificate(String certificate, String key) {
     private static final Duration LIFE = Duration.ofDays(3 * 365);
 
-    /** Long enough for whoever reconciles a cluster twice a year. */
+    /** The renewal window, long enough for a cluster that is reconciled only twice a year. */
     private static final Duration NEAR_END = Duration.ofDays(200);
 
-    /** @param service as the API server calls it: {@code NAME.NAMESPACE.svc} */
+    /** @param service the name that the API server connects to: {@code NAME.NAMESPACE.svc} */
     static WebhookCertificate create(String service, Instant now) {
         try {
             var generator = KeyPairGenerator.getInstance("EC");
@@ -73,7 +73,7 @@ record WebhookCertificate(String certificate, String key) {
         }
     }
 
-    /** Whether a certificate is there, is for this service, and does not end soon. */
+    /** Returns whether the certificate exists, matches the Service and does not expire soon. */
     static boolean holds(String certificate, String service, Instant now) {
         return read(certificate)
                 .filter(each -> each.getSubjectX500Principal().getName().equals("CN=" + service))
@@ -98,7 +98,7 @@ record WebhookCertificate(String certificate, String key) {
         return text.toString();
     }
 
-    /** Without the key. */
+    /** Omits the private key. */
     @Override
     public String toString() {
         return certificate;

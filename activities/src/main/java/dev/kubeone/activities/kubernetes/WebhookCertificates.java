@@ -16,17 +16,17 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Gives objects the certificates that their manifests leave out. The cluster keeps them: whoever applies or compares takes
- * the one that is there, until it is near its end. So a private key stands in no manifest, plan or digest.
+ * Adds certificates to objects whose manifests omit them. Certificates are stored in the cluster and reused for apply
+ * and comparison until they are close to expiry, so private keys never appear in a manifest, plan or digest.
  *
- * <p>A Secret says by an annotation which service of its namespace the certificate is for, a webhook configuration which
- * Secret it trusts.
+ * <p>An annotation on a Secret specifies the Service that the certificate is for. An annotation on a webhook
+ * configuration specifies the Secret to trust.
  */
 final class WebhookCertificates {
-    /** Of a Secret: the service. */
+    /** The Secret annotation that contains the Service name. */
     private static final String OF = "kubeone.io/serving-certificate-of";
 
-    /** Of a webhook configuration: namespace and name of the Secret. */
+    /** The webhook configuration annotation that contains the Secret's namespace and name. */
     private static final String TRUSTS = "kubeone.io/trusts";
 
     private static final String CERTIFICATE = "tls.crt";
@@ -72,7 +72,7 @@ final class WebhookCertificates {
             return Map.of(CERTIFICATE, data.get(CERTIFICATE), KEY, data.get(KEY), TRUSTED, data.get(TRUSTED));
         }
         var created = WebhookCertificate.create(service, now);
-        // Pods serve with the one before until the new one has reached them.
+        // Keep trusting the previous certificate, which pods serve until they receive the new one.
         return Map.of(
                 CERTIFICATE,
                 encoded(created.certificate()),

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds admission webhooks that stand in the way of everybody. */
+/** Finds admission webhooks that block cluster operations. */
 final class WebhookReading {
     private final KubernetesClient client;
 
@@ -51,7 +51,7 @@ final class WebhookReading {
                     hook.getObjectSelector());
         }
 
-        /** Nodes, pods and Secrets are core objects; without them no node can be worked on. */
+        /** Nodes, pods and Secrets are core objects, and all node operations depend on them. */
         boolean refusesCoreObjects() {
             return !"Ignore".equals(failurePolicy)
                     && server.getService() != null
@@ -87,24 +87,26 @@ final class WebhookReading {
                 .toList();
     }
 
-    /** A webhook may have pods and fail all the same: its certificate has expired, or the API server does not reach it. */
+    /** A webhook with ready pods can still fail if its certificate has expired or the API server cannot reach it. */
     List<Symptom> symptoms() {
         if (all().findAny().isEmpty()) {
             return List.of();
         }
-        var cure =
+        var remediation =
                 "repair the webhook's server or its caBundle, or delete its configuration: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations";
         var silent = withoutServer().stream()
                 .map(webhook -> new Symptom(
                         webhook,
                         webhook + " has no ready pods, so the API server rejects the requests that it matches",
-                        cure))
+                        remediation))
                 .toList();
         return silent.isEmpty()
                 ? new PodDryRun(client)
                                 .failingWebhook()
                                 .map(why -> new Symptom(
-                                        "webhook", "the API server rejects new pods: " + PodDiagnosis.brief(why), cure))
+                                        "webhook",
+                                        "the API server rejects new pods: " + PodDiagnosis.brief(why),
+                                        remediation))
                                 .stream()
                                 .toList()
                 : silent;
@@ -117,7 +119,7 @@ final class WebhookReading {
                 .toList();
     }
 
-    /** Where all pods of a webhook are that it would check. */
+    /** Returns the node if all of the webhook's pods run on one node and the webhook intercepts those pods. */
     private Optional<String> onlyNode(Webhook webhook) {
         var namespace = webhook.server().getService().getNamespace();
         var servers = ready(webhook.server())

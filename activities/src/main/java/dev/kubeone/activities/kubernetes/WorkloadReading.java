@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what runs in the cluster for its users. */
+/** Reads the availability of workloads. */
 final class WorkloadReading {
-    /** What is not ready for less may come back by itself: nobody needs to see to it yet. */
+    /** A pod that has been unready for less than this may still recover and is not reported. */
     private static final Duration COMES_BACK = Duration.ofMinutes(1);
 
     private final KubernetesClient client;
@@ -44,7 +44,7 @@ final class WorkloadReading {
         return Stream.concat(deployments, sets).toList();
     }
 
-    /** Workloads of a namespace that are not available, where there is a reason. */
+    /** Returns the unavailable workloads in a namespace for which a cause is known. */
     List<Symptom> symptoms(String namespace) {
         var deployments = client.apps().deployments().inNamespace(namespace).list().getItems().stream()
                 .flatMap(each -> symptom(
@@ -71,7 +71,7 @@ final class WorkloadReading {
                 .stream();
     }
 
-    /** Why not all pods of a workload are available. */
+    /** Explains why some of a workload's pods are unavailable. */
     Optional<String> whyNotAvailable(String namespace, String workload) {
         var name = workload.substring(workload.indexOf('/') + 1);
         var available = switch (workload.substring(0, workload.indexOf('/'))) {
@@ -143,7 +143,7 @@ final class WorkloadReading {
         }
     }
 
-    /** An admission webhook, a quota or a level of Pod Security may be against its pods. */
+    /** Returns why pod creation is rejected, for example by an admission webhook, a quota or a Pod Security level. */
     static String refused(Deployment deployment) {
         return deployment.getStatus() == null
                 ? ""
@@ -155,7 +155,7 @@ final class WorkloadReading {
                         .orElse("");
     }
 
-    /** A DaemonSet has no condition for it, only events. */
+    /** A DaemonSet reports rejected pods only in events, not in a condition. */
     private Optional<String> refused(DaemonSet set) {
         var status = set.getStatus();
         return status.getCurrentNumberScheduled() >= status.getDesiredNumberScheduled()

@@ -1,4 +1,4 @@
-/** The Kubernetes adapter: what the product asks of a cluster's API, and how it is asked over SSH. */
+/** The Kubernetes API adapter, which connects to clusters over SSH. */
 @NullMarked
 package dev.kubeone.activities.kubernetes;
 

@@ -5,9 +5,9 @@ import dev.kubeone.model.plan.Finding;
 import java.io.IOException;
 import java.util.List;
 
-/** Where it is told what was found on clusters and what becomes of runs. */
+/** Receives notifications about drift findings and runs. */
 public interface Notices {
-    /** Nobody is to be told. */
+    /** Discards all notifications. */
     Notices NONE = new Notices() {
         @Override
         public boolean listened() {
@@ -16,30 +16,30 @@ public interface Notices {
 
         @Override
         public void drift(String cluster, List<Finding> found, List<String> gone) {
-            // Nobody is to be told.
+            // No receiver is configured.
         }
 
         @Override
         public void run(RunNotice notice) {
-            // Nobody is to be told.
+            // No receiver is configured.
         }
     };
 
-    /** Whether there is anybody to tell. */
+    /** Returns whether a receiver is configured. */
     boolean listened();
 
     /**
-     * Tells what is new and what is over.
+     * Reports new and resolved findings.
      *
-     * @param gone ids of findings that are no more
-     * @throws IOException if nobody took it; it is told again with the next look
+     * @param gone the IDs of resolved findings
+     * @throws IOException if delivery fails; it is retried after the next observation
      */
     void drift(String cluster, List<Finding> found, List<String> gone) throws IOException;
 
     /**
-     * Tells of a run.
+     * Reports a run event.
      *
-     * @throws IOException if nobody took it
+     * @throws IOException if delivery fails
      */
     void run(RunNotice notice) throws IOException;
 }

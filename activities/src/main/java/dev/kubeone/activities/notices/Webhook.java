@@ -21,8 +21,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Posts notices as JSON. The header {@value #SIGNATURE} holds {@code sha256=} and, in hex, the HMAC-SHA256 of the body
- * under the shared secret, as GitHub's webhooks have it.
+ * Posts notifications as JSON. As in GitHub webhooks, the {@value #SIGNATURE} header contains {@code sha256=} followed
+ * by the hex HMAC-SHA256 of the body, keyed with the shared secret.
  */
 public final class Webhook implements Notices {
     static final String SIGNATURE = "X-KubeOne-Signature";
@@ -41,7 +41,7 @@ public final class Webhook implements Notices {
         this.secret = secret;
     }
 
-    /** What is posted. */
+    /** The request body of a drift notification. */
     record Drift(String event, String cluster, List<Finding> found, List<String> gone) {}
 
     @Override
@@ -73,7 +73,7 @@ public final class Webhook implements Notices {
                 throw new IOException("it responded with status " + status);
             }
         } catch (ConnectException e) {
-            // The library's own text is often empty.
+            // The library's message is often empty.
             throw new IOException("connection refused, or unknown host", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,4 +1,4 @@
-/** Telling people and programs elsewhere what was found. */
+/** Notifications to external systems. */
 @NullMarked
 package dev.kubeone.activities.notices;
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Remembers findings in the cluster, and since when, and notifies of each once. */
+/** Records findings and their first-seen times in the cluster, and sends one notification for each. */
 final class FindingStore {
     private static final Logger LOG = LoggerFactory.getLogger(FindingStore.class);
 
@@ -25,7 +25,7 @@ final class FindingStore {
         this.notices = notices;
     }
 
-    /** Writes nothing where nothing changed. */
+    /** Writes nothing if the findings have not changed. */
     void remember(String cluster, List<Finding> findings, long nowMs) {
         var ids = findings.stream().map(Finding::id).toList();
         var known = FindingTimes.read(api.facts().applied(), ids);
@@ -34,7 +34,7 @@ final class FindingStore {
         if (notified(cluster, findings, known, now)) {
             now.replaceAll((id, record) -> record.asNotified());
         } else {
-            // What is over is remembered until somebody has taken that.
+            // Keep resolved findings until their notification is delivered.
             known.forEach(now::putIfAbsent);
         }
         if (!now.equals(known)) {
@@ -42,17 +42,17 @@ final class FindingStore {
         }
     }
 
-    private static boolean told(@Nullable FindingRecord record) {
+    private static boolean wasNotified(@Nullable FindingRecord record) {
         return record != null && record.notified();
     }
 
     private boolean notified(
             String cluster, List<Finding> findings, Map<String, FindingRecord> known, Map<String, FindingRecord> now) {
         var found = findings.stream()
-                .filter(finding -> !told(now.get(finding.id())))
+                .filter(finding -> !wasNotified(now.get(finding.id())))
                 .toList();
         var gone = known.keySet().stream()
-                .filter(id -> !now.containsKey(id) && told(known.get(id)))
+                .filter(id -> !now.containsKey(id) && wasNotified(known.get(id)))
                 .toList();
         if (found.isEmpty() && gone.isEmpty()) {
             return true;

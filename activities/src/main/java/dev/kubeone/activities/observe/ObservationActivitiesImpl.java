@@ -52,8 +52,8 @@ import org.slf4j.LoggerFactory;
 public final class ObservationActivitiesImpl implements ObservationActivities {
     private static final Logger LOG = LoggerFactory.getLogger(ObservationActivitiesImpl.class);
 
-    /** Nothing that the API has to do with: templates that cannot be rendered, parameters that nobody has. */
-    private static final Set<FailureKind> ASKED_WRONGLY = Set.of(FailureKind.MANIFEST, FailureKind.CREDENTIALS);
+    /** Failures that are unrelated to the API, such as invalid templates or missing parameters. */
+    private static final Set<FailureKind> REQUEST_ERRORS = Set.of(FailureKind.MANIFEST, FailureKind.CREDENTIALS);
 
     private final WorkerFacts worker;
     private final HostObserver observer;
@@ -64,8 +64,10 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
     private final Components components;
 
     /**
-     * @param services what it reads clusters with, and opens what their secrets are compared with
-     * @param notices who is told of findings
+     * Creates the activities.
+     *
+     * @param services provides access to clusters and to the secrets used in comparisons
+     * @param notices the receiver of findings
      */
     public ObservationActivitiesImpl(
             WorkerFacts worker, HostObserver observer, StepServices services, OsCatalog catalog, Notices notices) {
@@ -119,10 +121,10 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
                                     request.manifest().drain()))
                     : compared;
         } catch (OperatorException e) {
-            if (ASKED_WRONGLY.contains(e.failure().kind())) {
+            if (REQUEST_ERRORS.contains(e.failure().kind())) {
                 throw FailureCodec.encode(e.failure(), e);
             }
-            // An API that does not answer is a fact; a guard decides what it means.
+            // An unavailable API is reported as a fact, which a guard evaluates.
             var down = ApiFacts.NONE.toBuilder().problem(e.failure().sentence()).build();
             return request.kind().needs(Facts.SAFETY)
                     ? down.with(observer.safety().withoutApi(holders))
@@ -130,7 +132,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
         }
     }
 
-    /** One API server that is down does not hide what the others know. */
+    /** Orders healthy API servers first, so that one failed server does not fail the observation. */
     private static List<HostConfig> healthyFirst(List<HostConfig> controlPlanes, ApiRequest request) {
         var healthy = request.hosts().stream()
                 .filter(facts -> facts.cluster().apiHealthy())
@@ -172,7 +174,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
             new FindingStore(api, notices)
                     .remember(request.manifest().name(), request.findings(), System.currentTimeMillis());
         } catch (OperatorException e) {
-            // The API that does not answer is a finding itself; since when is then not known.
+            // An unavailable API is itself a finding, but its first-seen time cannot be recorded.
             LOG.info("Could not record findings: {}", e.getMessage());
         }
     }

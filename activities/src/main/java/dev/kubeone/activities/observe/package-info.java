@@ -1,4 +1,4 @@
-/** Observers: what is, seen over SSH and the Kubernetes API. */
+/** Activities that observe hosts over SSH and clusters through the Kubernetes API. */
 @NullMarked
 package dev.kubeone.activities.observe;
 

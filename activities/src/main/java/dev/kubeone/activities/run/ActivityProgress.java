@@ -9,14 +9,17 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what a step said last and what it waits for, for its heartbeats, and writes everything to the run's log. */
+/** Tracks a step's last output line and current wait for heartbeats, and writes all output to the run log. */
 final class ActivityProgress implements Progress {
     private static final int SHOWN = 600;
 
-    /** How a script says, in its last line for a while, that it waits. */
+    /** The line that a script prints before it starts waiting. */
     private static final Pattern SCRIPT_WAITS = Pattern.compile("kubeone: (waiting(?: for|,) (.*))");
 
-    /** What kubeadm says before it waits for minutes; nobody waits for that. */
+    /**
+     * kubeadm prints warnings before long waits. They are not shown as progress, because they are not the cause of the
+     * wait.
+     */
     private static final Pattern WARNING = Pattern.compile("\\s*\\[WARNING .*");
 
     private final RunLogs.Log log;
@@ -32,9 +35,9 @@ final class ActivityProgress implements Progress {
     @Override
     public void line(@Nullable String line) {
         if (line != null) {
-            var said = log.line(line.length() > SHOWN ? line.substring(0, SHOWN) : line);
-            if (!WARNING.matcher(said).matches()) {
-                last = said;
+            var redacted = log.line(line.length() > SHOWN ? line.substring(0, SHOWN) : line);
+            if (!WARNING.matcher(redacted).matches()) {
+                last = redacted;
             }
         }
     }
@@ -60,12 +63,12 @@ final class ActivityProgress implements Progress {
         }
     }
 
-    /** Whether the step's script on the host only waits. */
+    /** Returns whether the step's script is currently only waiting. */
     boolean scriptWaits() {
         return SCRIPT_WAITS.matcher(last).matches();
     }
 
-    /** What a heartbeat says of the step. */
+    /** Returns the heartbeat details for the step. */
     StepHeartbeat sign(String step) {
         var script = SCRIPT_WAITS.matcher(last);
         return waitsFor.isEmpty() && script.matches()

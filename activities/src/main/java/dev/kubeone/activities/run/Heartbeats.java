@@ -16,11 +16,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Heartbeats of an activity while it works: within a second when it has something new to say, else every few seconds. Each
- * waits for the server by itself, never for another's. An attempt that is no longer wanted is interrupted.
+ * Sends an activity's heartbeats: within a second when the details change, otherwise every few seconds. A slow
+ * heartbeat does not delay those of other activities. An attempt that is cancelled or superseded is interrupted.
  */
 public final class Heartbeats implements AutoCloseable {
-    /** How late an activity learns at the latest that it is no longer wanted. */
+    /** The maximum delay before an activity detects that it has been cancelled. */
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(3);
 
     private static final ScheduledExecutorService CLOCK =
@@ -46,15 +46,15 @@ public final class Heartbeats implements AutoCloseable {
     }
 
     /**
-     * Starts them for the activity that runs on this thread; close it when the work is done.
+     * Starts heartbeats for the activity on the current thread. Close the result when the work is done.
      *
-     * @param last what the activity said last, for whoever asks the server; compared by {@code equals}
+     * @param last supplies the heartbeat details, which are compared with {@code equals}
      */
     public static Heartbeats of(ActivityExecutionContext execution, Supplier<?> last) {
         return of(execution, last, () -> true);
     }
 
-    /** @param mayStop whether a cancel may interrupt the work just now; while not, it goes on to its end */
+    /** @param mayStop whether a cancellation may currently interrupt the work; if not, the work continues */
     static Heartbeats of(ActivityExecutionContext execution, Supplier<?> last, BooleanSupplier mayStop) {
         return new Heartbeats(execution, last, mayStop, Thread.currentThread());
     }
@@ -84,7 +84,7 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
-    // The thread may work on something else as soon as the activity is over.
+    // The thread may be reused as soon as the activity finishes.
     private synchronized void interrupt() {
         if (!over) {
             close();

@@ -5,18 +5,18 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Since when hosts that steps work on do not answer: one absence is waited for once, however often its step is tried. */
+/** Tracks when hosts became unreachable, so that all attempts of a step share one deadline per outage. */
 final class HostOutages {
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
     private final Map<String, Instant> since = new ConcurrentHashMap<>();
 
-    /** Until when the host is waited for, which is absent since now if it was not before. */
+    /** Returns the deadline for the host to recover, and starts tracking the outage if it is new. */
     Instant until(String host, Instant now) {
         return since.computeIfAbsent(host, any -> now).plus(LONGEST);
     }
 
-    /** The host is back, or nobody waits for it any more. */
+    /** Stops tracking the outage, because the host has recovered or the wait has expired. */
     void end(String host) {
         since.remove(host);
     }

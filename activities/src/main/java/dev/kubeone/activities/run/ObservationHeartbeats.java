@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Heartbeats for every one of {@link ObservationActivities}, so that a worker that dies in one is noticed within seconds. Steps
- * send their own, with what they say.
+ * Sends heartbeats for all {@link ObservationActivities}, so that the loss of a worker is detected quickly. Steps send
+ * separate heartbeats that include their progress.
  */
 public final class ObservationHeartbeats extends WorkerInterceptorBase {
     private static final Set<String> TYPES =

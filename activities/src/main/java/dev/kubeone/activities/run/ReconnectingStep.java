@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs a step and reconnects when its host goes away in the middle: a reboot or a cut of the network is no failure of the
- * step. Its job on the host goes on, or is done again, when the host is back.
+ * Runs a step and reconnects if its host becomes unreachable, so that a reboot or network outage does not fail the
+ * step. When the host recovers, the step's job continues or is restarted.
  */
 final class ReconnectingStep {
     private static final Command HELLO = new Command("hello", "exit 0", Map.of(), Duration.ofSeconds(10));
@@ -28,7 +28,7 @@ final class ReconnectingStep {
         this.host = context.input().target().displayName();
     }
 
-    /** @throws HostException of kind UNREACHABLE if the host stayed away; of another if something else failed */
+    /** @throws HostException of kind UNREACHABLE if the host does not recover, or of another kind for other failures */
     StepResult run(Step<?> step) {
         while (true) {
             try {

@@ -16,8 +16,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * The output of steps, kept on the worker: {@code <folder>/<cluster>/<run>/<step>.log}, redacted. Of each cluster the
- * newest runs are kept.
+ * Stores redacted step output on the worker in {@code <directory>/<cluster>/<run>/<step>.log}. Only the most recent
+ * runs of each cluster are retained.
  */
 public final class RunLogs {
     private static final int KEPT_RUNS = 30;
@@ -29,7 +29,7 @@ public final class RunLogs {
         this.folder = folder;
     }
 
-    /** Opens the log of a step, behind what earlier attempts wrote. */
+    /** Opens a step's log and appends to the output of earlier attempts. */
     Log open(StepInput input) {
         return open(input.cluster(), input.runId(), input.step().id());
     }
@@ -76,8 +76,8 @@ public final class RunLogs {
     }
 
     /**
-     * One step's log. A file that has grown large is set aside as {@code .log.1}, in place of the one that was set aside
-     * before: the newest lines are there, whatever a step prints.
+     * The log of one step. A large file is rotated to {@code .log.1}, replacing the previous one, so the most recent
+     * lines are always available.
      */
     static final class Log implements AutoCloseable {
         private final Redactor.Lines redactor = Redactor.ofPatterns().lines();
@@ -95,7 +95,7 @@ public final class RunLogs {
             return file;
         }
 
-        /** @return the line as it was written, redacted */
+        /** Writes a line and returns its redacted form. */
         synchronized String line(String line) {
             var clean = redactor.next(line);
             var entry = Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + clean + "\n";

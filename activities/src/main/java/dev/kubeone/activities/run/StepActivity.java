@@ -17,7 +17,7 @@ import io.temporal.activity.DynamicActivity;
 import io.temporal.common.converter.EncodedValues;
 import java.util.concurrent.TimeUnit;
 
-/** Runs whatever step an activity's type names. */
+/** Runs the step that the activity type identifies. */
 @SuppressWarnings("try") // heartbeats are held, not used
 public final class StepActivity implements DynamicActivity {
     private final StepServices services;
@@ -25,7 +25,7 @@ public final class StepActivity implements DynamicActivity {
     private final StepTime time;
     private final HostOutages absences = new HostOutages();
 
-    /** @param time what steps wait by */
+    /** @param time the clock that steps use to wait */
     public StepActivity(StepServices services, RunLogs logs, StepTime time) {
         this.services = services;
         this.logs = logs;
@@ -48,7 +48,9 @@ public final class StepActivity implements DynamicActivity {
         }
     }
 
-    /** What a script has begun on its host goes on there: it is left only while it changes nothing. */
+    /**
+     * A script keeps running on its host after an interrupt, so it is only abandoned while it is not making changes.
+     */
     private static boolean mayStop(String type, ActivityProgress progress) {
         return !(Operations.step(type) instanceof ScriptStep script) || script.onlyLooks() || progress.scriptWaits();
     }
@@ -63,7 +65,7 @@ public final class StepActivity implements DynamicActivity {
         } catch (HostException e) {
             var failure = HostFailures.of(context.input().step().title(), e);
             logFailed(failure, e, log);
-            // It was waited for already, unless the worker is shutting down.
+            // The step has already waited for the host, unless the worker is shutting down.
             throw e.kind() == HostException.Kind.UNREACHABLE
                             && !Thread.currentThread().isInterrupted()
                     ? FailureCodec.encodeFinal(failure)
@@ -75,7 +77,7 @@ public final class StepActivity implements DynamicActivity {
         }
     }
 
-    /** Steps that ask the cluster's API have no command on a host to take the time of: all of it is the cluster's. */
+    /** Steps that only call the Kubernetes API have no host command to time, so their whole duration is used. */
     private static StepResult timed(StepResult result, long nanos) {
         return result.hostMs() > 0
                 ? result
@@ -83,7 +85,7 @@ public final class StepActivity implements DynamicActivity {
                         result.changed(), result.message(), TimeUnit.NANOSECONDS.toMillis(nanos), result.warnings());
     }
 
-    /** A failure that names no place happened at the step's. */
+    /** Uses the step's host as the location if the failure has none. */
     private static Failure placed(Failure failure, StepInput input) {
         return failure.where().isEmpty()
                 ? new Failure(failure.kind(), failure.what(), input.step().host(), failure.why(), failure.next())
@@ -92,7 +94,7 @@ public final class StepActivity implements DynamicActivity {
 
     private static void logFailed(Failure failure, RuntimeException cause, RunLogs.Log log) {
         log.line("failed: " + failure.sentence());
-        // The cause's own text may hold what the sentence was cleaned of: it is not passed on.
+        // Omit the cause's message, which may contain data that was redacted from the failure.
         log.line("cause: " + cause.getClass().getSimpleName());
     }
 }

@@ -1,4 +1,4 @@
-/** How a step's activity runs: finding the step, heartbeats, the run's log, failures. */
+/** Step execution in activities: dispatch, heartbeats, run logs and failure handling. */
 @NullMarked
 package dev.kubeone.activities.run;
 

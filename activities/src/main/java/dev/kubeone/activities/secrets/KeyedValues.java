@@ -8,7 +8,7 @@ import dev.kubeone.sealing.SealingException;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.steps.secrets.SealedValues;
 
-/** Opens sealed values with the worker's key, and signs with it. */
+/** Decrypts sealed values and signs text with the worker's key. */
 public record KeyedValues(WorkerKey key) implements SealedValues {
     @Override
     public Secret open(String reference) {

@@ -1,4 +1,4 @@
-/** Sealed values, opened with the key of this worker. */
+/** Decryption of sealed values with the worker's key. */
 @NullMarked
 package dev.kubeone.activities.secrets;
 

@@ -11,11 +11,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Compares contents with what is known of them. */
+/** Verifies snapshot contents against their recorded digests. */
 final class Digests {
     private Digests() {}
 
-    /** @throws OperatorException if what is read is not what was taken */
+    /** @throws OperatorException if the content does not match the snapshot's digest */
     static void require(Snapshot snapshot, Content content, String where) throws IOException {
         var found = of(content);
         if (!found.equals(snapshot.sha256())) {

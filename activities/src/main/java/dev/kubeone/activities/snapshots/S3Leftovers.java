@@ -6,9 +6,12 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** Uploads that a worker began and did not live to end: no list shows them, but they are kept and charged for. */
+/**
+ * Aborts multipart uploads that a dead worker left incomplete. They do not appear in object listings but incur storage
+ * charges.
+ */
 final class S3Leftovers {
-    /** Not allowed, no such method, not implemented. */
+    /** Forbidden, method not allowed, not implemented. */
     private static final Set<Integer> CANNOT = Set.of(403, 405, 501);
 
     private final S3Client client;
@@ -20,8 +23,8 @@ final class S3Leftovers {
     }
 
     /**
-     * Takes those of a cluster away. Where the store does not tell of them, or not us, that is left to the bucket's own
-     * rules: no snapshot depends on it.
+     * Aborts a cluster's incomplete uploads. If the store does not support or permit listing them, they are left to the
+     * bucket's lifecycle rules; no snapshot depends on them.
      */
     void abandon(String cluster) {
         try {

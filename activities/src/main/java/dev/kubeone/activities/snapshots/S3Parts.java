@@ -12,12 +12,11 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.NoSuchUploadException;
 
 /**
- * Takes a content of any size and sends it a part at a time. One part is in memory, so that a part whose connection
- * breaks is sent again without asking for the content again. The object appears when {@link #finish} is called, whole
- * or not at all; a small one is sent at once.
+ * Uploads a stream of any size in parts. One part is buffered in memory, so that it can be resent without rereading the
+ * source. The object appears atomically when {@link #finish} is called. A small object is sent in a single request.
  */
 final class S3Parts extends OutputStream {
-    /** A store takes 10,000 parts: enough for 160 GiB. */
+    /** S3 allows 10,000 parts, which is enough for 160 GiB. */
     static final int PART = 16 * 1024 * 1024;
 
     private static final String TYPE = "application/octet-stream";
@@ -56,7 +55,7 @@ final class S3Parts extends OutputStream {
         }
     }
 
-    /** Makes the object of what was written. */
+    /** Completes the upload. */
     void finish() {
         if (upload.isEmpty()) {
             client.putObject(
@@ -75,13 +74,13 @@ final class S3Parts extends OutputStream {
                     .uploadId(upload)
                     .multipartUpload(parts -> parts.parts(sent)));
         } catch (NoSuchUploadException e) {
-            // An earlier attempt was carried out and its answer got lost, or somebody has taken the upload away:
-            // reading back tells which.
+            // Either an earlier attempt succeeded and its response was lost, or the upload was aborted. Check whether
+            // the object exists.
             client.headObject(request -> request.bucket(options.bucket()).key(key));
         }
     }
 
-    /** Leaves nothing behind that a list would not show; the store's own rules take what cannot be reached now. */
+    /** Aborts the multipart upload. If the store is unreachable, cleanup is left to its lifecycle rules. */
     void abandon(Throwable reason) {
         if (upload.isEmpty()) {
             return;

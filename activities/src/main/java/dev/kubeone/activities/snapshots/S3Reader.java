@@ -7,7 +7,7 @@ import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 
-/** Reads one object to its end, and goes on where it was when the connection breaks in the middle. */
+/** Downloads an object, and resumes from the current offset if the connection is lost. */
 final class S3Reader {
     private static final int BREAKS = 5;
 
@@ -24,7 +24,7 @@ final class S3Reader {
         this.key = key;
     }
 
-    /** @throws IOException if it broke too often, or the sink does not take it */
+    /** @throws IOException if the connection is lost too often or writing to the sink fails */
     void into(OutputStream sink) throws IOException {
         for (var breaks = 0; !whole(); breaks++) {
             try (var content = rest()) {
@@ -44,7 +44,7 @@ final class S3Reader {
         return size >= 0 && done >= size;
     }
 
-    /** All of it, or what is missing of the very same content. */
+    /** Requests the whole object, or the remaining range of the same version. */
     private ResponseInputStream<GetObjectResponse> rest() {
         var content = client.getObject(request -> {
             request.bucket(bucket).key(key);
@@ -65,7 +65,7 @@ final class S3Reader {
         }
         if (!whole()) {
             content.abort();
-            // The JDK's client takes the end of a broken connection for the end of the content.
+            // The JDK client reports a lost connection as the end of the stream.
             throw new BrokenException(new EOFException("unexpected end of stream"));
         }
     }
@@ -79,7 +79,7 @@ final class S3Reader {
         }
     }
 
-    /** The store's side of the copy broke, not the sink's. */
+    /** A failure to read from the store, as opposed to a failure of the sink. */
     private static final class BrokenException extends IOException {
         private static final long serialVersionUID = 1L;
 

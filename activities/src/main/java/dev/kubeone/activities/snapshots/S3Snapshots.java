@@ -27,8 +27,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * Snapshots in an S3-compatible store: {@code s3://<bucket>/<prefix>/<cluster>/<name>.db}, and beside it what is known
- * of it. A snapshot is in the list from the moment its record is written, which is after its content was read back.
+ * Stores snapshots in an S3-compatible store as {@code s3://<bucket>/<prefix>/<cluster>/<name>.db}, each with a
+ * metadata record. A snapshot is listed once its record is written, which happens after its content has been verified.
  */
 public final class S3Snapshots implements SnapshotStore {
     private final S3Options options;
@@ -55,7 +55,7 @@ public final class S3Snapshots implements SnapshotStore {
     public void keep(Snapshot snapshot, Content content) {
         var place = place(snapshot.cluster(), snapshot.name());
         using("store the snapshot " + place, () -> {
-            forgetHalves(snapshot.cluster());
+            removeIncomplete(snapshot.cluster());
             write(key(snapshot, CONTENT), content);
             Digests.require(snapshot, sink -> readKey(key(snapshot, CONTENT), sink), place);
             write(key(snapshot, RECORD), sink -> sink.write(SnapshotFiles.toRecord(snapshot)));
@@ -82,7 +82,7 @@ public final class S3Snapshots implements SnapshotStore {
         });
     }
 
-    /** The record goes first, so that no list names a content that is gone. */
+    /** Deletes the record first, so that a listed snapshot always has content. */
     @Override
     public void delete(Snapshot snapshot) {
         using("delete an old snapshot", () -> {
@@ -121,8 +121,8 @@ public final class S3Snapshots implements SnapshotStore {
         }
     }
 
-    /** What workers that died have left: contents without a record, and uploads that nobody will end. */
-    private void forgetHalves(String cluster) {
+    /** Removes what dead workers left behind: content without a record, and incomplete uploads. */
+    private void removeIncomplete(String cluster) {
         var keys = keys(cluster);
         keys.stream()
                 .filter(key -> key.endsWith(CONTENT)
@@ -151,7 +151,7 @@ public final class S3Snapshots implements SnapshotStore {
         return options.under(safe(cluster) + "/" + safe(name) + ending);
     }
 
-    /** Made at the first use: what is wrong with its settings is told to the step that needs it. */
+    /** Created lazily, so that configuration errors are reported to the step that needs the store. */
     private synchronized S3Client client() {
         if (client == null) {
             client = S3Clients.open(options, credentials);
@@ -167,8 +167,7 @@ public final class S3Snapshots implements SnapshotStore {
         } catch (SdkClientException e) {
             throw failures.unreached(what, e);
         } catch (UncheckedIOException e) {
-            throw failures.broken(
-                    what, Objects.requireNonNull(e.getCause(), "UncheckedIOException without a cause"));
+            throw failures.broken(what, Objects.requireNonNull(e.getCause(), "UncheckedIOException without a cause"));
         } catch (IOException e) {
             throw failures.broken(what, e);
         }

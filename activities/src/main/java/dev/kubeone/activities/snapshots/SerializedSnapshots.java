@@ -11,9 +11,8 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Keeps the snapshots of a cluster one after another. On a machine that is out of breath a worker may be taken for dead
- * while it lives, and then has two attempts of the same step: each would take what the other has written so far for
- * something that a dead one has left.
+ * Serializes snapshot writes per cluster. An overloaded worker can be considered dead while it is still running, and
+ * then execute two attempts of the same step. Each attempt would delete the other's partial output as a leftover.
  */
 public final class SerializedSnapshots implements SnapshotStore {
     private final SnapshotStore store;

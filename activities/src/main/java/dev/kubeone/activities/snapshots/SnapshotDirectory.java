@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Snapshots in a folder of the worker: {@code <folder>/<cluster>/<name>.db}, and beside it what is known of it. */
+/** Stores snapshots on the worker as {@code <directory>/<cluster>/<name>.db}, each with a metadata record. */
 public final class SnapshotDirectory implements SnapshotStore {
     private final Path folder;
 
@@ -44,7 +44,7 @@ public final class SnapshotDirectory implements SnapshotStore {
             ownerOnly(folder);
             var own = Objects.requireNonNull(file.getParent(), "the snapshot has no parent directory");
             ownerOnly(own);
-            forgetHalves(own);
+            removeIncomplete(own);
             var fresh = file.resolveSibling(file.getFileName() + ".part");
             write(fresh, content);
             Digests.require(snapshot, sink -> Files.copy(fresh, sink), file.toString());
@@ -74,7 +74,7 @@ public final class SnapshotDirectory implements SnapshotStore {
         using("read the snapshot " + file, () -> Files.copy(file, sink));
     }
 
-    /** The record goes first, so that no list names a content that is gone. */
+    /** Deletes the record first, so that a listed snapshot always has content. */
     @Override
     public void delete(Snapshot snapshot) {
         using("delete an old snapshot", () -> {
@@ -101,8 +101,8 @@ public final class SnapshotDirectory implements SnapshotStore {
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** What workers that died have left: parts, and contents without a record. */
-    private static void forgetHalves(Path cluster) throws IOException {
+    /** Removes what dead workers left behind: partial files, and content without a record. */
+    private static void removeIncomplete(Path cluster) throws IOException {
         try (Stream<Path> files = Files.list(cluster)) {
             for (var file : files.toList()) {
                 var name = file.getFileName().toString();

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.steps.snapshots.Snapshot;
 import java.io.IOException;
 
-/** What both stores have in common: a content and a record for each snapshot, and their names. */
+/** The file names and record format that both snapshot stores use. */
 final class SnapshotFiles {
     static final String CONTENT = ".db";
     static final String RECORD = ".json";
@@ -24,7 +24,7 @@ final class SnapshotFiles {
         return JSON.readValue(record, Snapshot.class);
     }
 
-    /** A name that cannot lead out of where it belongs. */
+    /** Sanitizes a name to prevent path traversal. */
     static String safe(String name) {
         return name.replaceAll("[^A-Za-z0-9._-]", "-").replaceFirst("^\\.", "-");
     }

@@ -1,4 +1,4 @@
-/** Snapshots of etcd: taken on a control plane, verified, kept outside the cluster's hosts. */
+/** Verified storage of etcd snapshots outside the cluster's hosts. */
 @NullMarked
 package dev.kubeone.activities.snapshots;
 

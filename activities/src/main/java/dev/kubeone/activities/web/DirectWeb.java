@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Asks from this process, and services of the cluster through its API server. Follows no redirect. */
+/** Probes URLs from this process, and cluster Services through the API server. Does not follow redirects. */
 public final class DirectWeb implements WebProbe {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
@@ -45,7 +45,7 @@ public final class DirectWeb implements WebProbe {
         } catch (HttpTimeoutException e) {
             throw new IOException("no response within " + LIMIT.toSeconds() + " s", e);
         } catch (ConnectException e) {
-            // The library's own text is often empty.
+            // The library's message is often empty.
             throw new IOException("connection refused, or unknown host", e);
         }
     }

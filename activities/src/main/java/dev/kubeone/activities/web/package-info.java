@@ -1,4 +1,4 @@
-/** URLs, asked from this process or through the API server. */
+/** HTTP probes, sent from this process or through the API server. */
 @NullMarked
 package dev.kubeone.activities.web;
 

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the Temporal server where runs stand, and the store how old snapshots are; every worker tells the same. */
+/** Reports the state of open runs and the age of snapshots. All workers report the same values. */
 public final class ClusterMetrics implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMetrics.class);
     private static final Duration RUNS = Duration.ofSeconds(10);
     private static final Duration SNAPSHOTS = Duration.ofMinutes(5);
 
-    /** Of the newest runs, in which clusters are looked for. */
+    /** The number of recent runs that are scanned for cluster names. */
     private static final int LATEST = 1000;
 
     private final WorkflowClient client;
@@ -46,7 +46,7 @@ public final class ClusterMetrics implements AutoCloseable {
         return thread;
     });
 
-    /** @param queue whose runs are looked at */
+    /** @param queue the task queue whose runs are reported */
     public ClusterMetrics(Metrics metrics, WorkflowClient client, String queue, SnapshotStore snapshots) {
         this.client = client;
         this.queue = queue;
@@ -66,19 +66,19 @@ public final class ClusterMetrics implements AutoCloseable {
         return MultiGauge.builder(name).description(description).baseUnit(unit).register(metrics.registry());
     }
 
-    /** Looks from now on. */
+    /** Starts the periodic refresh. */
     public void start() {
-        every(RUNS, this::lookAtRuns);
-        every(SNAPSHOTS, this::lookAtSnapshots);
+        every(RUNS, this::refreshRuns);
+        every(SNAPSHOTS, this::refreshSnapshots);
     }
 
-    private void every(Duration pause, Runnable look) {
+    private void every(Duration pause, Runnable refresh) {
         var unused = clock.scheduleWithFixedDelay(
                 () -> {
                     try {
-                        look.run();
+                        refresh.run();
                     } catch (RuntimeException cause) {
-                        // What was known stays; whether the server answers is what /readyz tells.
+                        // Keep the previous values. /readyz reports whether the server is reachable.
                         LOG.debug("could not refresh metrics", cause);
                     }
                 },
@@ -87,7 +87,7 @@ public final class ClusterMetrics implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    private void lookAtRuns() {
+    private void refreshRuns() {
         var open = list(" AND ExecutionStatus = 'Running'")
                 .flatMap(run -> status(run).stream())
                 .toList();
@@ -131,7 +131,7 @@ public final class ClusterMetrics implements AutoCloseable {
         return state.name().toLowerCase(Locale.ROOT);
     }
 
-    private void lookAtSnapshots() {
+    private void refreshSnapshots() {
         var prefix = Names.clusterWorkflow("");
         taken.register(
                 list("").limit(LATEST)

@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/** Where monitoring asks: {@code /metrics}, {@code /healthz} and {@code /readyz}, over HTTP, without a password. */
+/** Serves {@code /metrics}, {@code /healthz} and {@code /readyz} over HTTP without authentication. */
 public final class Endpoint implements AutoCloseable {
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
     private static final int STOP_SECONDS = 0;
@@ -23,11 +23,11 @@ public final class Endpoint implements AutoCloseable {
     });
 
     /**
-     * Answers from now on.
+     * Starts the server.
      *
-     * @param dead why the process should be started anew; empty while it works
-     * @param unready why it can do nothing just now; empty while it can
-     * @throws IOException if the address is taken or none of this machine's
+     * @param dead supplies the reason why the process should be restarted; empty if it is healthy
+     * @param unready supplies the reason why the worker is not ready; empty if it is ready
+     * @throws IOException if the address is in use or is not local
      */
     public Endpoint(
             InetSocketAddress address,

@@ -15,7 +15,7 @@ import java.util.function.ToDoubleFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The worker's metrics: its own, those of the Temporal SDK, and those of the Java process. */
+/** The registry of worker, Temporal SDK and JVM metrics. */
 public final class Metrics implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Metrics.class);
     private static final double REPORT_SECONDS = 5;
@@ -33,12 +33,12 @@ public final class Metrics implements AutoCloseable {
         collections.bindTo(registry);
     }
 
-    /** Where the Temporal SDK reports to. */
+    /** Returns the scope that the Temporal SDK reports to. */
     public Scope temporal() {
         return temporal;
     }
 
-    /** Open connections to hosts. */
+    /** Registers the gauge of open SSH connections. */
     public <T> void sshConnections(T hosts, ToDoubleFunction<T> count) {
         registry.gauge("kubeone.ssh.connections", hosts, count);
     }
@@ -47,7 +47,7 @@ public final class Metrics implements AutoCloseable {
         return registry;
     }
 
-    /** In the text format of Prometheus. */
+    /** Returns all metrics in the Prometheus text format. */
     String text() {
         return registry.scrape();
     }

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts and times what this worker does, and keeps what it saw of clusters. Changes nothing of it. */
+/** Records metrics for this worker's activities, runs and observations, without affecting them. */
 public final class WorkMetrics extends WorkerInterceptorBase {
     private final MeterRegistry registry;
     private final Map<String, AtomicLong> values = new ConcurrentHashMap<>();
@@ -129,7 +129,7 @@ public final class WorkMetrics extends WorkerInterceptorBase {
         }
     }
 
-    /** Ends of runs. The scope of a workflow reports nothing while a history is replayed. */
+    /** Counts finished runs. A workflow's metrics scope reports nothing during replay. */
     private static final class Runs extends WorkflowInboundCallsInterceptorBase {
         Runs(WorkflowInboundCallsInterceptor next) {
             super(next);

@@ -1,4 +1,4 @@
-/** What a worker tells monitoring: Prometheus metrics, whether it lives and whether it is ready. */
+/** The worker's Prometheus metrics, and its liveness and readiness checks. */
 @NullMarked
 package dev.kubeone.worker.metrics;
 

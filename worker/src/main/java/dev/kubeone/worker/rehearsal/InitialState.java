@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a rehearsal begins from: what was seen of the real cluster if all of it was, else a cluster of some version. */
+/** The starting state of a rehearsal: the real cluster if it was fully observed, otherwise an assumed cluster. */
 final class InitialState {
     private static final String API_SERVER = "kube-apiserver";
 
@@ -30,12 +30,12 @@ final class InitialState {
         this.facts = order.facts();
     }
 
-    /** Whether what was seen can be built upon: a plan is made of it. */
+    /** Returns whether the observed facts are complete enough to plan from. */
     boolean observed() {
         return notObserved().isEmpty();
     }
 
-    /** Why the models do not begin as the real hosts are. */
+    /** Returns why the simulation does not start from the state of the real hosts. */
     private Optional<String> notObserved() {
         if (!order.request().from().isEmpty()) {
             return Optional.of("as specified by --from");
@@ -53,18 +53,18 @@ final class InitialState {
                 : Optional.empty();
     }
 
-    /** What the simulated cluster is, in words. */
+    /** Describes the simulated cluster. */
     String basis() {
         if (observed()) {
             return "the current state of the hosts";
         }
         return version()
-                .map(version -> "a Kubernetes " + version + " cluster, "
-                        + notObserved().orElseThrow())
+                .map(version ->
+                        "a Kubernetes " + version + " cluster, " + notObserved().orElseThrow())
                 .orElseGet(() -> "bare hosts, " + notObserved().orElseThrow());
     }
 
-    /** The version that the models' cluster is installed at; empty where it begins with bare hosts. */
+    /** Returns the version at which the simulated cluster is installed, or empty if it starts with bare hosts. */
     Optional<String> version() {
         return observed() ? oldest() : assumed();
     }
@@ -93,7 +93,9 @@ final class InitialState {
                         "specify the cluster's current version with --from 1.x.y"));
     }
 
-    /** Of everything that runs, what is furthest behind: the models are installed at it, and some then moved on. */
+    /**
+     * Returns the oldest running version. Simulated hosts are installed at this version, and some are then advanced.
+     */
     private Optional<String> oldest() {
         return members().stream()
                 .flatMap(host -> Stream.of(
@@ -107,7 +109,7 @@ final class InitialState {
         return facts.hosts().stream().filter(host -> host.cluster().complete()).toList();
     }
 
-    /** The manifest with those hosts only that the cluster begins with. */
+    /** Returns the manifest with only the hosts that are initially in the cluster. */
     KubeOneCluster installed() {
         var at = StartingCluster.at(version().orElseThrow(), manifest);
         return observed()
@@ -125,7 +127,7 @@ final class InitialState {
                 .toList();
     }
 
-    /** Brings the models of hosts to where the real ones are already. */
+    /** Advances the simulated hosts to the versions of the real ones. */
     void moveOn(StartingCluster cluster) {
         if (!observed()) {
             return;

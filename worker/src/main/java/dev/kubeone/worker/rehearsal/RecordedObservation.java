@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Until the first step begins, tells what was seen of the real cluster, so that the plan is the one that the real run
- * would make; from then on what the models have become.
+ * Returns the facts of the real cluster until the first step starts, so that the plan matches that of a real run. After
+ * that, returns the facts of the simulated hosts.
  */
 final class RecordedObservation implements ObservationActivities {
     private final ObservationActivities models;
@@ -30,8 +30,10 @@ final class RecordedObservation implements ObservationActivities {
     private final AtomicBoolean begun;
 
     /**
-     * @param recorded what was seen; empty if the models are all there is
-     * @param begun whether a step has begun
+     * Wraps the activities of the simulation.
+     *
+     * @param recorded the facts of the real cluster; empty if it was not observed
+     * @param begun whether a step has started
      */
     RecordedObservation(ObservationActivities models, Optional<ClusterFacts> recorded, AtomicBoolean begun) {
         this.models = models;
@@ -56,7 +58,7 @@ final class RecordedObservation implements ObservationActivities {
 
     @Override
     public ClosedPorts observeConnections(ConnectionsRequest request) {
-        // What was seen of the real hosts has it already.
+        // The recorded facts already include closed ports.
         return record().isPresent() ? ClosedPorts.NONE : models.observeConnections(request);
     }
 

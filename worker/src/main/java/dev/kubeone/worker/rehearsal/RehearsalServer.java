@@ -21,14 +21,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A Temporal server in this process, whose time jumps to the next thing that is waited for as soon as nobody works. A
- * step that pauses says so to the server: then its pause is waited for like a timer of the workflow, and steps that run
- * side by side pause side by side.
+ * An in-process Temporal server that skips to the next timer whenever no work is running. Steps sleep through the
+ * server, so their pauses behave like workflow timers and the pauses of parallel steps overlap.
  */
 final class RehearsalServer implements StepTime, AutoCloseable {
     private static final String NAMESPACE = "rehearsal";
 
-    /** By the machine's time; a pause of a step lasts as long as others work. */
+    /** In wall-clock time. A step's pause blocks for as long as other steps are working. */
     private static final Duration LONGEST_CALL = Duration.ofMinutes(4);
 
     private final InProcessTestServer server;
@@ -59,9 +58,10 @@ final class RehearsalServer implements StepTime, AutoCloseable {
     }
 
     /**
-     * A server whose time is held up by whoever opened it, too: it does not run away while a run waits for its answer.
+     * Starts a server with time skipping locked by the caller, so that time does not advance while a run waits for the
+     * caller's decision.
      *
-     * @param startsAtMs what time it is when the server starts, epoch milliseconds
+     * @param startsAtMs the server's initial time, in epoch milliseconds
      */
     static RehearsalServer startingAt(long startsAtMs) {
         return new RehearsalServer(TestServer.createServer(true, startsAtMs));
@@ -87,8 +87,8 @@ final class RehearsalServer implements StepTime, AutoCloseable {
     }
 
     /**
-     * To be called by activities, and by the one who opened this server: they hold time up while they work, and let go of
-     * it for the pause.
+     * Called by activities and by the owner of this server. They block time skipping while they work, and unblock it
+     * for the pause.
      */
     @Override
     public void pause(Duration length) {

@@ -15,16 +15,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** Rehearses each run in a folder of its own, which is gone afterwards. Knows no hosts but models. */
+/** Runs each rehearsal in a temporary directory, using only simulated hosts. */
 public final class Rehearsals implements RehearseActivities {
     private final Path folder;
     private final Secrets secrets;
     private final Components components;
 
     /**
-     * @param folder where the folders of rehearsals are made
-     * @param secrets what the worker resolves references with: one that cannot be resolved stops a rehearsal, too
-     * @param components what the worker makes objects with
+     * Creates the activity.
+     *
+     * @param folder the parent of the temporary directories
+     * @param secrets resolves secret references; an unresolvable reference also stops a rehearsal
+     * @param components renders the objects of components
      */
     public Rehearsals(Path folder, Secrets secrets, Components components) {
         this.folder = folder;

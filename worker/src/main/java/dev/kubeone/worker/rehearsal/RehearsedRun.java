@@ -42,7 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
-/** One run on models, from the cluster that it begins with to its end. */
+/** One run against simulated hosts, from setting up the initial cluster to the final report. */
 final class RehearsedRun {
     private static final String ASSUMED = "assumed/budget";
 
@@ -53,7 +53,7 @@ final class RehearsedRun {
     private final Path folder;
     private final InitialState beginning;
 
-    /** @param folder the rehearsal's own */
+    /** @param folder the rehearsal's temporary directory */
     RehearsedRun(RehearsalOrder order, Secrets secrets, Components components, Path folder) {
         this.order = order;
         this.request = order.request();
@@ -95,7 +95,7 @@ final class RehearsedRun {
         }
     }
 
-    /** A budget without room is taken to stay so, where pods are asked to leave first. */
+    /** Assumes that an exhausted disruption budget remains exhausted on the first worker to be drained. */
     private void hold(SimulatedWorld world) {
         for (var name : request.held()) {
             world.changes().holdPods(HostAddresses.of(worker(name)), ASSUMED);
@@ -151,7 +151,7 @@ final class RehearsedRun {
                 new TimedSteps(steps, server, request.times(), begun));
     }
 
-    /** A rehearsal asks nothing outside of itself: everything answers as the manifest's gates expect. */
+    /** A rehearsal sends no external requests. Every URL returns the status that its gate expects. */
     private WebProbe assumedWeb() {
         var expected = request.run().manifest().upgrade().gates().http().stream()
                 .collect(Collectors.toMap(

@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Tells from a run that is over what it did and what it waited for. Pure. */
+/** Summarizes the steps and waits of a finished run. Has no side effects. */
 final class Report {
-    /** Between two stages a run needs a moment for itself. */
+    /** The normal overhead between two stages. */
     private static final long OWN_MS = 5000;
 
     private static final String API_SERVER = "kube-apiserver";
@@ -73,7 +73,7 @@ final class Report {
                 .build();
     }
 
-    /** What the API servers are at, as far as all agree; else the oldest and the newest. */
+    /** Returns the version of the API servers, or the oldest and newest if they differ. */
     private static String seen(ClusterFacts facts) {
         var versions = facts.hosts().stream()
                 .map(host -> host.components().version(API_SERVER))
@@ -96,8 +96,7 @@ final class Report {
         var went = stage.lanes().stream()
                 .map(Lane::steps)
                 .flatMap(List::stream)
-                .map(step -> step(
-                        Objects.requireNonNull(steps.get(step.id()), "a step of the plan has no status")))
+                .map(step -> step(Objects.requireNonNull(steps.get(step.id()), "a step of the plan has no status")))
                 .sorted(Comparator.comparingLong(step -> step.startedAtMs() == 0 ? Long.MAX_VALUE : step.startedAtMs()))
                 .toList();
         var started = went.stream().mapToLong(RehearsedStep::startedAtMs).filter(at -> at > 0);
@@ -121,7 +120,7 @@ final class Report {
                 step.kind());
     }
 
-    /** In a rehearsal nobody waits for a person: what lies between two stages was waited for a window. */
+    /** Decisions are immediate in a rehearsal, so any gap between stages is a wait for a maintenance window. */
     private List<Wait> windows(List<RehearsedStage> stages) {
         var waits = new ArrayList<Wait>();
         var before = status.startedAtMs();
@@ -149,7 +148,7 @@ final class Report {
                 };
     }
 
-    /** Steps that only look: they pass when the cluster is well, however long that takes. */
+    /** Gates are read-only steps that wait until the cluster is healthy. */
     private static List<Wait> gates(List<RehearsedStage> stages) {
         return stages.stream()
                 .flatMap(stage -> stage.steps().stream().flatMap(step -> gate(stage, step).stream()))

@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Answers what a rehearsed run asks, at once, and keeps what was asked: approves everything; of a step that stopped takes
- * it that the cause was fixed, and goes on without it if that does not help.
+ * Responds immediately to the prompts of a rehearsed run and records them. It approves everything, assumes that the
+ * cause of a parked step has been fixed, and skips the step if the retry fails.
  */
 final class SimulatedOperator {
     private static final String WHO = "rehearsal";
@@ -41,8 +41,10 @@ final class SimulatedOperator {
     private Optional<RunStatus> stuck = Optional.empty();
 
     /**
-     * @param time that of the rehearsal
-     * @param repair ends what goes wrong on a host, by its display name
+     * Creates the operator.
+     *
+     * @param time the rehearsal's clock
+     * @param repair clears the simulated faults of a host, given its display name
      */
     SimulatedOperator(WorkflowStub run, KubeOneCluster manifest, StepTime time, Consumer<String> repair) {
         this.run = run;
@@ -55,7 +57,7 @@ final class SimulatedOperator {
         return questions;
     }
 
-    /** Answers until the run is over. Returns how it ended, or the moment at which it stood still for good. */
+    /** Responds until the run finishes. Returns the final status, or the status at which the run became stuck. */
     RunStatus toTheEnd() {
         var deadline = System.nanoTime() + LONGEST.toNanos();
         while (System.nanoTime() < deadline && !Thread.currentThread().isInterrupted()) {
@@ -77,7 +79,7 @@ final class SimulatedOperator {
                 "check the worker log; this is likely a bug");
     }
 
-    /** Nobody asks anything before a maintenance window opens. */
+    /** No decision is needed until a maintenance window opens. */
     private Duration untilNextLook(RunStatus status) {
         var working = status.steps().stream().anyMatch(step -> step.state() == StepState.RUNNING);
         var left = Duration.between(time.now(), Instant.ofEpochMilli(status.waitingUntilMs()));

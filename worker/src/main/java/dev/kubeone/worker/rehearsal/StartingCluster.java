@@ -38,9 +38,9 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Installs a cluster on models, by the steps of an install one after another, before a rehearsal begins. */
+/** Installs the initial cluster of a rehearsal on simulated hosts by running the install steps sequentially. */
 final class StartingCluster {
-    /** Long enough for an install of any size: it has ended when the rehearsal begins. */
+    /** Long enough for an install of any size to finish before the rehearsal starts. */
     private static final Duration BEFORE = Duration.ofDays(30);
 
     private final KubeOneCluster manifest;
@@ -52,8 +52,10 @@ final class StartingCluster {
     private final SimulatedWorld world;
 
     /**
-     * @param manifest what is installed, at the version that the cluster begins at
-     * @param startsAt when the rehearsal begins
+     * Prepares the simulated hosts.
+     *
+     * @param manifest the cluster to install, at its initial version
+     * @param startsAt the start time of the rehearsal
      */
     StartingCluster(
             KubeOneCluster manifest,
@@ -71,7 +73,7 @@ final class StartingCluster {
         this.world = new SimulatedWorld(folder.resolve("simulated"), time, JobTimes.OF_MODELS);
     }
 
-    /** The same cluster at another version. */
+    /** Returns the manifest with a different Kubernetes version. */
     static KubeOneCluster at(String version, KubeOneCluster manifest) {
         return manifest.toBuilder().versions(new Versions(version)).build();
     }
@@ -120,7 +122,7 @@ final class StartingCluster {
         Operations.step(step.name()).run(new StepContext(input, services(), new Silent(time)));
     }
 
-    /** What is built here asks no URL. */
+    /** Install steps do not probe URLs. */
     private StepServices services() {
         return new StepServices(
                 world.hosts(),
@@ -140,7 +142,9 @@ final class StartingCluster {
                 .orElseGet(manifest::leader);
     }
 
-    /** Moves one host's node on, as a run that did not end would have left it; "" leaves as it is. */
+    /**
+     * Advances a node's components, as an interrupted run would have. An empty version leaves the component unchanged.
+     */
     void move(HostConfig host, String controlPlane, String kubelet) {
         var address = HostAddresses.of(host);
         if (!controlPlane.isEmpty()) {
@@ -154,7 +158,7 @@ final class StartingCluster {
     private record Silent(StepTime time) implements Progress {
         @Override
         public void line(@Nullable String line) {
-            // Nobody watches how the cluster came to be.
+            // The output of the initial install is discarded.
         }
     }
 }

@@ -9,14 +9,14 @@ import io.temporal.common.converter.EncodedValues;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Steps that take at least as long as they usually do on the real cluster, where that is known. */
+/** Extends each step to its typical duration on the real cluster, if that is known. */
 final class TimedSteps implements DynamicActivity {
     private final StepActivity steps;
     private final StepTime time;
     private final StepTimes usual;
     private final AtomicBoolean begun;
 
-    /** @param begun becomes true with the first step */
+    /** @param begun set to true when the first step starts */
     TimedSteps(StepActivity steps, StepTime time, StepTimes usual, AtomicBoolean begun) {
         this.steps = steps;
         this.time = time;

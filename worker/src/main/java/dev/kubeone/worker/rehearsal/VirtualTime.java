@@ -4,7 +4,7 @@ import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A time that passes only where somebody pauses, and then at once. For one thread. */
+/** A clock that advances only when {@link #pause} is called, without blocking. Not thread-safe. */
 final class VirtualTime implements StepTime {
     private Instant now;
 

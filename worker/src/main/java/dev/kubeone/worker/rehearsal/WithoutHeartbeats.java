@@ -7,7 +7,7 @@ import io.temporal.common.interceptors.WorkflowInboundCallsInterceptorBase;
 import io.temporal.common.interceptors.WorkflowOutboundCallsInterceptor;
 import io.temporal.common.interceptors.WorkflowOutboundCallsInterceptorBase;
 
-/** Heartbeats come by the machine's time: where time is skipped they would always be late. Nothing else changes. */
+/** Disables heartbeat timeouts. Heartbeats follow the wall clock, so they would always be late when time is skipped. */
 final class WithoutHeartbeats extends WorkerInterceptorBase {
     @Override
     public WorkflowInboundCallsInterceptor interceptWorkflow(WorkflowInboundCallsInterceptor next) {

@@ -1,4 +1,4 @@
-/** Runs of the real workflows on models, with a Temporal server and a time of their own. */
+/** Runs the real workflows against simulated hosts, with a separate Temporal server and clock. */
 @NullMarked
 package dev.kubeone.worker.rehearsal;
 

@@ -17,8 +17,8 @@ import io.temporal.common.interceptors.ActivityInboundCallsInterceptorBase;
 import io.temporal.common.interceptors.WorkerInterceptorBase;
 
 /**
- * A span for each attempt of a step or an observation. All of a run are in one trace, whichever worker did them: its id is
- * the run's id without the dashes.
+ * Creates a span for each attempt of a step or observation. All spans of a run share one trace across workers. The
+ * trace ID is the run ID without dashes.
  */
 public final class StepTraces extends WorkerInterceptorBase {
     private static final int SPAN_ID_DIGITS = 16;
@@ -61,7 +61,7 @@ public final class StepTraces extends WorkerInterceptorBase {
             try (var current = span.makeCurrent()) {
                 return super.execute(input);
             } catch (RuntimeException failure) {
-                // Its own text is in the run's status; here it is enough that there was one, and of which kind.
+                // The message is in the run's status, so the span only records the exception type.
                 span.setStatus(StatusCode.ERROR, failure.getClass().getSimpleName());
                 throw failure;
             } finally {

@@ -5,9 +5,9 @@ import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 import java.util.Map;
 import java.util.Optional;
 
-/** OpenTelemetry as its standard variables set it up. */
+/** Configures OpenTelemetry from its standard environment variables. */
 public final class Telemetry {
-    /** Metrics have an endpoint of their own, and logs go to standard output. */
+    /** Metrics have a separate endpoint, and logs are written to the console. */
     private static final Map<String, String> DEFAULTS = Map.of(
             "otel.service.name",
             "kubeone-worker",
@@ -21,10 +21,9 @@ public final class Telemetry {
     private Telemetry() {}
 
     /**
-     * Empty unless a variable names where traces go.
+     * Returns empty unless a trace exporter or endpoint is configured.
      *
-     * @throws io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException that names the variable whose value is not
-     *     understood
+     * @throws io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException if a variable has an invalid value
      */
     public static Optional<OpenTelemetry> from(Map<String, String> environment) {
         var wanted = environment.containsKey("OTEL_TRACES_EXPORTER")

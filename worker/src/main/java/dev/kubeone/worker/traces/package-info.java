@@ -1,4 +1,4 @@
-/** OpenTelemetry traces of runs, switched on by the standard variables. */
+/** OpenTelemetry traces of runs, enabled by the standard environment variables. */
 @NullMarked
 package dev.kubeone.worker.traces;
 

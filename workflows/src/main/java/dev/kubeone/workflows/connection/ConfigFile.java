@@ -33,7 +33,7 @@ final class ConfigFile {
         }
     }
 
-    /** Where the library looks when no file is named. */
+    /** The library's default location. */
     private static Path usual() {
         var directory = System.getProperty("os.name").startsWith("Mac") ? "Library/Application Support" : ".config";
         return Path.of(System.getProperty("user.home"), directory, "temporalio", "temporal.toml");

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** Hosts in a row, each told by what it has other than the one before: {@code {"likeLast": true, "host": "w-7", …}}. */
+/** Encodes each host in a list as a delta from the previous one: {@code {"likeLast": true, "host": "w-7", …}}. */
 final class HostDeltaEncoding {
     private static final String LIKE_LAST = "likeLast";
 
     private HostDeltaEncoding() {}
 
-    /** @param list of objects, or null */
+    /** @param list an array of objects, or null */
     static void shorten(JsonNode list) {
         if (!(list instanceof ArrayNode all)) {
             return;
@@ -21,7 +21,7 @@ final class HostDeltaEncoding {
         }
     }
 
-    /** @param list of objects, or null */
+    /** @param list an array of objects, or null */
     static void expand(JsonNode list) {
         if (!(list instanceof ArrayNode all)) {
             return;

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which activities the server has given to this process, from the answer that brings them until the server has their
- * result. One that the server takes for given and that is not here was lost on its way.
+ * Tracks the activities that the server has dispatched to this process, from the poll response until the server accepts
+ * the result. An activity that the server considers started but that is not tracked here was lost in transit.
  */
 public final class InFlightActivities implements ClientInterceptor {
     private final Map<ByteString, Attempt> byToken = new ConcurrentHashMap<>();
@@ -30,10 +30,10 @@ public final class InFlightActivities implements ClientInterceptor {
     InFlightActivities() {}
 
     /**
-     * Whether this process has an attempt of an activity.
+     * Returns whether this process is executing the given attempt.
      *
-     * @param run id of the workflow's run
-     * @param activity the activity's id in it
+     * @param run the workflow run ID
+     * @param activity the activity ID within that run
      */
     public boolean has(String run, String activity, int attempt) {
         return byToken.containsValue(new Attempt(run, activity, attempt));
@@ -82,7 +82,7 @@ public final class InFlightActivities implements ClientInterceptor {
     }
 
     private void taken(PollActivityTaskQueueResponse task) {
-        // Without a task a poll was in vain.
+        // An empty token means that the poll returned no task.
         if (!task.getTaskToken().isEmpty()) {
             byToken.put(
                     task.getTaskToken(),
@@ -90,7 +90,7 @@ public final class InFlightActivities implements ClientInterceptor {
         }
     }
 
-    /** The token of the activity whose end is reported, or an empty one. */
+    /** Returns the token of the activity whose result the message reports, or an empty token. */
     private static ByteString reported(Object message) {
         if (message instanceof RespondActivityTaskCompletedRequest completed) {
             return completed.getTaskToken();

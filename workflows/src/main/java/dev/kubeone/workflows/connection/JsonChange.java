@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 
 /**
- * What leads from one JSON object to another: the fields that differ, and {@code null} for those that only the first has. Of
- * a text of several lines only the lines that differ, by their numbers from 0 on. A field keeps its type.
+ * A delta between two JSON objects. It contains the fields that differ, and {@code null} for removed fields. For a
+ * multiline string, it contains only the changed lines, keyed by zero-based line number. A field must not change its
+ * type.
  */
 final class JsonChange {
     private JsonChange() {}
@@ -49,7 +50,7 @@ final class JsonChange {
         return changed;
     }
 
-    /** Changes an object; others that it was copied from stay as they are. */
+    /** Applies the delta in place. Objects that the target was copied from are not modified. */
     static void apply(ObjectNode changes, ObjectNode to) {
         changes.properties().forEach(change -> {
             if (change.getValue().isNull()) {

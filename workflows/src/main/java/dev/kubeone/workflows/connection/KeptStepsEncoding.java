@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * What hosts have already: neighbours that have the same share an entry, {@code {"hosts": ["w-1", "w-2"], "titles": […]}}.
- * The order is kept.
+ * Compact encoding of the steps that are up to date. Adjacent hosts with the same steps share an entry: {@code
+ * {"hosts": ["w-1", "w-2"], "titles": […]}}. The order is preserved.
  */
 final class KeptStepsEncoding {
     private static final String HOST = "host";

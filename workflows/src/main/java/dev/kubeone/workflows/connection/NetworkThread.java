@@ -10,8 +10,8 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The thread that a connection reads and writes with; it ends with its connection. Those that gRPC shares live on for a
- * second, and a JVM that ends waits 300 ms for threads that it cannot stop.
+ * The I/O thread of a connection, which stops when the connection is closed. The shared gRPC threads linger for a
+ * second, and an exiting JVM waits 300 ms for threads that it cannot stop.
  */
 final class NetworkThread implements AutoCloseable {
     private static final long LONGEST_END_MS = 1000;

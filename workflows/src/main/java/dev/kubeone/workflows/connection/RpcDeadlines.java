@@ -4,9 +4,9 @@ import io.temporal.serviceclient.RpcRetryOptions;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
 
-/** How long a process waits for a server that does not answer. */
+/** Timeouts for calls to an unresponsive Temporal server. */
 public enum RpcDeadlines {
-    /** A command with a person in front of it: says within seconds that nobody answers. */
+    /** For interactive commands, which report an unresponsive server within seconds. */
     COMMAND(Duration.ofSeconds(10), Duration.ofSeconds(3), Duration.ofSeconds(3)) {
         @Override
         RpcRetryOptions.Builder retries() {
@@ -14,7 +14,7 @@ public enum RpcDeadlines {
         }
     },
 
-    /** A worker: outlives a server that is restarted or moved, so that no finished step is done twice. */
+    /** For workers, which wait out a server restart or move so that completed steps are not repeated. */
     WORKER(Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofMinutes(5)) {
         @Override
         void bound(WorkflowServiceStubsOptions.Builder options) {
@@ -23,7 +23,7 @@ public enum RpcDeadlines {
         }
     };
 
-    /** How long a server may be back before a worker knows it. */
+    /** The maximum delay before a worker notices that the server is available again. */
     private static final Duration RECONNECT = Duration.ofSeconds(1);
 
     private static final Duration CALL = Duration.ofSeconds(10);
@@ -38,12 +38,12 @@ public enum RpcDeadlines {
         this.retries = retries;
     }
 
-    /** How long the first answer may take. */
+    /** The timeout for the first response. */
     Duration first() {
         return first;
     }
 
-    /** Both bounds are needed: a deadline of one attempt alone is retried for a minute. */
+    /** Both limits are required. With only a per-attempt deadline, the call is retried for a minute. */
     void bound(WorkflowServiceStubsOptions.Builder options) {
         options.setRpcRetryOptions(retries().validateBuildWithDefaults())
                 .setRpcTimeout(CALL)

@@ -4,14 +4,14 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.util.regex.Pattern;
 
-/** How the address of a Temporal server is written. */
+/** Validates the address of a Temporal server. */
 final class ServerAddress {
-    /** A name, an IPv4 address, or an IPv6 address in brackets; then the port. */
+    /** A hostname, an IPv4 address or a bracketed IPv6 address, followed by a port. */
     private static final Pattern FORM = Pattern.compile("(\\[[0-9A-Fa-f:.%]+]|[^\\s/:\\[\\]]+):\\d{1,5}");
 
     private ServerAddress() {}
 
-    /** @throws OperatorException of kind USAGE if it is an URL, or has no port */
+    /** @throws OperatorException of kind USAGE if the address is a URL or has no port */
     static void require(String address) {
         if (!FORM.matcher(address).matches()) {
             throw new OperatorException(

@@ -13,49 +13,48 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a failed call to a Temporal server means for the operator. */
+/** Translates failed Temporal calls into errors for the operator. */
 public final class ServerFailures {
-    private record Cure(Pattern sign, String next) {
-        Cure(String sign, String next) {
+    private record Hint(Pattern sign, String next) {
+        Hint(String sign, String next) {
             this(Pattern.compile(sign), next);
         }
     }
 
-    /** The first that fits. */
-    private static final List<Cure> CURES = List.of(
-            new Cure(
+    /** The first match applies. */
+    private static final List<Hint> HINTS = List.of(
+            new Hint(
                     "NotSslRecord",
                     "the server does not use TLS on this port; set TEMPORAL_TLS=false (an API key enables TLS), or correct the port"),
-            new Cure(
+            new Hint(
                     "No subject alternative|No name matching",
                     "the server certificate is for a different hostname; use that hostname, or set TEMPORAL_TLS_SERVER_NAME"),
-            new Cure(
+            new Hint(
                     "CertificateExpired|CertificateNotYetValid",
                     "renew the server's certificate, or correct this machine's clock"),
-            new Cure(
+            new Hint(
                     "CertPath",
                     "the server certificate is not trusted; set TEMPORAL_TLS_SERVER_CA_CERT_PATH to its CA certificate"),
-            new Cure(
+            new Hint(
                     "SSL[A-Za-z]*Exception",
                     "check the client certificate: TEMPORAL_TLS_CLIENT_CERT_PATH, TEMPORAL_TLS_CLIENT_KEY_PATH"),
-            new Cure(
+            new Hint(
                     "ProxyConnect",
                     "allow the connection in the proxy, or bypass the proxy; check GRPC_PROXY_EXP and the JVM options -Dhttps.proxyHost and -Dhttp.nonProxyHosts"),
-            new Cure(
+            new Hint(
                     "Network closed|Connection reset|first 5 bytes: 1503",
                     "the server accepts connections and then closes them; set TEMPORAL_TLS=true if it requires TLS, otherwise check that a Temporal frontend listens on this port (usually 7233)"),
-            new Cure(
+            new Hint(
                     "Http2Exception|HTTP status code",
                     "the endpoint does not support gRPC and may be the Web UI or an HTTP proxy; use the port of the Temporal frontend, usually 7233"));
 
     private ServerFailures() {}
 
     /**
-     * A failure of kind {@link FailureKind#USAGE} for a namespace that does not exist,
-     * of kind {@link FailureKind#CREDENTIALS} if the server does not let us in, else of kind {@link
-     * FailureKind#HOST_UNREACHABLE}.
+     * Returns a failure of kind {@link FailureKind#USAGE} if the namespace does not exist, {@link
+     * FailureKind#CREDENTIALS} if the server denies access, and {@link FailureKind#HOST_UNREACHABLE} otherwise.
      *
-     * @param address {@code host:port}, or "" if it is not known
+     * @param address {@code host:port}, or "" if unknown
      */
     public static OperatorException of(String address, StatusRuntimeException cause) {
         if (noSuchNamespace(cause)) {
@@ -74,22 +73,22 @@ public final class ServerFailures {
                                 address,
                                 cause,
                                 "check TEMPORAL_API_KEY or the client certificate, and the namespace")
-                        : failure(FailureKind.HOST_UNREACHABLE, address, cause, cure(cause.getStatus())),
+                        : failure(FailureKind.HOST_UNREACHABLE, address, cause, hint(cause.getStatus())),
                 cause);
     }
 
-    /** The server answers "not found" for a namespace as for a run; only the details differ. */
+    /** The server returns NOT_FOUND for both namespaces and runs; only the details differ. */
     public static boolean noSuchNamespace(StatusRuntimeException cause) {
         return cause.getStatus().getCode() == Status.Code.NOT_FOUND
                 && StatusUtils.hasFailure(cause, NamespaceNotFoundFailure.class);
     }
 
-    /** gRPC has one code for nearly all of them; only the exceptions below it differ. */
-    private static String cure(Status status) {
-        var said = status.getDescription() + " " + causes(status).toList();
-        return CURES.stream()
-                .filter(cure -> cure.sign().matcher(said).find())
-                .map(Cure::next)
+    /** gRPC uses the same status code for nearly all of these errors; only the causes differ. */
+    private static String hint(Status status) {
+        var details = status.getDescription() + " " + causes(status).toList();
+        return HINTS.stream()
+                .filter(hint -> hint.sign().matcher(details).find())
+                .map(Hint::next)
                 .findFirst()
                 .orElse(
                         "check the address and that the server is running; if no address is set, the client starts a local server");

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which Temporal server, and how it is spoken to: what the environment says ({@code TEMPORAL_ADDRESS} and its siblings)
- * or a profile of {@code temporal.toml}, or a local server.
+ * Connection settings for a Temporal server, from the environment ({@code TEMPORAL_ADDRESS} and related variables),
+ * from a profile in {@code temporal.toml}, or for a local server.
  */
 public final class ServerProfile {
     private static final String DEFAULT_NAMESPACE = "default";
@@ -36,9 +36,8 @@ public final class ServerProfile {
     }
 
     /**
-     * What environment and profile say; the environment wins.
+     * Reads the settings. Environment variables take precedence over the profile.
      *
-     * @param environment the process environment
      * @throws OperatorException of kind {@link FailureKind#USAGE} if the profile cannot be read
      */
     public static ServerProfile read(Map<String, String> environment) {
@@ -46,9 +45,9 @@ public final class ServerProfile {
     }
 
     /**
-     * The same with a profile that is named.
+     * Reads the settings using a named profile.
      *
-     * @param name of the profile, or "" for the one of the environment
+     * @param name the profile name, or "" for the profile that the environment selects
      */
     public static ServerProfile read(Map<String, String> environment, String name) {
         ConfigFile.requireReadable(environment);
@@ -58,7 +57,7 @@ public final class ServerProfile {
         }
         try {
             return new ServerProfile(ClientConfigProfile.load(options.build()), store(environment), new NoopScope());
-            // The library throws others than IOException for files without any profile and for unknown words.
+            // The library throws unchecked exceptions for files without profiles and for unknown keys.
         } catch (OperatorException ours) {
             throw ours;
         } catch (IOException | RuntimeException unreadable) {
@@ -81,13 +80,13 @@ public final class ServerProfile {
         }
     }
 
-    /** A server without TLS and keys, as the local mode's are. */
+    /** Returns settings without TLS or API keys, as used in local mode. */
     public static ServerProfile plain(String address) {
         return new ServerProfile(
                 ClientConfigProfile.newBuilder().setAddress(address).build(), LargePayloads.nowhere(), new NoopScope());
     }
 
-    /** The same server under another address or namespace; "" leaves what there is. */
+    /** Returns a copy with a different address or namespace; "" keeps the current value. */
     public ServerProfile with(String address, String namespace) {
         var builder = profile.toBuilder();
         if (!address.isEmpty()) {
@@ -99,24 +98,23 @@ public final class ServerProfile {
         return new ServerProfile(builder.build(), large, metrics);
     }
 
-    /** The same server; what is too large for its histories is kept in a store that all of its clients and workers use. */
+    /** Returns a copy that offloads large payloads to a store shared by all clients and workers. */
     public ServerProfile with(PayloadStore store) {
         return new ServerProfile(profile, LargePayloads.in(store), metrics);
     }
 
-    /** The same server; what is asked of it is counted and timed there. */
+    /** Returns a copy that reports RPC metrics to the given scope. */
     public ServerProfile measuredBy(Scope scope) {
         return new ServerProfile(profile, large, scope);
     }
 
-    /** {@code host:port}; empty if nothing names a server, which is when a local one is due. */
+    /** Returns {@code host:port}, or empty if no server is configured and a local one should be used. */
     public Optional<String> address() {
-        return said(profile.getAddress());
+        return nonBlank(profile.getAddress());
     }
 
-    /** Whether there is an API key. */
     public boolean hasKey() {
-        return said(profile.getApiKey()).isPresent();
+        return nonBlank(profile.getApiKey()).isPresent();
     }
 
     /** Whether TLS is configured and not disabled. */
@@ -125,7 +123,7 @@ public final class ServerProfile {
         return tls != null && !Boolean.TRUE.equals(tls.isDisabled());
     }
 
-    /** @throws OperatorException of kind USAGE if the files of its certificates cannot be used */
+    /** @throws OperatorException of kind USAGE if the certificate files cannot be used */
     WorkflowServiceStubsOptions.Builder stubs() {
         try {
             return WorkflowServiceStubsOptions.newBuilder(profile.toWorkflowServiceStubsOptions())
@@ -146,16 +144,16 @@ public final class ServerProfile {
         }
     }
 
-    /** Options of a client that reads and writes records as every other process of ours does. */
+    /** Returns client options with the serialization that all KubeOne processes share. */
     WorkflowClientOptions client() {
         return WorkflowClientOptions.newBuilder(profile.toWorkflowClientOptions())
-                .setNamespace(said(profile.getNamespace()).orElse(DEFAULT_NAMESPACE))
+                .setNamespace(nonBlank(profile.getNamespace()).orElse(DEFAULT_NAMESPACE))
                 .setDataConverter(WorkflowJson.dataConverter())
                 .setExternalStorage(large)
                 .build();
     }
 
-    private static Optional<String> said(String nullable) {
+    private static Optional<String> nonBlank(String nullable) {
         return Optional.ofNullable(nullable).filter(text -> !text.isBlank());
     }
 

@@ -19,8 +19,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Plans and facts as histories hold them: what is the same on many hosts stands there once. Those of older histories, which
- * say everything each time, are read as well.
+ * Compact serialization of plans and facts for workflow histories. Data that many hosts share is stored once. The
+ * uncompressed format of older histories can also be read.
  */
 final class ShortForms {
     private static final String HOSTS = "hosts";
@@ -33,7 +33,7 @@ final class ShortForms {
         this.plain = plain;
     }
 
-    /** @param plain reads and writes everything else, and the parts of these */
+    /** @param plain the mapper for all other types, including the components of plans and facts */
     static Module module(ObjectMapper plain) {
         return new ShortForms(plain)
                 .with(Plan.class, ShortPlan::shorten, ShortPlan::expand)

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.plan.Plan;
 
 /**
- * A step that is like an earlier one names it, and says only what differs; what hosts have already is listed by the hosts that
- * have the same.
+ * Compact encoding of a plan. A step that resembles an earlier one is stored as a reference and a delta, and up-to-date
+ * steps are grouped by the hosts that share them.
  */
 final class ShortPlan {
     private static final String KEPT = "kept";

@@ -13,8 +13,9 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /**
- * Steps of one plan, told by the first of their name and role: {@code {"like": "w-1/PrepareOs", "host": "w-7"}} is what w-1 gets, done
- * on w-7. Whatever else differs stands beside; {@code null} is what only the first has.
+ * Encodes each step of a plan as a delta from the first step with the same name and role. For example, {@code {"like":
+ * "w-1/PrepareOs", "host": "w-7"}} is the step of w-1 applied to w-7. Other fields that differ are included, and {@code
+ * null} marks a field that only the first step has.
  */
 final class StepDeltaEncoding {
     private static final String LIKE = "like";
@@ -24,7 +25,7 @@ final class StepDeltaEncoding {
 
     private final Map<String, ObjectNode> first = new HashMap<>();
 
-    /** @param steps the same steps, in the same order */
+    /** @param steps the plan's steps, in the same order */
     void shorten(ObjectNode plan, Iterator<PlannedStep> steps) {
         eachStep(plan, step -> {
             if (steps.next().toldByDifferences()) {
@@ -39,7 +40,7 @@ final class StepDeltaEncoding {
         });
     }
 
-    /** Steps of two names that take the same inputs often have the same ones. */
+    /** Different steps with the same input names often have the same input values. */
     private static List<String> inputNames(ObjectNode step) {
         var names = new ArrayList<String>();
         step.path("inputs").fieldNames().forEachRemaining(names::add);
@@ -83,7 +84,7 @@ final class StepDeltaEncoding {
         return whole;
     }
 
-    /** The same step of another host: wherever the first host is named, the other is. */
+    /** Returns a copy of the step with every reference to its host replaced by the given host. */
     private static ObjectNode on(String host, ObjectNode step) {
         var from = step.path(HOST).asText();
         var moved = step.deepCopy();

@@ -9,8 +9,8 @@ import io.grpc.MethodDescriptor;
 import io.temporal.api.workflowservice.v1.RespondWorkflowTaskCompletedRequest;
 
 /**
- * Lets a run go on when its worker is gone from the in-process Java test server, which never expires a worker's sticky
- * queue: the worker does not ask for one. Real servers expire it after seconds and stay untouched.
+ * Disables sticky task queues on the in-process Java test server. That server never expires a sticky queue, so a run
+ * would hang after its worker exits. Real servers expire sticky queues within seconds and are not affected.
  */
 final class StickyQueueStripper implements ClientInterceptor {
     private volatile boolean on;

@@ -16,7 +16,7 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The one way to a Temporal server, for client and worker: a connection to a server that has answered. */
+/** A verified connection to a Temporal server, used by both the client and the worker. */
 public final class TemporalConnection implements AutoCloseable {
     private static final long LONGEST_END_MS = 1000;
 
@@ -43,19 +43,19 @@ public final class TemporalConnection implements AutoCloseable {
     }
 
     /**
-     * Connects, and has an answer before it returns.
+     * Connects and waits for the server to respond.
      *
-     * @throws OperatorException of kind {@link FailureKind#USAGE} if the profile names no server, else as {@link
-     *     ServerFailures} says
+     * @throws OperatorException of kind {@link FailureKind#USAGE} if the profile has no address; see {@link
+     *     ServerFailures} for other errors
      */
     public static TemporalConnection open(ServerProfile profile, RpcDeadlines deadlines) {
         return open(profile, deadlines, Optional.empty());
     }
 
     /**
-     * The same, for somebody who asks.
+     * Connects as a client that sends requests.
      *
-     * @param signer signs every start and every decision
+     * @param signer signs every workflow start and decision
      */
     public static TemporalConnection open(ServerProfile profile, RpcDeadlines deadlines, Optional<Signer> signer) {
         var address = profile.address().orElseThrow(TemporalConnection::noServerNamed);
@@ -93,7 +93,7 @@ public final class TemporalConnection implements AutoCloseable {
                 .orElse(options);
     }
 
-    /** "" for the Java test server and for no other. */
+    /** Returns "" only for the Java test server. */
     private static String serverVersion(WorkflowServiceStubs stubs, RpcDeadlines deadlines) {
         return stubs.blockingStub()
                 .withDeadlineAfter(deadlines.first().toMillis(), TimeUnit.MILLISECONDS)
@@ -114,7 +114,7 @@ public final class TemporalConnection implements AutoCloseable {
         return client;
     }
 
-    /** The client of a worker that calls itself so to the server. */
+    /** Returns a client with the given worker identity. */
     public WorkflowClient client(String identity) {
         return WorkflowClient.newInstance(
                 stubs,
@@ -127,12 +127,12 @@ public final class TemporalConnection implements AutoCloseable {
         return stubs;
     }
 
-    /** The activities that a worker on this connection has. */
+    /** Returns the activities that a worker on this connection is executing. */
     public InFlightActivities inHand() {
         return inHand;
     }
 
-    /** {@code host:port} of the server that answered. */
+    /** Returns the server's {@code host:port}. */
     public String address() {
         return address;
     }
@@ -141,14 +141,16 @@ public final class TemporalConnection implements AutoCloseable {
         return client.getOptions().getNamespace();
     }
 
-    /** Whether this is the in-process Java test server: no history after exit, no lists, no schedules, no Web UI. */
+    /**
+     * Returns whether this is the in-process Java test server, which has no persistence, listing, schedules or Web UI.
+     */
     public boolean isTestServer() {
         return testServer;
     }
 
-    /** Makes the server know the search attributes of runs; see {@link RunAttributes#register}. */
+    /** Registers the search attributes of runs; see {@link RunAttributes#register}. */
     public boolean registerRunAttributes() {
-        // Not shut down: the channel is the connection's own.
+        // The stubs are not shut down because they share the connection's channel.
         return RunAttributes.register(
                 OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()
                         .setChannel(stubs.getRawChannel())

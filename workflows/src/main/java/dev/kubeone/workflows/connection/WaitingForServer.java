@@ -7,9 +7,9 @@ import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
 
 /**
- * Calls wait, up to their own deadline, for a server that cannot be reached, instead of failing at once. A worker's polls
- * would else be repeated after pauses that double each time, so that after a minute without a server it would sleep for
- * up to another one when the server is back.
+ * Makes calls to an unreachable server wait until their deadline instead of failing immediately. Otherwise, a worker
+ * would retry its polls with exponential backoff and, after a one-minute outage, could stay idle for up to another
+ * minute.
  */
 final class WaitingForServer implements ClientInterceptor {
     @Override

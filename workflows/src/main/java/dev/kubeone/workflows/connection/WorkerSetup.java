@@ -19,25 +19,24 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** How a worker is set up: all our workflows, and the activities it is given. */
+/** Configures a worker with all KubeOne workflows and the given activities. */
 public final class WorkerSetup {
-    /** A progress report is never older than this when its worker dies. */
+    /** The maximum age of the last progress report when a worker dies. */
     private static final Duration HEARTBEAT_THROTTLE = Duration.ofMillis(200);
 
     /**
-     * The server gives a run's next task to the worker that has the run in memory, and waits for so long until another may
-     * have it. By default that is five seconds in which a run stands still behind a worker that died; reading a history
-     * again costs milliseconds.
+     * How long the server reserves a workflow task for the worker that has the run cached. With the default of five
+     * seconds, a run stalls that long after its worker dies, whereas replaying a history takes milliseconds.
      */
     private static final Duration TAKEN_UP_WITHIN = Duration.ofSeconds(1);
 
-    /** Threads that mostly wait for hosts; on platform threads each costs about a megabyte of address space. */
+    /** These threads mostly wait for hosts. Each platform thread uses about 1 MB of address space. */
     private static final int ACTIVITIES_AT_ONCE = 200;
 
     private static final int WORKFLOW_TASKS_AT_ONCE = 50;
     private static final int CACHED_RUNS = 200;
 
-    /** A run needs one or two. */
+    /** Each run needs one or two threads. */
     private static final int WORKFLOW_THREADS = 600;
 
     private static final int FIRST_JAVA_WITH_VIRTUAL_THREADS = 21;
@@ -45,19 +44,19 @@ public final class WorkerSetup {
     private WorkerSetup() {}
 
     /**
-     * A factory with one worker; the caller starts it and shuts it down.
+     * Creates a factory with one worker. The caller starts it and shuts it down.
      *
-     * @param queue that it serves, see {@link Names#taskQueue}
-     * @param deployment the version of this worker where the server's worker versioning is used, else empty
-     * @param activities one object for {@link dev.kubeone.workflows.contract.ObservationActivities} and one dynamic activity
-     *     for all steps; an object that is both would only be taken for the latter
+     * @param queue the task queue, see {@link Names#taskQueue}
+     * @param deployment the worker's version if Worker Versioning is used, otherwise empty
+     * @param activities one object for {@link dev.kubeone.workflows.contract.ObservationActivities} and one dynamic
+     *     activity for all steps; an object that implements both is only registered as the dynamic activity
      */
     public static WorkerFactory newFactory(
             WorkflowClient client, String queue, Optional<WorkerDeploymentOptions> deployment, Object... activities) {
         return newFactory(client, queue, deployment, List.of(), activities);
     }
 
-    /** @param interceptors see the workflows' calls on their way to the server */
+    /** @param interceptors intercept the workflows' calls to the server */
     public static WorkerFactory newFactory(
             WorkflowClient client,
             String queue,
@@ -86,7 +85,7 @@ public final class WorkerSetup {
         return factory;
     }
 
-    /** Found by name, so that a new kind of run needs no line here. */
+    /** Looks up the class by name, so that new run kinds need no change here. */
     public static Class<?> workflowOf(RunKind kind) {
         var name = NoticeWorkflowImpl.class.getPackageName() + "." + Names.workflowType(kind) + "Impl";
         try {

@@ -23,11 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How records are written into histories: as plain JSON. Fields a reader does not know are skipped, so that records can
- * grow while runs last; records without components (markers such as {@code none: {}}) are written as empty objects.
+ * Serializes records into workflow histories as plain JSON. Unknown fields are ignored, so that fields can be added
+ * while runs are open. Records without components (markers such as {@code none: {}}) are written as empty objects.
  *
- * <p>Histories have limits, and most fields of most hosts are empty: texts, collections, numbers and switches that are ""
- * or 0 or false are left out, and read as just that.
+ * <p>Histories have size limits, and most host fields are empty. Empty strings and collections, 0 and false are
+ * therefore omitted when writing and restored when reading.
  */
 public final class WorkflowJson {
     private static final List<Class<?>> MAY_BE_EMPTY = List.of(String.class, List.class, Set.class, Map.class);
@@ -40,8 +40,8 @@ public final class WorkflowJson {
     }
 
     /**
-     * Answers that are asked for every second are marked: they never go to the store of large payloads. A workflow thread
-     * that reads or writes a large record is busy, not stuck: the deadlock detector looks away.
+     * Marks status responses, which are polled every second, so that they are never offloaded to the payload store.
+     * Disables the deadlock detector while a workflow thread converts a record, because large records take time.
      */
     private static final class Records extends JacksonJsonPayloadConverter {
         private static final ByteString YES = ByteString.copyFromUtf8("true");

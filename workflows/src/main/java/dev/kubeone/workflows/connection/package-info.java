@@ -1,4 +1,4 @@
-/** The one way to a Temporal server, and how a worker is set up on it. */
+/** Connections to a Temporal server, and worker setup. */
 @NullMarked
 package dev.kubeone.workflows.connection;
 

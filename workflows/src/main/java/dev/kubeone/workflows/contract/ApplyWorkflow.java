@@ -5,7 +5,7 @@ import dev.kubeone.model.run.RunStatus;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/** Looks what a cluster needs to be as its manifest says, and does that: an install, an upgrade or a reconcile. */
+/** Brings a cluster to the state in its manifest by installing, upgrading or reconciling it as needed. */
 @WorkflowInterface
 public interface ApplyWorkflow extends ClusterRun {
 

@@ -13,64 +13,63 @@ import io.temporal.workflow.WorkflowInterface;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every run of a cluster answers to. Decisions are validated updates: a refused one leaves no trace in history
- * and says why.
+ * The queries and updates that every cluster run supports. Decisions are validated updates, so a rejected decision
+ * returns a reason and is not recorded in the history.
  */
 @WorkflowInterface
 public interface ClusterRun {
 
-    /** Where the run stands. */
     @QueryMethod(description = "the state and progress of the run, and what it is waiting for")
     RunStatus status();
 
-    /** The plan that is shown or runs; null while there is none. */
+    /** Returns the current plan, or null if there is none yet. */
     @QueryMethod(description = "the current plan")
     @Nullable
     Plan plan();
 
-    /** Lets the plan run, or the part of it that the run waits before. Refused if another one is shown by now. */
+    /** Approves the plan or the pending stage. Rejected if the plan has changed. */
     @UpdateMethod
     Answer approve(ApproveRequest request);
 
     @UpdateValidatorMethod(updateName = "approve")
     void validateApprove(ApproveRequest request);
 
-    /** Sets how many workers are worked on at once: batches that have not begun are regrouped. */
+    /** Sets how many workers are processed in parallel, and regroups the batches that have not started. */
     @UpdateMethod
     Answer setMaxUnavailable(LimitRequest request);
 
     @UpdateValidatorMethod(updateName = "setMaxUnavailable")
     void validateSetMaxUnavailable(LimitRequest request);
 
-    /** Stops at the next safe point: running steps end, no new ones start. */
+    /** Pauses at the next safe point. Running steps finish, and no new steps start. */
     @UpdateMethod
     Answer pause(DecisionRequest request);
 
     @UpdateValidatorMethod(updateName = "pause")
     void validatePause(DecisionRequest request);
 
-    /** Goes on after a pause. */
+    /** Resumes a paused run. */
     @UpdateMethod
     Answer resume(DecisionRequest request);
 
     @UpdateValidatorMethod(updateName = "resume")
     void validateResume(DecisionRequest request);
 
-    /** Tries parked steps again with fresh attempts. */
+    /** Retries parked steps with a new set of attempts. */
     @UpdateMethod
     Answer retry(DecisionRequest request);
 
     @UpdateValidatorMethod(updateName = "retry")
     void validateRetry(DecisionRequest request);
 
-    /** Goes on without a parked step that allows it. */
+    /** Skips a parked step, if the step allows it. */
     @UpdateMethod
     Answer skip(DecisionRequest request);
 
     @UpdateValidatorMethod(updateName = "skip")
     void validateSkip(DecisionRequest request);
 
-    /** Tries a parked step again, past what it respects otherwise; the name of who decided stays in the run. */
+    /** Retries a parked step without its safety checks, and records who forced it. */
     @UpdateMethod
     Answer force(DecisionRequest request);
 
@@ -84,7 +83,7 @@ public interface ClusterRun {
     @UpdateValidatorMethod(updateName = "sign")
     void validateSign(DecisionRequest request);
 
-    /** Ends the run at the next safe point: running steps end first, nothing is left half done that can be finished. */
+    /** Cancels the run at the next safe point. Running steps finish first, so that they are not left incomplete. */
     @UpdateMethod
     Answer cancel(DecisionRequest request);
 

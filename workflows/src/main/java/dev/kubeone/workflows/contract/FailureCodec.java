@@ -7,20 +7,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a {@link Failure} travels through Temporal: its kind's name is the failure's type, the record itself the first
- * detail, its sentence the message. Activities and workflows encode, workflows and clients decode.
+ * Converts between {@link Failure} and Temporal failures. The kind becomes the failure type, the record becomes the
+ * first detail, and its sentence becomes the message. Activities and workflows encode; workflows and clients decode.
  */
 public final class FailureCodec {
     private FailureCodec() {}
 
-    /** An activity failure that is retried exactly if the failure's kind allows it. */
+    /** Returns an activity failure that is retryable if the failure's kind is. */
     public static ApplicationFailure encode(Failure failure, @Nullable Throwable cause) {
         return failure(failure, cause)
                 .setNonRetryable(!failure.kind().retryable())
                 .build();
     }
 
-    /** An activity failure that is not retried: whatever its kind, waiting has not helped. */
+    /** Returns a non-retryable activity failure regardless of kind, for when waiting has not helped. */
     public static ApplicationFailure encodeFinal(Failure failure) {
         return failure(failure, null).setNonRetryable(true).build();
     }
@@ -54,7 +54,7 @@ public final class FailureCodec {
             return Optional.ofNullable(failure.getDetails().get(0, Failure.class))
                     .filter(read -> read.kind() != null);
         } catch (DataConverterException notAFailure) {
-            // Details of another shape: somebody else's failure, told by its message.
+            // The details have a different format, so this is not a KubeOne failure. The caller uses its message.
             return Optional.empty();
         }
     }

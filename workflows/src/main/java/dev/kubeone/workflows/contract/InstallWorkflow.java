@@ -5,13 +5,13 @@ import dev.kubeone.model.run.RunStatus;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/** Makes hosts a cluster, or finishes doing so. */
+/** Installs a cluster on hosts, or completes a partial installation. */
 @WorkflowInterface
 public interface InstallWorkflow extends ClusterRun {
 
     /**
-     * Returns the run's last status; a refused or cancelled run returns too, it does not fail. Only a run that was
-     * cancelled by Temporal's own cancel closes as cancelled, without a result: ask it for its {@link #status}.
+     * Returns the run's final status. See {@link RunEnd} for how a run that failed, was refused or was cancelled
+     * closes. The final status is also available from {@link #status}.
      */
     @WorkflowMethod
     RunStatus install(RunRequest request);

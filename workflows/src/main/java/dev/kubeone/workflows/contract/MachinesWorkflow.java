@@ -5,7 +5,7 @@ import dev.kubeone.model.messages.MachinesRequest;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/** Looks at a cluster's MachineDeployments, and changes one where that is asked for; who did stays on record. */
+/** Lists a cluster's MachineDeployments and optionally changes one. The requester is recorded. */
 @WorkflowInterface
 public interface MachinesWorkflow {
     @WorkflowMethod

@@ -5,17 +5,17 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Names that client, worker and server share. */
+/** Names shared by the client, the worker and the server. */
 public final class Names {
-    /** The queue that workers with real hosts serve. */
+    /** The task queue of workers that manage real hosts. */
     public static final String TASK_QUEUE = "kubeone";
 
-    /** The queue that workers with simulated hosts serve: no run of the one kind is ever given to the other. */
+    /** The task queue of workers with simulated hosts. Separate queues keep real and simulated runs apart. */
     public static final String SIMULATED_TASK_QUEUE = "kubeone-simulated";
 
     /**
-     * The longest time of one workflow task. Tasks take milliseconds; a worker that dies in one holds the run up for so
-     * long, twice as long by default. Replaying the longest history has to fit in.
+     * The timeout of a workflow task, half of Temporal's default. Tasks take milliseconds, but a worker that dies
+     * during one blocks the run for this long. It must be long enough to replay the longest history.
      */
     public static final Duration WORKFLOW_TASK_TIMEOUT = Duration.ofSeconds(5);
 
@@ -23,12 +23,11 @@ public final class Names {
 
     private Names() {}
 
-    /** The queue of workers of a kind. */
     public static String taskQueue(boolean simulated) {
         return simulated ? SIMULATED_TASK_QUEUE : TASK_QUEUE;
     }
 
-    /** Type of the workflow that carries out a kind of run: "InstallWorkflow". */
+    /** Returns the workflow type for a kind of run, such as "InstallWorkflow". */
     public static String workflowType(RunKind kind) {
         return kind.typePrefix() + "Workflow";
     }
@@ -40,7 +39,7 @@ public final class Names {
                 .findFirst();
     }
 
-    /** Id of the workflow that holds a cluster; while it runs, no other run can start. */
+    /** Returns the ID of the workflow that locks a cluster. No other run can start while it is open. */
     public static String clusterWorkflow(String cluster) {
         return "cluster/" + cluster;
     }
@@ -51,42 +50,40 @@ public final class Names {
         return id.startsWith(prefix) ? id.substring(prefix.length()) : "";
     }
 
-    /** Id of a run that only plans; it holds nothing. */
+    /** Returns the ID of a plan-only run, which does not lock the cluster. */
     public static String planWorkflow(String cluster, String unique) {
         return "plan/" + cluster + "/" + unique;
     }
 
-    /** Id of a cluster's schedule; the runs that it starts have it with the time of the firing behind. */
+    /** Returns the ID of a cluster's schedule. The IDs of its firings have the firing time appended. */
     public static String schedule(String cluster) {
         return SCHEDULE + cluster;
     }
 
-    /** The cluster of a schedule's id, or "" if it is none of ours. */
+    /** Returns the cluster of a schedule ID, or "" if it is not a KubeOne schedule. */
     public static String clusterOfSchedule(String id) {
         return id.startsWith(SCHEDULE) ? id.substring(SCHEDULE.length()) : "";
     }
 
-    /** Id of a workflow that asks a worker for its public key. */
+    /** Returns the ID of a workflow that fetches a worker's public key. */
     public static String workerKeyWorkflow(String unique) {
         return "worker-key/" + unique;
     }
 
-    /** Id of a rehearsal; it holds nothing. */
+    /** Returns the ID of a rehearsal, which does not lock the cluster. */
     public static String rehearsalWorkflow(String cluster, String unique) {
         return "rehearsal/" + cluster + "/" + unique;
     }
 
-    /** Id of a workflow that sends a notice of a run; it holds nothing. */
+    /** Returns the ID of a notification workflow, which does not lock the cluster. */
     public static String noticeWorkflow(String cluster, String unique) {
         return "notice/" + cluster + "/" + unique;
     }
 
-    /** Id of a workflow that fetches a kubeconfig. */
     public static String kubeconfigWorkflow(String cluster, String unique) {
         return "kubeconfig/" + cluster + "/" + unique;
     }
 
-    /** Id of a workflow that looks at machines, or changes a MachineDeployment. */
     public static String machinesWorkflow(String cluster, String unique) {
         return "machines/" + cluster + "/" + unique;
     }

@@ -4,7 +4,7 @@ import dev.kubeone.model.messages.RunNotice;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/** Sends one notice of a run, which does not wait for it. Fails if nobody accepts the notice. */
+/** Sends one notification without blocking the run. Fails if the receiver does not accept it. */
 @WorkflowInterface
 public interface NoticeWorkflow {
     @WorkflowMethod

@@ -18,39 +18,39 @@ import dev.kubeone.model.plan.Plan;
 import io.temporal.activity.ActivityInterface;
 
 /**
- * Activities that observe and plan, and what a run needs beside: its notices, the memory of findings in the cluster, the
- * kubeconfig, machines that a person asks for. None of them changes a host or what the manifest wants.
+ * Activities that observe and plan, send notifications, record findings in the cluster, read the kubeconfig and handle
+ * machine commands. None of them modifies a host or the state that the manifest declares.
  */
 @ActivityInterface
 public interface ObservationActivities {
 
-    /** What kind of worker carries this out: real hosts or simulated ones. */
+    /** Describes the worker, including whether its hosts are real or simulated. */
     WorkerFacts observeWorker();
 
-    /** Facts of one host. A host that cannot be reached is a fact, not a failure. */
+    /** Returns the facts of a host. An unreachable host is reported as a fact, not as a failure. */
     HostFacts observeHost(HostRequest request);
 
     /**
-     * Ports that hosts do not reach of each other and that the cluster will need. Listens on hosts that are no nodes yet
-     * while it tries.
+     * Returns the ports that the cluster requires but that are blocked between hosts. Temporarily listens on hosts that
+     * are not yet nodes.
      */
     ClosedPorts observeConnections(ConnectionsRequest request);
 
-    /** Facts of the Kubernetes API; {@link ApiFacts#NONE} where no host has a cluster. */
+    /** Returns facts from the Kubernetes API, or {@link ApiFacts#NONE} if no host is part of a cluster. */
     ApiFacts observeApi(ApiRequest request);
 
-    /** The plan; guards that fail are in it as blockers. */
+    /** Computes the plan. Failed guards appear in it as blockers. */
     Plan plan(PlanRequest request);
 
-    /** Remembers findings, and since when; writes nothing where nothing changed. */
+    /** Records findings and when they were first seen. Writes nothing if they have not changed. */
     void rememberFindings(FindingsRequest request);
 
-    /** Sends a notice of the run to whom the worker notifies; fails if it is not taken. */
+    /** Sends a notification to the worker's configured receiver. Fails if it is not accepted. */
     void tell(RunNotice notice);
 
-    /** The admin kubeconfig, sealed for the asking client. */
+    /** Returns the admin kubeconfig, encrypted for the requesting client. */
     KubeconfigAnswer readKubeconfig(KubeconfigRequest request);
 
-    /** The cluster's MachineDeployments, after the change that is asked for. */
+    /** Applies the requested change, if any, and returns the cluster's MachineDeployments. */
     MachinesAnswer machines(MachinesRequest request);
 }

@@ -5,15 +5,15 @@ import dev.kubeone.model.failure.FailureKind;
 
 /** A schedule whose manifest a later run has superseded. Its firings change nothing. */
 public final class OutdatedSchedule {
-    /** Key in the memo of the schedule's action, and so of each firing: why the manifest is outdated. */
+    /** The memo key, in the schedule's action and each firing, for the reason why the manifest is outdated. */
     public static final String MEMO = "outdated";
 
-    /** The command that gives a schedule the current manifest. */
+    /** The command that updates the schedule's manifest. */
     public static final String REMEDY = "kubeone-client schedule update -m FILE";
 
     private OutdatedSchedule() {}
 
-    /** What a firing fails with. */
+    /** Returns the failure of a firing of an outdated schedule. */
     public static Failure failure(String cluster, String reason) {
         return new Failure(
                 FailureKind.REFUSED_BY_GUARD,

@@ -5,7 +5,7 @@ import dev.kubeone.model.run.RunStatus;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/** Looks whether a running cluster still is as its manifest says; brings back what it was asked to. */
+/** Checks a running cluster for drift from its manifest, and repairs the requested kinds of drift. */
 @WorkflowInterface
 public interface ReconcileWorkflow extends ClusterRun {
 

@@ -5,11 +5,11 @@ import dev.kubeone.model.rehearsal.Rehearsal;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 
-/** Where rehearsals take place. */
+/** The activity that executes rehearsals. */
 @ActivityInterface
 public interface RehearseActivities {
 
-    /** Runs the whole workflow on models, with a server and a time of its own. Knows no real host. */
+    /** Runs the whole workflow against simulated hosts, with a separate server and clock. Never contacts real hosts. */
     @ActivityMethod(name = "RehearseOnModels")
     Rehearsal rehearse(RehearsalOrder order);
 }

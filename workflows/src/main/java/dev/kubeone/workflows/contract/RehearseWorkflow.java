@@ -5,7 +5,7 @@ import dev.kubeone.model.rehearsal.Rehearsal;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/** Tries a run on models. Looks at real hosts at most; holds nothing and changes nothing. */
+/** Rehearses a run against simulated hosts. It may observe real hosts, but does not lock or change the cluster. */
 @WorkflowInterface
 public interface RehearseWorkflow {
     @WorkflowMethod

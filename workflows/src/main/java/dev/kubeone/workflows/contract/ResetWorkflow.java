@@ -5,7 +5,7 @@ import dev.kubeone.model.run.RunStatus;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/** Takes a cluster away, or finishes doing so: its hosts are afterwards as if it had never been. */
+/** Removes a cluster from its hosts and restores their previous state, or completes a partial reset. */
 @WorkflowInterface
 public interface ResetWorkflow extends ClusterRun {
 

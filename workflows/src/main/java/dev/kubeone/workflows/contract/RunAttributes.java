@@ -18,10 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Search attributes by which runs are found and filtered, and the memo beside them.
+ * The search attributes and memo of runs.
  *
- * <p>A server accepts a start with {@link #atStart} only if it knows all of them; a run that was started without them
- * never sets them. So a server that refuses to learn them (hosted ones do) costs the columns and nothing else.
+ * <p>A server accepts a start with {@link #atStart} only if all attributes are registered, and a run that started
+ * without them never sets them. If a server refuses to register them, as hosted ones do, only the list columns are
+ * lost.
  */
 public final class RunAttributes {
     public static final SearchAttributeKey<String> CLUSTER = SearchAttributeKey.forKeyword("KubeOneCluster");
@@ -32,21 +33,21 @@ public final class RunAttributes {
     public static final SearchAttributeKey<Long> HOSTS_DONE = SearchAttributeKey.forLong("KubeOneHostsDone");
     public static final SearchAttributeKey<Long> HOSTS_TOTAL = SearchAttributeKey.forLong("KubeOneHostsTotal");
 
-    /** All of them, in the order of a listing's columns. */
+    /** All attributes, in column order. */
     public static final List<SearchAttributeKey<?>> ALL =
             List.of(CLUSTER, KIND, VERSION, STATE, STEP, HOSTS_DONE, HOSTS_TOTAL);
 
-    /** Of a run's memo: what lists say about it. */
+    /** The memo key for the summary shown in lists. */
     public static final String SUMMARY = "summary";
 
-    /** Of a run's memo, once it goes on in another history than its first: when it began, epoch milliseconds. */
+    /** The memo key for the run's start time in epoch milliseconds, set when the run continues as new. */
     public static final String STARTED = "startedAtMs";
 
     private static final Logger LOG = LoggerFactory.getLogger(RunAttributes.class);
 
     private RunAttributes() {}
 
-    /** What a run is started with. Setting all of them proves that the server knows all of them. */
+    /** Returns the initial attributes. Setting all of them verifies that all are registered. */
     public static SearchAttributes atStart(RunKind kind, KubeOneCluster manifest) {
         return SearchAttributes.newBuilder()
                 .set(CLUSTER, manifest.name())
@@ -59,7 +60,7 @@ public final class RunAttributes {
                 .build();
     }
 
-    /** The memo of a run; readable everywhere, searchable nowhere. */
+    /** Returns the memo of a run, which is available on every server but is not searchable. */
     public static Map<String, Object> memo(RunKind kind, KubeOneCluster manifest, String requestedBy) {
         var memo = new TreeMap<String, Object>();
         memo.put("cluster", manifest.name());
@@ -71,10 +72,10 @@ public final class RunAttributes {
     }
 
     /**
-     * Makes the server know the attributes; doing it again changes nothing.
+     * Registers the attributes with the server. Idempotent.
      *
-     * @return whether runs can be started with them; false where the server refuses to learn them from us, which is
-     *     logged (they may have been added by its operator all the same)
+     * @return whether runs can be started with them; false, with a logged warning, if the server refuses the
+     *     registration (an administrator may still have added them)
      */
     public static boolean register(OperatorServiceStubs operator, String namespace) {
         var request = AddSearchAttributesRequest.newBuilder().setNamespace(namespace);

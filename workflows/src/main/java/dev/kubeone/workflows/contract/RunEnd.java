@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a run closes: one that failed, was refused or was cancelled is a failed workflow to Temporal, whose lists, filters,
- * alerts and schedules see it so. What it gives back is its last status in either case.
+ * Defines how a run closes. A run that failed, was refused or was cancelled closes as a failed workflow, so that
+ * Temporal's lists, filters, alerts and schedules treat it as one. The final status is returned in either case.
  */
 public final class RunEnd {
     private static final Set<RunState> FAILED = EnumSet.of(RunState.FAILED, RunState.REFUSED, RunState.CANCELLED);
@@ -20,12 +20,12 @@ public final class RunEnd {
 
     private RunEnd() {}
 
-    /** Whether a run that is over in this state closes as a failed workflow. */
+    /** Returns whether a run with this final state closes as a failed workflow. */
     public static boolean fails(RunState state) {
         return FAILED.contains(state);
     }
 
-    /** What such a run closes with: a {@link Failure} for everybody, and behind it the run's status. */
+    /** Returns the workflow failure, whose details are a {@link Failure} followed by the run's status. */
     public static ApplicationFailure failure(RunStatus status) {
         var failure = status.failure() == null ? cancelled(status) : status.failure();
         return ApplicationFailure.newBuilder()
@@ -39,7 +39,7 @@ public final class RunEnd {
                 .build();
     }
 
-    /** The status of a run that closed with such a failure; empty if the run broke off in another way. */
+    /** Extracts the status from such a failure. Empty if the run terminated in another way. */
     public static Optional<RunStatus> status(Throwable thrown) {
         for (var cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof ApplicationFailure failure
@@ -54,7 +54,7 @@ public final class RunEnd {
         try {
             return Optional.ofNullable(failure.getDetails().get(STATUS, RunStatus.class));
         } catch (DataConverterException another) {
-            // Details of another shape: somebody else's failure.
+            // The details have a different format, so this is not a KubeOne failure.
             return Optional.empty();
         }
     }

@@ -6,14 +6,14 @@ import dev.kubeone.model.plan.RunKind;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What the Web UI's list and header say about a run. */
+/** The summary and details of a run in the Web UI. */
 public final class RunSummary {
-    // The server refuses summaries above 200 bytes; a cluster's name is at most 63.
+    // The server rejects summaries over 200 bytes. A cluster name has at most 63 characters.
     private static final int LONGEST_NAME = 63;
 
     private RunSummary() {}
 
-    /** "Install prod 1.34.4 on 3 control planes, 1 worker". */
+    /** Returns a line such as "Install prod 1.34.4 on 3 control planes, 1 worker". */
     public static String line(RunKind kind, RunRequest request) {
         var manifest = request.manifest();
         var name = manifest.name();

@@ -18,6 +18,6 @@ public interface ScheduleActivities {
     /** Marks the schedule as outdated, unless it has this run's manifest and files. Does nothing without a schedule. */
     void markScheduleOutdated();
 
-    /** Gives the schedule this run's manifest and files; returns false if the schedule keeps its own. */
+    /** Copies this run's manifest and files to the schedule. Returns false if the schedule was not updated. */
     boolean updateSchedule(ScheduleUpdateRequest request);
 }

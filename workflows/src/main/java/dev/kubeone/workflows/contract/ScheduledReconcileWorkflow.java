@@ -5,13 +5,13 @@ import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
 /**
- * One firing of a schedule. The server gives every firing a workflow id of its own; this one starts the reconcile under
- * the cluster's one id, so that it is never beside another run, and waits for it.
+ * One firing of a schedule. The server assigns each firing a unique workflow ID. The firing starts the reconcile run
+ * under the cluster's workflow ID, so that it cannot overlap another run, and waits for it.
  */
 @WorkflowInterface
 public interface ScheduledReconcileWorkflow {
 
-    /** Returns how it went, in one sentence; that another run held the cluster is no failure. */
+    /** Returns the outcome in one sentence. A cluster that is locked by another run is not a failure. */
     @WorkflowMethod
     String fire(ScheduledRequest request);
 }

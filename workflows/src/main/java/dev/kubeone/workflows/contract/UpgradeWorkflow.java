@@ -5,11 +5,11 @@ import dev.kubeone.model.run.RunStatus;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/** Moves a cluster to the manifest's version. */
+/** Upgrades a cluster to the version in its manifest. */
 @WorkflowInterface
 public interface UpgradeWorkflow extends ClusterRun {
 
-    /** Ends as {@link InstallWorkflow#install} does. */
+    /** Returns the run's last status, as {@link InstallWorkflow#install} does. */
     @WorkflowMethod
     RunStatus upgrade(RunRequest request);
 }

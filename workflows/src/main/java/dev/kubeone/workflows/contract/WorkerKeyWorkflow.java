@@ -4,7 +4,7 @@ import dev.kubeone.model.messages.WorkerFacts;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/** Asks a worker for the public key that clients seal secrets for. */
+/** Fetches the worker's public key, which clients use to encrypt secrets. */
 @WorkflowInterface
 public interface WorkerKeyWorkflow {
     @WorkflowMethod

@@ -1,4 +1,4 @@
-/** What workflows and activities promise each other and the client. */
+/** The interfaces between workflows, activities and the client. */
 @NullMarked
 package dev.kubeone.workflows.contract;
 

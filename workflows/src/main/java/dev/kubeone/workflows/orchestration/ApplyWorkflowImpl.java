@@ -6,7 +6,7 @@ import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.ApplyWorkflow;
 import io.temporal.workflow.WorkflowInit;
 
-/** Carries out {@link ApplyWorkflow}. */
+/** Implements {@link ApplyWorkflow}. */
 public final class ApplyWorkflowImpl extends ClusterRunWorkflow implements ApplyWorkflow {
     @WorkflowInit
     public ApplyWorkflowImpl(RunRequest request) {

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Opens the nodes again that a cancelled run had drained or begun to drain, by the plan's own steps. A node on which
- * something has failed stays cordoned: pods are better off elsewhere.
+ * Uncordons the nodes that a cancelled run has fully or partly drained, using the plan's uncordon steps. A node with a
+ * failed step remains cordoned to keep pods off it.
  */
 final class CancelledDrains {
-    /** The step's written name; what is drained by the same plan is opened by it. */
+    /** The name of the step that uncordons a node drained by the same plan. */
     private static final String UNCORDON = "UncordonNode";
 
     private final RunRecord run;
@@ -25,7 +25,7 @@ final class CancelledDrains {
         this.start = start;
     }
 
-    /** Returns when each has been tried. */
+    /** Returns after every node has been attempted. */
     void uncordon() {
         var openings = due().stream().map(this::begin).toList();
         openings.forEach(this::end);
@@ -38,7 +38,7 @@ final class CancelledDrains {
                 .toList();
     }
 
-    /** Only drains that a cancel may interrupt: plans of older histories have none. */
+    /** Considers only interruptible drains. Plans in histories of older versions have none. */
     private boolean drained(String host) {
         var steps = run.steps().all().stream()
                 .filter(step -> step.step().host().equals(host))

@@ -23,11 +23,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Observes the cluster and has it planned; remembers findings in the cluster itself. */
+/** Runs the activities that observe the cluster, compute the plan and record findings. */
 final class ClusterObservation {
     private static final int NAMED = 3;
-    private static final int MORE_LOOKS = 4;
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(15);
+    private static final int MORE_OBSERVATIONS = 4;
+    private static final Duration BETWEEN_OBSERVATIONS = Duration.ofSeconds(15);
 
     private final RunRecord run;
     private final Targets targets;
@@ -40,7 +40,7 @@ final class ClusterObservation {
     }
 
     WorkerFacts worker() {
-        return HostObservations.begin("worker: observe", look -> Async.function(look::observeWorker))
+        return HostObservations.begin("worker: observe", activities -> Async.function(activities::observeWorker))
                 .get();
     }
 
@@ -53,19 +53,20 @@ final class ClusterObservation {
                 run.kind().needs(RunKind.Facts.OBJECTS) ? run.request().files() : FileBundle.EMPTY,
                 run.request().options().allDifferences());
         var closed = closedPorts(facts);
-        var api = HostObservations.begin("cluster: observe API", look -> Async.function(look::observeApi, request))
+        var api = HostObservations.begin(
+                        "cluster: observe API", activities -> Async.function(activities::observeApi, request))
                 .get();
         return withLeaving(new ClusterFacts(closed.get().addedTo(facts), api));
     }
 
-    /** Names the last hosts that have not answered: who watches asks why it takes so long. */
+    /** Reports the last few hosts that have not responded, to explain a slow observation. */
     private void awaited(List<String> hosts) {
         if (run.state() == RunState.OBSERVING && hosts.size() <= NAMED) {
             run.phase().awaits(hosts.isEmpty() ? "facts from the cluster" : "facts from " + String.join(", ", hosts));
         }
     }
 
-    /** What is in the way between hosts, as long as some of them are to become nodes. */
+    /** Checks for blocked ports between hosts if some of them have yet to join the cluster. */
     private Promise<ClosedPorts> closedPorts(List<HostFacts> facts) {
         var manifest = run.request().manifest();
         var request = new ConnectionsRequest(
@@ -74,14 +75,14 @@ final class ClusterObservation {
                 named(manifest.hosts(), facts, host -> host.cluster().any()).stream()
                         .map(HostConfig::displayName)
                         .toList());
-        var asked = run.kind().needs(RunKind.Facts.CONNECTIONS)
+        var needed = run.kind().needs(RunKind.Facts.CONNECTIONS)
                 && request.any()
-                // Runs of before did not ask.
+                // Histories of older versions do not have this check.
                 && Workflow.getVersion("connections-are-tried", Workflow.DEFAULT_VERSION, 1) == 1;
-        return asked
+        return needed
                 ? HostObservations.begin(
                         "cluster: check connectivity between hosts",
-                        look -> Async.function(look::observeConnections, request))
+                        activities -> Async.function(activities::observeConnections, request))
                 : Workflow.newPromise(ClosedPorts.NONE);
     }
 
@@ -91,22 +92,24 @@ final class ClusterObservation {
     }
 
     /**
-     * What the run has not done. An apply asks for everything again, whatever its plan was called; upgrades and installs
-     * have everything in their own plans. A host that the run has worked on and that does not answer is asked for a minute
-     * longer: its kubelet or the pod network may just have started.
+     * Plans the remaining work after the last step. An apply checks everything again, regardless of its plan's kind;
+     * upgrade and install plans already cover everything. A host that the run changed and that does not respond is
+     * retried for a minute, because its kubelet or the pod network may have just started.
      */
     Plan whatIsLeft() {
         var facts = cluster();
         var left = plan(facts);
-        for (var more = 0; more < MORE_LOOKS && ((!left.nothingToDo() && silent(facts)) || notReady(left)); more++) {
-            Workflow.sleep(BETWEEN_LOOKS);
+        for (var more = 0;
+                more < MORE_OBSERVATIONS && ((!left.nothingToDo() && silent(facts)) || notReady(left));
+                more++) {
+            Workflow.sleep(BETWEEN_OBSERVATIONS);
             facts = cluster();
             left = plan(facts);
         }
         return left;
     }
 
-    /** Whether a host does not answer that the run worked on. */
+    /** Returns whether a host that the run changed is unreachable. */
     private boolean silent(ClusterFacts facts) {
         return !run.kind().toleratesUnreachableHosts()
                 && facts.hosts().stream()
@@ -116,11 +119,11 @@ final class ClusterObservation {
                                 && run.plan()
                                         .steps()
                                         .anyMatch(step -> step.host().equals(host)))
-                // Runs of before took it for what they had left.
+                // Histories of older versions report the host as remaining work without retrying.
                 && Workflow.getVersion("silent-hosts-are-asked-again", Workflow.DEFAULT_VERSION, 1) == 1;
     }
 
-    /** Whether a node that the run worked on is not Ready: its kubelet reports every ten seconds. */
+    /** Returns whether a node that the run changed is not Ready. A kubelet reports every ten seconds. */
     private boolean notReady(Plan left) {
         return left.findings().stream()
                         .filter(finding -> finding.id().equals(finding.host() + "/" + Finding.NOT_READY))
@@ -128,11 +131,11 @@ final class ClusterObservation {
                                 && run.plan()
                                         .steps()
                                         .anyMatch(step -> step.host().equals(finding.host())))
-                // Runs of before ended with that finding.
+                // Histories of older versions finish with this finding without retrying.
                 && Workflow.getVersion("repaired-nodes-are-asked-again", Workflow.DEFAULT_VERSION, 1) == 1;
     }
 
-    /** Hosts that are to leave are known only when the cluster has named its nodes. */
+    /** Adds the hosts to be removed, which are only known after the cluster's nodes have been listed. */
     private ClusterFacts withLeaving(ClusterFacts facts) {
         if (!run.kind().needs(RunKind.Facts.LEAVING_HOSTS)
                 || !run.request().options().removeHosts()) {
@@ -155,16 +158,17 @@ final class ClusterObservation {
                 run.request().files(),
                 facts,
                 run.request().options());
-        return HostObservations.begin("cluster: plan " + kind.verb(), look -> Async.function(look::plan, request))
+        return HostObservations.begin(
+                        "cluster: plan " + kind.verb(), activities -> Async.function(activities::plan, request))
                 .get();
     }
 
-    /** Lets the cluster remember what was found, if its API can be asked. */
+    /** Records the findings in the cluster, if the Kubernetes API is available. */
     void remember(Plan plan) {
         var request = new FindingsRequest(run.request().manifest(), plan.findings());
         HostObservations.begin(
                         "cluster: record " + plan.findings().size() + " findings",
-                        look -> Async.procedure(look::rememberFindings, request))
+                        activities -> Async.procedure(activities::rememberFindings, request))
                 .get();
     }
 }

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all runs of a cluster share. A new kind of run is an interface with its workflow method, and a subclass whose
- * constructor is annotated as workflow init and whose method returns {@link #run()}.
+ * The base class of all cluster runs. To add a kind of run, define an interface with its workflow method and a subclass
+ * whose constructor is annotated with {@code @WorkflowInit} and whose workflow method returns {@link #run()}.
  */
 abstract class ClusterRunWorkflow implements ClusterRun {
     private final RunRecord run;
@@ -34,8 +34,9 @@ abstract class ClusterRunWorkflow implements ClusterRun {
     }
 
     /**
-     * Twelve hex digits; part of job ids on hosts. The original run's id, so that a reset finds its jobs again; the end
-     * of it, because it begins with the time: two runs within a minute would take each other's jobs for their own.
+     * Returns the twelve hex digits used in job IDs on hosts. They come from the original run ID, so that a workflow
+     * reset finds its jobs again. The ID starts with a timestamp, so its end is used; otherwise, two runs within a
+     * minute would share job IDs.
      */
     private static String shortRunId() {
         var id = Workflow.getInfo().getOriginalExecutionRunId().replace("-", "");
@@ -43,8 +44,8 @@ abstract class ClusterRunWorkflow implements ClusterRun {
     }
 
     /**
-     * Runs to the end, whatever it is; see {@link RunEnd} for how it closes. Temporal's own cancel does the same as the update: nothing new starts, running
-     * steps end. Therefore the work is done in a scope that the cancel does not reach.
+     * Executes the run; see {@link RunEnd} for how it closes. A Temporal cancellation behaves like the cancel update:
+     * running steps finish and no new ones start. The work therefore runs in a detached cancellation scope.
      */
     final RunStatus run() {
         CancellationScope.current().getCancellationRequest().thenApply(this::cancelledByServer);
@@ -59,7 +60,7 @@ abstract class ClusterRunWorkflow implements ClusterRun {
         return closed(run.status());
     }
 
-    // Runs of before closed as completed, whatever they were.
+    // Histories of older versions close as completed regardless of the outcome.
     private static RunStatus closed(RunStatus status) {
         if (RunEnd.fails(status.state())
                 && Workflow.getVersion("runs-close-as-what-they-are", Workflow.DEFAULT_VERSION, 1) == 1) {

@@ -14,8 +14,9 @@ import io.temporal.workflow.Workflow;
 import java.util.Optional;
 
 /**
- * What a run does about its cluster's schedule. It marks the schedule as outdated before its first step and updates it
- * after its last, both while it locks the cluster. However the run ends, no firing reverts its changes.
+ * Keeps a cluster's schedule consistent with a run. The run marks the schedule as outdated before its first step and
+ * updates it after its last, both while it locks the cluster. Regardless of the run's outcome, no firing reverts its
+ * changes.
  */
 final class ClusterSchedule {
     private final RunRecord run;
@@ -89,7 +90,7 @@ final class ClusterSchedule {
         return Workflow.getInfo().getParentWorkflowId().isPresent();
     }
 
-    // The run's outcome is about the cluster. The mark set before its first step stays, and the schedule reports it.
+    // The run's outcome describes the cluster. The schedule remains marked as outdated and reports that itself.
     private static void warn(ActivityFailure failed) {
         Workflow.getLogger(ClusterSchedule.class)
                 .warn(StepFailure.read(failed, "update the schedule", "").sentence());

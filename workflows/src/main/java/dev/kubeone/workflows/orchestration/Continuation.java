@@ -6,17 +6,17 @@ import io.temporal.workflow.ContinueAsNewOptions;
 import io.temporal.workflow.Workflow;
 
 /**
- * Lets a run go on in a new history before the one that it has grows too long for the server. It stays the same run: same
- * workflow id and so the same lock, same approval, same ids of jobs on hosts.
+ * Continues a run as new before its history exceeds the server's limits. The run keeps its workflow ID, and therefore
+ * its lock, as well as its approval and its job IDs on hosts.
  */
 final class Continuation {
-    /** One that is long from its first event on would begin anew for ever. */
+    /** Prevents a history that is large from its first event from continuing as new indefinitely. */
     private static final int LEAST_EVENTS = 50;
 
     private final RunRecord run;
     private final Notifier notifier;
 
-    /** Runs of before stay in one history. */
+    /** False for histories of older versions, which never continue as new. */
     private final boolean known = Workflow.getVersion("long-runs-continue-as-new", Workflow.DEFAULT_VERSION, 1) == 1;
 
     Continuation(RunRecord run, Notifier notifier) {
@@ -24,7 +24,7 @@ final class Continuation {
         this.notifier = notifier;
     }
 
-    /** Whether nothing new should start, so that a safe point comes. Changes nothing. */
+    /** Returns whether to stop starting steps in order to reach a safe point. Has no side effects. */
     boolean due() {
         var history = Workflow.getInfo();
         return known
@@ -33,11 +33,11 @@ final class Continuation {
                 && !run.decisions().cancelRequested();
     }
 
-    /** To be called where no activity of the run is under way. Does not return if the run goes on in a new history. */
+    /** Call only when no activity is running. Does not return if the run continues as new. */
     void safePoint() {
         if (due()) {
             notifier.awaitSent();
-            // A person may have cancelled the run meanwhile.
+            // The run may have been cancelled in the meantime.
             if (due()) {
                 Workflow.continueAsNew(options(), run.request().from(run.carryOn(notifier.notified())));
             }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What people have decided about a run, and what of it holds now. */
+/** The operator decisions on a run and the state that results from them. */
 final class DecisionLog {
     private final List<Decision> all = new ArrayList<>();
     private final Set<String> approvedParts = new LinkedHashSet<>();
@@ -23,7 +23,7 @@ final class DecisionLog {
         pausedSinceMs = paused;
     }
 
-    /** Titles of the stages that were approved one by one. */
+    /** Returns the titles of the individually approved stages. */
     List<String> approvedParts() {
         return List.copyOf(approvedParts);
     }
@@ -36,7 +36,7 @@ final class DecisionLog {
         return all;
     }
 
-    /** The last one of a kind: "pause". */
+    /** Returns the latest decision of a kind, such as "pause". */
     Optional<Decision> last(String what) {
         return all.stream().filter(decision -> decision.what().equals(what)).reduce((first, last) -> last);
     }
@@ -45,7 +45,7 @@ final class DecisionLog {
         approvedHash = hash;
     }
 
-    /** Hash of the plan a person approved last, or "". */
+    /** Returns the hash of the most recently approved plan, or "". */
     String approvedHash() {
         return approvedHash;
     }

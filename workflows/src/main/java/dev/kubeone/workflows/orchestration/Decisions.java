@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What people decide about a run. Each decision is first checked: a {@code refuse…} method throws with the sentence the
- * person reads and changes nothing; after it the decision itself cannot fail.
+ * Validates and applies operator decisions. Each {@code refuse…} method throws an exception with a message for the
+ * operator and has no side effects. A decision that passes validation cannot fail.
  */
 final class Decisions {
     private final RunRecord run;
@@ -49,13 +49,16 @@ final class Decisions {
         run.decisions().approvePlan(request.planHash());
         run.decisions().add(request.who(), "approve", request.planHash());
         run.phase().enter(RunState.OBSERVING, "a second observation before the approved plan runs");
-        return answer("plan " + request.planHash() + " is approved; it runs if a second observation produces the same plan");
+        return answer(
+                "plan " + request.planHash() + " is approved; it runs if a second observation produces the same plan");
     }
 
     void refuseSetMaxUnavailable(LimitRequest request) {
         refuseOver("set max-unavailable");
         refuseCancelling();
-        refuseIf(!run.walking(), "the plan has not started; change upgrade.maxUnavailable in the manifest and start a new run");
+        refuseIf(
+                !run.walking(),
+                "the plan has not started; change upgrade.maxUnavailable in the manifest and start a new run");
         refuseIf(run.batchesLeft() == 0, "no worker batches remain to be resized");
         refuseIf(
                 !Limit.wellFormed(request.maxUnavailable())
@@ -67,7 +70,8 @@ final class Decisions {
         var reason = request.reason().isEmpty() ? "" : " (" + request.reason() + ")";
         run.decisions().add(request.who(), "set max-unavailable", request.maxUnavailable() + reason);
         run.limitTo(Limit.parse(request.maxUnavailable()));
-        return answer("max-unavailable is now " + request.maxUnavailable() + "; remaining batches: " + run.batchesLeft());
+        return answer(
+                "max-unavailable is now " + request.maxUnavailable() + "; remaining batches: " + run.batchesLeft());
     }
 
     void refusePause(DecisionRequest request) {
@@ -131,7 +135,8 @@ final class Decisions {
         var step = chosen(request);
         refuseIf(
                 !step.step().policy().skippable(),
-                "step " + step.step().id() + " cannot be skipped because later steps depend on it; retry it or cancel the run");
+                "step " + step.step().id()
+                        + " cannot be skipped because later steps depend on it; retry it or cancel the run");
     }
 
     Answer skip(DecisionRequest request) {

@@ -8,26 +8,26 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The hosts of a run as a Markdown table: how much is done, and what each is at. */
+/** Renders the progress and current step of each host as a Markdown table. */
 final class DetailsTable {
-    /** Keeps the text below the 20 KB that a server takes. */
+    /** Keeps the text below the server's limit of 20 KB. */
     private static final int MOST_ROWS = 60;
 
     private static final int MOST_TEXT = 100;
 
-    /** The Web UI sets columns side by side without a gap. */
+    /** The Web UI renders columns without padding. */
     private static final String GAP = "\u00a0\u00a0";
 
     private DetailsTable() {}
 
-    /** The table, or "" while there are no steps. */
+    /** Returns the table, or "" if there are no steps. */
     static String of(RunRecord run) {
         if (run.steps().all().isEmpty()) {
             return "";
         }
         var text = new StringBuilder("| host | steps done" + GAP + " | status | since |\n|:---|:---|:---|:---|\n");
         var rows = rows(run);
-        // Of too many hosts those on which something happens.
+        // If there are too many hosts, show the active ones first.
         rows.entrySet().stream()
                 .sorted(Comparator.comparing(
                         row -> rows.size() > MOST_ROWS && !row.getValue().busy()))
@@ -50,7 +50,7 @@ final class DetailsTable {
         return rows;
     }
 
-    /** Hosts all of whose steps are over; a host without steps was right from the start. */
+    /** Counts the hosts whose steps have all finished. A host without steps was already up to date. */
     static long hostsDone(RunRecord run) {
         var busy = run.steps().all().stream()
                 .filter(step -> !step.over())
@@ -80,7 +80,7 @@ final class DetailsTable {
                 case DONE -> done++;
                 case SKIPPED -> skipped++;
                 case PENDING -> {
-                    // Only the first step that is left can be what the host waits with.
+                    // Only the first pending step can be the one that the host is waiting to start.
                     if (next.isEmpty()) {
                         next = heldBackBy
                                 .get()

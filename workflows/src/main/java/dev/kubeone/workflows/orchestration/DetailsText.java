@@ -10,15 +10,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The run as Markdown for the Web UI, for somebody who sees it for the first time: where it stands, what it waits for and
- * how that is answered, what was done last and decided, and each host.
+ * Renders a run as Markdown for the Web UI: its state, what it is waiting for and the command to proceed, recent steps
+ * and decisions, and the progress of each host.
  */
 final class DetailsText {
     private static final int MOST_TEXT = 600;
     private static final int MOST_STOPPED = 5;
     private static final int LATEST = 3;
 
-    /** An empty line: the frame in which the Web UI shows the text is cut at about the last one. */
+    /** A trailing blank line, because the Web UI clips the text at about its last line. */
     private static final String END = "\u00a0";
 
     private final RunRecord run;
@@ -52,7 +52,7 @@ final class DetailsText {
                 + (steps.isEmpty() ? "" : " · " + done + " of " + steps.size() + " steps done");
     }
 
-    /** The stage that is known is over then, and the next has not begun. */
+    /** Returns whether the recorded stage has finished and the next one has not started. */
     private boolean betweenStages() {
         return state == RunState.AWAITING_APPROVAL || run.phase().untilMs() != 0;
     }
@@ -132,8 +132,8 @@ final class DetailsText {
     }
 
     private String decided() {
-        var said = run.decisions().all();
-        var latest = said.subList(Math.max(0, said.size() - LATEST), said.size()).stream()
+        var decisions = run.decisions().all();
+        var latest = decisions.subList(Math.max(0, decisions.size() - LATEST), decisions.size()).stream()
                 .map(DetailsText::sentence)
                 .toList();
         return titled("Decisions:", latest);

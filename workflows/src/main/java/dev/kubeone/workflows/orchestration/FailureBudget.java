@@ -6,9 +6,9 @@ import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.Stage;
 
 /**
- * Which workers a run may go on without. One that fails does not stop the others, as long as there are not too many; but
- * the first of all is the canary: what fails on it would fail on the others too, so a person looks. Beside the batches
- * only a worker that cannot be reached is quarantined: every other failure there concerns all.
+ * Decides whether a run can continue without a failed worker. A failed worker does not stop the others while the budget
+ * lasts. The first batch is a canary: its failure would probably recur on the others, so it requires an operator.
+ * Outside of batches, only unreachable workers are quarantined, because any other failure there affects all hosts.
  */
 final class FailureBudget {
     private final RunRecord run;

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Observes hosts, many at once. */
+/** Observes hosts in parallel. */
 final class HostObservations {
-    /** Most hosts that are observed at once; also bounds what one workflow task sends to the server. */
+    /** The maximum number of parallel observations. Also limits how much one workflow task sends to the server. */
     private static final int MOST_AT_ONCE = 50;
 
     private final Targets targets;
@@ -22,12 +22,12 @@ final class HostObservations {
         this.targets = targets;
     }
 
-    /** What was seen of each, in their order. */
+    /** Returns the facts in the order of the hosts. */
     List<HostFacts> at(List<HostConfig> hosts) {
         return at(hosts, left -> {});
     }
 
-    /** @param awaited gets the names of those that have not answered, whenever one has */
+    /** @param awaited called after each response with the names of the hosts that have not yet responded */
     List<HostFacts> at(List<HostConfig> hosts, Consumer<List<String>> awaited) {
         var seen = new ArrayList<HostFacts>();
         var left = new ArrayList<>(hosts.stream().map(HostConfig::displayName).toList());
@@ -50,9 +50,9 @@ final class HostObservations {
     }
 
     /**
-     * Asks one of {@link ObservationActivities}, and again if its worker is lost.
+     * Starts one of the {@link ObservationActivities}, and restarts it if its worker is lost.
      *
-     * @param summary what the Web UI calls the activity
+     * @param summary the activity's label in the Web UI
      */
     static <R> Promise<R> begin(String summary, Func1<ObservationActivities, Promise<R>> question) {
         var look = Workflow.newActivityStub(ObservationActivities.class, StepOptions.look(summary));

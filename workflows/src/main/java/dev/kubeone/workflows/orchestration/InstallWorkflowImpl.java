@@ -6,7 +6,7 @@ import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.InstallWorkflow;
 import io.temporal.workflow.WorkflowInit;
 
-/** Carries out {@link InstallWorkflow}. */
+/** Implements {@link InstallWorkflow}. */
 public final class InstallWorkflowImpl extends ClusterRunWorkflow implements InstallWorkflow {
 
     @WorkflowInit

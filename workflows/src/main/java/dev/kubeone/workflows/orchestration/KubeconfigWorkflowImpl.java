@@ -7,7 +7,7 @@ import dev.kubeone.workflows.contract.KubeconfigWorkflow;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Async;
 
-/** Carries out {@link KubeconfigWorkflow}. It fails with the activity's failure in the form of {@link FailureCodec}. */
+/** Implements {@link KubeconfigWorkflow}. Activity failures are encoded with {@link FailureCodec}. */
 public final class KubeconfigWorkflowImpl implements KubeconfigWorkflow {
     private static final String SUMMARY = "cluster: read and encrypt the kubeconfig for the client";
 

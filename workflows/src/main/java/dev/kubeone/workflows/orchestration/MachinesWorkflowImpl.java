@@ -7,7 +7,7 @@ import dev.kubeone.workflows.contract.MachinesWorkflow;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Async;
 
-/** Carries out {@link MachinesWorkflow}. It fails with the activity's failure in the form of {@link FailureCodec}. */
+/** Implements {@link MachinesWorkflow}. Activity failures are encoded with {@link FailureCodec}. */
 public final class MachinesWorkflowImpl implements MachinesWorkflow {
     private static final String SUMMARY = "cluster: inspect machines";
 

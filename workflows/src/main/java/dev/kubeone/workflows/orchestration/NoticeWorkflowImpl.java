@@ -7,7 +7,7 @@ import io.temporal.workflow.Async;
 import io.temporal.workflow.Promise;
 import io.temporal.workflow.Workflow;
 
-/** Carries out {@link NoticeWorkflow}. */
+/** Implements {@link NoticeWorkflow}. */
 public final class NoticeWorkflowImpl implements NoticeWorkflow {
     @Override
     public void tell(RunNotice notice) {

@@ -17,21 +17,21 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Notifies of a run that needs a person, once for each moment, and of one that failed or that fixed drift. Only where the
- * worker has somebody to notify; a notice that nobody takes stops no run.
+ * Sends a notification when a run starts waiting for an operator, fails or repairs drift. Does nothing if the worker
+ * has no receiver configured. A failed notification does not stop the run.
  */
 final class Notifier {
     private final RunRecord run;
-    private final List<Promise<?>> onTheirWay = new ArrayList<>();
+    private final List<Promise<?>> pending = new ArrayList<>();
     private String notified;
 
-    /** @param notified what somebody was notified of last, or "" */
+    /** @param notified the wait that was last reported, or "" */
     Notifier(RunRecord run, String notified) {
         this.run = run;
         this.notified = notified;
     }
 
-    /** To be called whenever something of the run has changed. */
+    /** Call whenever the run's state changes. */
     void changed() {
         var moment = momentOfWaiting();
         if (run.notifies() && !moment.isEmpty() && !moment.equals(notified)) {
@@ -40,18 +40,18 @@ final class Notifier {
         notified = moment;
     }
 
-    /** What somebody was notified of last, or "". */
+    /** Returns the wait that was last reported, or "". */
     String notified() {
         return notified;
     }
 
-    /** Returns when every notice goes its way without this run, in milliseconds. */
+    /** Waits until all notifications can proceed independently of this run, which takes milliseconds. */
     void awaitSent() {
-        onTheirWay.forEach(Notifier::arrived);
-        onTheirWay.clear();
+        pending.forEach(Notifier::arrived);
+        pending.clear();
     }
 
-    /** To be called once, when the run is over. */
+    /** Call once, after the run has finished. */
     void end() {
         if (run.notifies() && !run.request().planOnly()) {
             ending();
@@ -74,12 +74,12 @@ final class Notifier {
                 }
             }
             default -> {
-                // Well, by a person's wish, or notified as drift already.
+                // The run succeeded, was cancelled by an operator, or has already been reported as drift.
             }
         }
     }
 
-    /** Empty unless it needs a person who is not sitting in front of its plan anyway. */
+    /** Identifies the current wait for an operator. Empty for plan approval, when the operator is already present. */
     private String momentOfWaiting() {
         return switch (run.state()) {
             case NEEDS_ATTENTION ->
@@ -98,10 +98,10 @@ final class Notifier {
         return run.request().manifest().name();
     }
 
-    /** A workflow of its own, so that a webhook that does not answer holds no cluster. */
+    /** Uses a separate workflow, so that an unresponsive webhook does not keep the cluster locked. */
     private void notify(RunNotice notice) {
         if (Workflow.getVersion("notices-go-by-themselves", Workflow.DEFAULT_VERSION, 1) == Workflow.DEFAULT_VERSION) {
-            onTheirWay.add(NoticeWorkflowImpl.begin(notice));
+            pending.add(NoticeWorkflowImpl.begin(notice));
             return;
         }
         var options = ChildWorkflowOptions.newBuilder()
@@ -114,15 +114,15 @@ final class Notifier {
                 .build();
         var workflow = Workflow.newChildWorkflowStub(NoticeWorkflow.class, options);
         Async.procedure(workflow::tell, notice);
-        onTheirWay.add(Workflow.getWorkflowExecution(workflow));
+        pending.add(Workflow.getWorkflowExecution(workflow));
     }
 
     private static void arrived(Promise<?> notice) {
         try {
             notice.get();
-        } catch (ActivityFailure nobody) {
-            // The failed activity stands in the history; the run's own outcome is what counts.
-            Workflow.getLogger(Notifier.class).warn("Could not deliver the notification: {}", nobody.getMessage());
+        } catch (ActivityFailure undelivered) {
+            // The failed activity is recorded in the history and does not affect the run's outcome.
+            Workflow.getLogger(Notifier.class).warn("Could not deliver the notification: {}", undelivered.getMessage());
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The failure that a run ends with. */
+/** Builds the failure that a run finishes with. */
 final class Outcome {
     private static final int NAMED = 5;
 
@@ -25,7 +25,7 @@ final class Outcome {
                 first.next());
     }
 
-    /** What all blockers have in common, else that guards found them. */
+    /** Returns the kind that all blockers share, or REFUSED_BY_GUARD if they differ. */
     private static FailureKind kind(Plan plan) {
         var kinds = plan.blockers().stream().map(Blocker::kind).distinct().toList();
         return kinds.size() == 1 ? kinds.get(0) : FailureKind.REFUSED_BY_GUARD;
@@ -33,7 +33,11 @@ final class Outcome {
 
     static Failure unforeseen(Plan plan, String problem) {
         return new Failure(
-                FailureKind.UNFORESEEN, "read the plan of " + plan.cluster(), "", problem, "this is a bug; please report it");
+                FailureKind.UNFORESEEN,
+                "read the plan of " + plan.cluster(),
+                "",
+                problem,
+                "this is a bug; please report it");
     }
 
     static Failure found(Plan plan) {
@@ -47,7 +51,7 @@ final class Outcome {
                 "to list all findings, run: kubeone-client drift " + plan.cluster());
     }
 
-    /** @param quarantined workers that the run went on without, and why */
+    /** @param quarantined the quarantined workers and their failures */
     static Failure left(Plan left, FailureKind kind, Map<String, Failure> quarantined) {
         var named = Stream.concat(quarantined(quarantined), stillDiffers(left)).collect(Collectors.joining("; "));
         return new Failure(kind, "verify the cluster after the last step", "", named, "run the same command again");

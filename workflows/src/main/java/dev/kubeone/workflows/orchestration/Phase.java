@@ -2,7 +2,7 @@ package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.run.RunState;
 
-/** Where a run's line of work is, and what it waits for there. */
+/** The current phase of a run and what it is waiting for. */
 final class Phase {
     private RunState state = RunState.OBSERVING;
     private String text = "";
@@ -10,12 +10,12 @@ final class Phase {
     private long untilMs;
     private String awaitedPart = "";
 
-    /** @param startedAtMs when the run began, epoch milliseconds */
+    /** @param startedAtMs the run's start time, in epoch milliseconds */
     Phase(long startedAtMs) {
         sinceMs = startedAtMs;
     }
 
-    /** @param what is waited for in it */
+    /** @param what what the phase waits for */
     void enter(RunState next, String what) {
         state = next;
         text = what;
@@ -24,19 +24,19 @@ final class Phase {
         awaitedPart = "";
     }
 
-    /** @param latestMs when the phase is over at the latest, epoch milliseconds */
+    /** @param latestMs the phase's deadline, in epoch milliseconds */
     void enterUntil(long latestMs, RunState next, String what) {
         enter(next, what);
         untilMs = latestMs;
     }
 
-    /** @param part the title of the stage that needs an approval of its own */
+    /** @param part the title of the stage that requires a separate approval */
     void awaitApproval(String part, String what) {
         enter(RunState.AWAITING_APPROVAL, what);
         awaitedPart = part;
     }
 
-    /** The same phase waits for something else, or for less. */
+    /** Updates what the current phase is waiting for. */
     void awaits(String what) {
         text = what;
     }
@@ -58,17 +58,17 @@ final class Phase {
         return sinceMs;
     }
 
-    /** Until when the phase lasts, epoch milliseconds, or 0 for as long as it takes. */
+    /** Returns the phase's deadline in epoch milliseconds, or 0 if it has none. */
     long untilMs() {
         return untilMs;
     }
 
-    /** When the run ended, epoch milliseconds, or 0. */
+    /** Returns the run's finish time in epoch milliseconds, or 0. */
     long endedAtMs() {
         return over() ? sinceMs : 0;
     }
 
-    /** Title of the stage that waits for its own approval, or "". */
+    /** Returns the title of the stage that is waiting for approval, or "". */
     String awaitedPart() {
         return awaitedPart;
     }

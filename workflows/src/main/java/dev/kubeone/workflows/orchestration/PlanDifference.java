@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** What differs between the plan that was shown and the one made after a second look, one line each. */
+/** Lists the differences between the displayed plan and the plan from the second observation, one per line. */
 final class PlanDifference {
     private static final int MOST_LINES = 50;
 
@@ -50,7 +50,10 @@ final class PlanDifference {
         now.stream().filter(text -> !shown.contains(text)).forEach(text -> lines.add(label + text));
     }
 
-    /** What it is needed for beside what was shown; else the names of its inputs, as a value may be a whole file. */
+    /**
+     * Describes the step's new reasons or, if there are none, names the changed inputs. Input values can be entire
+     * files.
+     */
     private static String changed(PlannedStep before, PlannedStep after) {
         var more = after.why().stream()
                 .filter(difference -> !before.why().contains(difference))

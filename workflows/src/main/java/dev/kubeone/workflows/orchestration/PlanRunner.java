@@ -19,16 +19,16 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks a plan: stages in order, a stage's lanes side by side, a lane's steps in order, one activity a step; a step
- * that names steps of other lanes starts after those.
+ * Executes a plan. Stages run in order, the lanes of a stage in parallel, and the steps of a lane in order, with one
+ * activity per step. A step that depends on steps in other lanes starts after them.
  *
- * <p>A step whose attempts are used up is parked; its lane stands still until a person decides, the others go on. A
- * step that fails as done in part skips the rest of its host: the lane goes on with the next host. Within the failure
- * budget a worker is quarantined for the rest of the run. One loop does it all and starts no threads, so a stage may have
- * hundreds of lanes.
+ * <p>A step that exhausts its attempts is parked. Its lane waits for an operator decision while the other lanes
+ * continue. A step that fails as DONE_IN_PART skips the remaining steps of its host, and the lane continues with the
+ * next host. Within the failure budget, a failed worker is quarantined for the rest of the run. A single loop drives
+ * all lanes without starting threads, so a stage can have hundreds of lanes.
  */
 final class PlanRunner {
-    /** Most steps that run at once. */
+    /** The maximum number of steps that run in parallel. */
     static final int MOST_AT_ONCE = 50;
 
     private final RunRecord run;
@@ -39,7 +39,7 @@ final class PlanRunner {
     private final Continuation continuation;
     private int inFlight;
 
-    /** @param publish shows the run's state to those who watch; called when something has changed */
+    /** @param publish publishes the run's state after each change */
     PlanRunner(RunRecord run, Targets targets, Runnable publish, Continuation continuation) {
         this.continuation = continuation;
         this.run = run;
@@ -50,14 +50,14 @@ final class PlanRunner {
     }
 
     /**
-     * Returns when the last stage is over or, after a cancel, when nothing runs any more. Stages that have not begun may
-     * be regrouped on the way.
+     * Returns after the last stage or, if the run is cancelled, once no step is running. Stages that have not started
+     * may be regrouped in the meantime.
      */
     void walk() {
         walk(n -> true);
     }
 
-    /** Walks the stages of which something is to be done again; the others are over. */
+    /** Executes only the stages that have unfinished steps. */
     void walkWhatIsLeft() {
         walk(n -> run.plan().stages().get(n).lanes().stream()
                 .flatMap(lane -> lane.steps().stream())
@@ -126,7 +126,7 @@ final class PlanRunner {
         return Workflow.newUntypedActivityStub(options).executeAsync(step.name(), StepResult.class, input);
     }
 
-    /** What the step's inputs refer to, and no more: every input stays in the history. */
+    /** Returns only the files that the step refers to, because every input is stored in the history. */
     private NamedFiles files(PlannedStep step) {
         var files = run.request().files();
         return files == null
@@ -134,7 +134,7 @@ final class PlanRunner {
                 : files.named().referredToBy(step.inputs().values());
     }
 
-    /** One lane on its way. */
+    /** The execution state of one lane. */
     private final class LaneWalk {
         private final Stage stage;
         private final List<PlannedStep> steps;
@@ -221,7 +221,7 @@ final class PlanRunner {
             }
         }
 
-        /** A step may say that its host is to be skipped, or the failure budget allows it; else a person is asked. */
+        /** Skips the host if the step requests it or the failure budget allows it. Otherwise, parks the step. */
         private void stopped(Failure why) {
             var host = steps.get(next).host();
             if (why.kind() == FailureKind.DONE_IN_PART) {

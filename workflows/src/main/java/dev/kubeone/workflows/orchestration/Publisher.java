@@ -5,8 +5,8 @@ import dev.kubeone.workflows.contract.RunAttributes;
 import io.temporal.workflow.Workflow;
 
 /**
- * Shows a run in the Web UI. Current details cost no history and follow every step; search attributes cost an event
- * each time and follow state, stage and the step that waits for a person.
+ * Publishes a run's state to the Web UI. Current details add nothing to the history and are updated for every step.
+ * Each search attribute update adds an event, so the attributes only track the state, the stage and the parked step.
  */
 final class Publisher {
     private static final int KEYWORD_LENGTH = 200;
@@ -18,7 +18,8 @@ final class Publisher {
 
     Publisher(RunRecord run) {
         this.run = run;
-        // The server took them at the start, so it knows them all; otherwise an upsert would block the run for ever.
+        // Attributes that were accepted at the start are registered. Upserting unregistered ones would block the run
+        // indefinitely.
         this.searchable = Workflow.getTypedSearchAttributes().containsKey(RunAttributes.CLUSTER);
     }
 

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Waits at the end of a run for workers that are quarantined because they could not be reached, as long as the manifest
- * says. A worker that is quarantined for another reason needs a person, and is not waited for.
+ * Waits at the end of a run, for as long as the manifest specifies, for workers that were quarantined as unreachable.
+ * Workers that were quarantined for other reasons require an operator and are not waited for.
  */
 final class Readmission {
     private static final Duration OFTEN = Duration.ofMinutes(1);
 
-    /** Observations become rarer by the time that has passed: after ten hours one an hour, so that histories stay short. */
+    /** The interval is the elapsed time divided by this (one hour after ten hours), which keeps histories short. */
     private static final int RARER = 10;
 
     private final RunRecord run;
@@ -37,8 +37,8 @@ final class Readmission {
     }
 
     /**
-     * Returns true when at least one of them answers again: its steps are then to be done. Returns false when there is
-     * none to wait for, when the time is over, or after a cancel.
+     * Returns true once at least one worker is reachable again and its steps are pending. Returns false if there is no
+     * worker to wait for, the time limit has expired, or the run is cancelled.
      */
     boolean oneIsBack() {
         while (!run.decisions().cancelRequested() && RunRecord.now() < untilMs && !away().isEmpty()) {
@@ -73,7 +73,7 @@ final class Readmission {
 
     private List<HostConfig> away() {
         return run.request().manifest().hosts().stream()
-                // One that was away from the start has no steps: only another run can plan them.
+                // A host that was unreachable during planning has no steps. Only a new run can plan them.
                 .filter(host -> !run.plan().quarantined().containsKey(host.displayName()))
                 .filter(host -> run.steps().quarantined().containsKey(host.displayName())
                         && run.steps().quarantined().get(host.displayName()).kind() == FailureKind.HOST_UNREACHABLE)

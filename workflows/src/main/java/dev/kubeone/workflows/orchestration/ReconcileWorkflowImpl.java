@@ -6,7 +6,7 @@ import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.ReconcileWorkflow;
 import io.temporal.workflow.WorkflowInit;
 
-/** Carries out {@link ReconcileWorkflow}. */
+/** Implements {@link ReconcileWorkflow}. */
 public final class ReconcileWorkflowImpl extends ClusterRunWorkflow implements ReconcileWorkflow {
     @WorkflowInit
     public ReconcileWorkflowImpl(RunRequest request) {

@@ -14,7 +14,7 @@ import io.temporal.workflow.Async;
 import io.temporal.workflow.Workflow;
 import java.util.List;
 
-/** Carries out {@link RehearseWorkflow}. It fails with the activity's failure in the form of {@link FailureCodec}. */
+/** Implements {@link RehearseWorkflow}. Activity failures are encoded with {@link FailureCodec}. */
 public final class RehearseWorkflowImpl implements RehearseWorkflow {
     @Override
     public Rehearsal rehearse(RehearsalRequest request) {

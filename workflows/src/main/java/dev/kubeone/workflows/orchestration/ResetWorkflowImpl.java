@@ -6,7 +6,7 @@ import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.ResetWorkflow;
 import io.temporal.workflow.WorkflowInit;
 
-/** Carries out {@link ResetWorkflow}. */
+/** Implements {@link ResetWorkflow}. */
 public final class ResetWorkflowImpl extends ClusterRunWorkflow implements ResetWorkflow {
     @WorkflowInit
     public ResetWorkflowImpl(RunRequest request) {

@@ -11,7 +11,7 @@ import dev.kubeone.model.run.StepState;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Workflow;
 
-/** The straight line of a run: observe, plan, approve, walk, observe again. */
+/** The sequence of a run: observe, plan, approve, execute, observe again. */
 final class RunLifecycle {
     private final RunRecord run;
     private final Runnable publish;
@@ -30,7 +30,7 @@ final class RunLifecycle {
         this.schedule = new ClusterSchedule(run);
     }
 
-    /** Ends with the run's record in a state that is over. */
+    /** Returns with the run in a final state. */
     void walk() {
         try {
             if (run.shown().isEmpty()) {
@@ -43,14 +43,14 @@ final class RunLifecycle {
                 execute();
             }
         } catch (ActivityFailure observationFailed) {
-            // Steps never get here, they park. What fails here is observing or planning.
+            // Failed steps are parked, so this is a failure of observation or planning.
             var why = StepFailure.read(observationFailed, run.phase().text(), "");
             run.end(run.decisions().cancelRequested() ? RunState.CANCELLED : RunState.FAILED, why);
         }
         schedule.ended();
     }
 
-    /** Returns with an approved plan or with the run over. */
+    /** Returns when the plan is approved or the run has finished. */
     private void prepare() {
         var plan = run.shown().orElseGet(this::observe);
         var change = run.planChange();
@@ -59,7 +59,7 @@ final class RunLifecycle {
             if (run.request().autoApprove()) {
                 return;
             }
-            // In a new history the answer may be there before the question.
+            // After continue-as-new, the approval may arrive before the run starts waiting for it.
             if (!run.decisions().approvedHash().equals(plan.hash())) {
                 enter(RunState.AWAITING_APPROVAL, "approval of plan " + plan.hash());
                 continuation.safePoint();
@@ -149,7 +149,7 @@ final class RunLifecycle {
         }
     }
 
-    /** What runs in a cluster that was just brought back may still be starting. What was down before is told. */
+    /** Drops new system findings, because workloads may still be starting after a repair. Earlier findings are kept. */
     private Plan settled(Plan left) {
         var before = run.plan().findings().stream().map(Finding::id).toList();
         var found = left.findings().stream()
@@ -158,7 +158,7 @@ final class RunLifecycle {
         return PlanBuilder.builder(left).findings(found).build();
     }
 
-    /** Ends well, unless something was found that is left as it is. */
+    /** Finishes the run in the given state, or as DRIFT_FOUND if findings remain. */
     private void endOr(RunState well, Plan plan) {
         if (plan.kind().repairsDrift() && !run.request().planOnly()) {
             observation.remember(plan);

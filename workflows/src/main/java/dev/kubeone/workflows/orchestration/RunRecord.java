@@ -22,8 +22,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run while it lasts: its phase, its steps and what people have decided, each in a part of its own. The state that is
- * shown follows from the three.
+ * The state of an open run: its phase, its steps and the operator decisions. The reported state is derived from these
+ * three.
  */
 final class RunRecord {
     private static final int BETWEEN = -1;
@@ -47,7 +47,7 @@ final class RunRecord {
     private long awaitsHostsSinceMs;
     private boolean continued;
 
-    /** @param newRunId of a run that begins here */
+    /** @param newRunId the ID to use unless the run continues from an earlier history */
     RunRecord(RunKind kind, RunRequest request, String newRunId) {
         var carried = request.carried();
         this.kind = kind;
@@ -74,7 +74,7 @@ final class RunRecord {
         phase.enter(walking ? RunState.RUNNING : RunState.AWAITING_APPROVAL, "");
     }
 
-    /** Where the run stands, for it to go on from there in a new history; from now on this one is over. */
+    /** Returns the state to carry into a new history, and marks this history as continued. */
     CarriedRun carryOn(String notified) {
         continued = true;
         return CarriedRunBuilder.builder()
@@ -98,7 +98,7 @@ final class RunRecord {
                 .build();
     }
 
-    /** The workflow's own time, epoch milliseconds. */
+    /** Returns the workflow time in epoch milliseconds. */
     static long now() {
         return Workflow.currentTimeMillis();
     }
@@ -115,7 +115,10 @@ final class RunRecord {
         return runId;
     }
 
-    /** Start of the run, epoch milliseconds; grows from run to run of a cluster, as only one can run at a time. */
+    /**
+     * Returns the start time in epoch milliseconds. It increases with each run of a cluster, because runs never
+     * overlap.
+     */
     long startedAtMs() {
         return startedAtMs;
     }
@@ -132,12 +135,12 @@ final class RunRecord {
         return decisions;
     }
 
-    /** Takes on what is known of the worker that carries the run out. */
+    /** Records the facts of the worker that executes the run. */
     void carriedOutBy(WorkerFacts facts) {
         worker = facts;
     }
 
-    /** Hosts that the manifest does not name any more and that the plan may have steps for. */
+    /** Returns the hosts that were removed from the manifest and may have steps in the plan. */
     List<HostConfig> leaving() {
         return leaving;
     }
@@ -146,13 +149,16 @@ final class RunRecord {
         leaving = hosts;
     }
 
-    /** Since when the run waits for quarantined hosts to answer again, epoch milliseconds; from now on, if it did not yet. */
+    /**
+     * Returns when the run started waiting for quarantined hosts, in epoch milliseconds. The first call starts the
+     * wait.
+     */
     long awaitsHostsSinceMs() {
         awaitsHostsSinceMs = awaitsHostsSinceMs == 0 ? now() : awaitsHostsSinceMs;
         return awaitsHostsSinceMs;
     }
 
-    /** Whether the worker has somebody to notify of the run. */
+    /** Returns whether the worker has a notification receiver. */
     boolean notifies() {
         return worker.tells();
     }
@@ -168,7 +174,7 @@ final class RunRecord {
         steps.begin(shown);
     }
 
-    /** The plan that is shown or runs; there is one from the first {@link #show} on. */
+    /** Returns the current plan, which is available after the first call to {@link #show}. */
     Plan plan() {
         return Objects.requireNonNull(plan, "there is no plan yet");
     }
@@ -177,12 +183,12 @@ final class RunRecord {
         return Optional.ofNullable(plan);
     }
 
-    /** How the world changed after the plan was shown. */
+    /** Returns how the plan changed after it was first shown. */
     List<String> planChange() {
         return planChange;
     }
 
-    /** From now on stages begin, and what has not begun may be regrouped. */
+    /** Marks the start of execution. From this point, stages that have not started can be regrouped. */
     void startWalking() {
         walking = true;
     }
@@ -191,7 +197,7 @@ final class RunRecord {
         return walking;
     }
 
-    /** Begins a stage; what has begun stays as it is. */
+    /** Starts a stage. A started stage is never regrouped. */
     Stage begin(int number) {
         begun = Math.max(begun, number + 1);
         inside = number;
@@ -200,7 +206,7 @@ final class RunRecord {
         return next;
     }
 
-    /** Whether the run is in the middle of a stage, which it then goes on with whatever holds others back. */
+    /** Returns whether the stage is in progress. Such a stage continues without waiting for an approval or a window. */
     boolean inside(int number) {
         return inside == number;
     }
@@ -217,7 +223,7 @@ final class RunRecord {
         return stage;
     }
 
-    /** Regroups the batches that have not begun. */
+    /** Regroups the batches that have not started. */
     void limitTo(Limit limit) {
         plan = plan().limitedTo(limit, begun);
         steps.recut(plan);
@@ -240,11 +246,10 @@ final class RunRecord {
     }
 
     void awaitWindow(Stage next, long opensAtMs) {
-        phase.enterUntil(
-                opensAtMs, RunState.RUNNING, "the maintenance window to start: " + next.title() + hosts(next));
+        phase.enterUntil(opensAtMs, RunState.RUNNING, "the maintenance window to start: " + next.title() + hosts(next));
     }
 
-    /** " (w-2, w-3)" where the title does not say it. */
+    /** Returns a suffix such as " (w-2, w-3)" for stages whose title does not include the hosts. */
     private static String hosts(Stage stage) {
         var names = stage.lanes().stream().map(Lane::title).toList();
         return stage.part().kind() == Part.Kind.BATCH ? " (" + String.join(", ", names) + ")" : "";

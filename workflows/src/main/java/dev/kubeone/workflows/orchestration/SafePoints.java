@@ -7,7 +7,7 @@ import dev.kubeone.model.run.RunState;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
 
-/** Holds a run between two stages: until a person has approved the next one, where that was asked for, and its window is open. */
+/** Blocks a run between stages until the next stage is approved, if required, and a maintenance window is open. */
 final class SafePoints {
     private final RunRecord run;
     private final Runnable publish;
@@ -20,8 +20,8 @@ final class SafePoints {
     }
 
     /**
-     * Returns when the stage may begin, or false after a cancel. What stage it is may change meanwhile: batches that have
-     * not begun can be regrouped.
+     * Returns true when the stage can start, or false if the run is cancelled. The stage at this index may change in
+     * the meantime, because batches that have not started can be regrouped.
      */
     boolean passed(int n) {
         while (!run.decisions().cancelRequested()) {
@@ -64,8 +64,8 @@ final class SafePoints {
     }
 
     /**
-     * When the stage may begin at the earliest, epoch milliseconds. It is recorded in the history: the rules of a time
-     * zone may change between two builds of the worker.
+     * Returns the stage's earliest start time in epoch milliseconds. The result is recorded in the history, because
+     * time zone rules can differ between worker builds.
      */
     private long opensAtMs(Stage stage) {
         var windows = run.request().manifest().upgrade().windows();

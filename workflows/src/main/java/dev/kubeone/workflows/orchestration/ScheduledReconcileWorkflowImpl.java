@@ -20,7 +20,7 @@ import io.temporal.workflow.Workflow;
 import java.time.Instant;
 import java.util.Locale;
 
-/** Carries out {@link ScheduledReconcileWorkflow}. */
+/** Implements {@link ScheduledReconcileWorkflow}. */
 public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileWorkflow {
     @Override
     public String fire(ScheduledRequest request) {
@@ -40,14 +40,14 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
             if (e.getCause() instanceof WorkflowExecutionAlreadyStarted) {
                 return "not started: " + request.run().manifest().name() + " is locked by another run";
             }
-            // Failed as its run is, so that lists and alerts see it here, too.
+            // Fail like the child run, so that lists and alerts also show the failure for the firing.
             throw RunEnd.status(e).<RuntimeException>map(RunEnd::failure).orElse(e);
         }
     }
 
     /**
-     * The run checks again under the cluster's lock; stopping here keeps an outdated manifest out of the cluster's history.
-     * A run that still holds the cluster may yet update the schedule, so that is not a failure.
+     * The run checks again under the cluster's lock; stopping here keeps an outdated manifest out of the cluster's
+     * history. A run that still locks the cluster may yet update the schedule, so that is not a failure.
      */
     private static void refuseIfOutdated(String cluster) {
         var reason = Workflow.getMemo(OutdatedSchedule.MEMO, String.class);
@@ -56,14 +56,14 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
         }
     }
 
-    /** Outside the manifest's maintenance windows nothing is touched, only looked at. */
+    /** Outside the manifest's maintenance windows, drift is reported but not repaired. */
     private static RunRequest withinWindows(RunRequest run) {
         var windows = run.manifest().upgrade().windows();
         if (windows.isEmpty() || run.options().fix().isEmpty()) {
             return run;
         }
         var now = Workflow.currentTimeMillis();
-        // In the history, because the rules of a time zone may change between two builds of the worker.
+        // Recorded in the history, because time zone rules can differ between worker builds.
         var opensAtMs = Workflow.sideEffect(Long.class, () -> MaintenanceWindow.earliest(windows, now));
         return opensAtMs <= now ? run : run.with(run.options().reportingUntil(opensAtMs));
     }
@@ -75,12 +75,12 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
         var options = ChildWorkflowOptions.newBuilder()
                 .setWorkflowId(Names.clusterWorkflow(run.manifest().name()))
                 .setWorkflowTaskTimeout(Names.WORKFLOW_TASK_TIMEOUT)
-                // A run that changes hosts ends by its own rules, not because its schedule goes.
+                // Deleting the schedule must not stop a run that is changing hosts.
                 .setParentClosePolicy(ParentClosePolicy.PARENT_CLOSE_POLICY_ABANDON)
                 .setCancellationType(ChildWorkflowCancellationType.ABANDON)
                 .setStaticSummary(request.summary())
                 .setMemo(memo);
-        // As of the schedule: a server that refused them there refuses them here.
+        // Set search attributes only if the schedule has them; otherwise, the server would reject them.
         return Workflow.getTypedSearchAttributes().containsKey(RunAttributes.CLUSTER)
                 ? options.setTypedSearchAttributes(RunAttributes.atStart(RunKind.RECONCILE, run.manifest()))
                         .build()

@@ -9,18 +9,18 @@ import io.temporal.failure.ActivityFailure;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.failure.TimeoutFailure;
 
-/** Reads what an activity failed of. */
+/** Interprets activity failures. */
 final class StepFailure {
     private static final String WORKER_SHUT_DOWN = "ActivityWorkerShutdownException";
 
     private StepFailure() {}
 
-    /** The failure as a person reads it; the activity's own words where it has any. */
+    /** Returns the failure to show to the operator, preferring the one that the activity reported. */
     static Failure read(Exception thrown, String what, String where) {
         return FailureCodec.decode(thrown).orElseGet(() -> guess(thrown, what, where));
     }
 
-    /** Whether the worker was lost, which says nothing about the step. */
+    /** Returns whether the worker was lost, which does not indicate a problem with the step. */
     static boolean workerLost(Exception thrown) {
         var cause = thrown instanceof ActivityFailure ? thrown.getCause() : thrown;
         if (cause instanceof TimeoutFailure timeout) {

@@ -9,20 +9,22 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/** How activities are tried: the one place for their timeouts and retries. */
+/** Defines the timeouts and retry policies of all activities. */
 final class StepOptions {
-    /** Beyond the step's own timeout, so that the host's report of it arrives before the server gives up. */
+    /** Added to the step's timeout, so that the host reports the timeout before the server does. */
     private static final Duration MARGIN = Duration.ofSeconds(60);
 
     /**
-     * A worker that is silent for this long is taken for dead. Long enough for worker, server and machine to be busy: a
-     * worker that comes back on the same machine gives back what it had at once, see {@code LostActivities}.
+     * A worker that sends no heartbeat for this long is considered dead. The value tolerates an overloaded worker,
+     * server or machine. A worker that restarts on the same machine releases its activities immediately; see {@code
+     * LostActivities}.
      */
     private static final Duration HEARTBEAT = Duration.ofSeconds(60);
 
     /**
-     * So the server calls a heartbeat that timed out, in the list of failures that it does not retry. The workflow starts
-     * the activity anew instead, see {@link WorkerLoss}: with fresh attempts, because a lost worker says nothing about it.
+     * The server's name for a heartbeat timeout in the list of non-retryable errors. The workflow restarts the activity
+     * with a new set of attempts instead, because a lost worker is not a failure of the activity; see {@link
+     * WorkerLoss}.
      */
     private static final String HEARTBEAT_TIMEOUT = "TemporalTimeout:Heartbeat";
 
@@ -63,7 +65,7 @@ final class StepOptions {
                 .build();
     }
 
-    /** Takes seconds; one that has not ended by then goes round in circles. */
+    /** A rehearsal takes seconds. One that reaches this timeout is stuck in a loop. */
     static ActivityOptions rehearsal(String summary) {
         return ActivityOptions.newBuilder(look(summary))
                 .setStartToCloseTimeout(REHEARSAL)
@@ -71,7 +73,7 @@ final class StepOptions {
                 .build();
     }
 
-    /** A receiver may be restarted meanwhile; a notice that comes much later would mislead. */
+    /** Retries long enough for the receiver to restart. A much later notification would be misleading. */
     static ActivityOptions notice(String summary) {
         return ActivityOptions.newBuilder(look(summary))
                 .setStartToCloseTimeout(NOTICE)
@@ -80,7 +82,7 @@ final class StepOptions {
                 .build();
     }
 
-    /** The longest time after which a step is done or parked, given a living worker. */
+    /** Returns the maximum time until a step completes or is parked, provided that the worker stays alive. */
     static Duration longest(StepPolicy policy) {
         var pauses = LONGEST_PAUSE.multipliedBy(Math.max(0, policy.attempts() - 1));
         return attempt(policy).multipliedBy(Math.max(1, policy.attempts())).plus(pauses);

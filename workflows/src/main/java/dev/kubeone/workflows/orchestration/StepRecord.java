@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Where one step of the running plan stands. */
+/** The execution state of one step. */
 final class StepRecord {
     private PlannedStep step;
     private StepState state = StepState.PENDING;
@@ -29,7 +29,7 @@ final class StepRecord {
         this.step = step;
     }
 
-    /** Whether it stands where every step begins. */
+    /** Returns whether the step is still in its initial state. */
     boolean untouched() {
         return state == StepState.PENDING && startedAtMs == 0 && !step.mayBeForced();
     }
@@ -73,17 +73,17 @@ final class StepRecord {
         return state;
     }
 
-    /** Since when it is in its state, epoch milliseconds. */
+    /** Returns when the step entered its current state, in epoch milliseconds. */
     long sinceMs() {
         return sinceMs;
     }
 
-    /** "cp-2: kubeadm join". */
+    /** Returns a label such as "cp-2: kubeadm join". */
     String text() {
         return step.host() + ": " + step.title();
     }
 
-    /** Why it is parked; only while it is. */
+    /** Returns the failure of a parked step. */
     Failure failure() {
         return Objects.requireNonNull(failure, "the step is not parked");
     }
@@ -124,7 +124,7 @@ final class StepRecord {
         sinceMs = nowMs;
     }
 
-    /** Tried again, with who answers for it. */
+    /** Retries the step and records who forced it. */
     void force(String who, long nowMs) {
         step = step.forcedBy(who);
         retry(nowMs);
@@ -137,13 +137,13 @@ final class StepRecord {
         }
     }
 
-    /** Not done, because the policy says to go on without its host. */
+    /** Skips the step because its host is quarantined. */
     void quarantine(Failure why, long nowMs) {
         quarantined = true;
         end(StepState.SKIPPED, "quarantined: " + why.sentence(), nowMs);
     }
 
-    /** It waited for others, and a cancel put an end to that. */
+    /** Records that a cancellation interrupted the step while it was waiting. */
     void interrupt(long nowMs) {
         end(StepState.CANCELLED, "interrupted: the run was cancelled", nowMs);
     }
@@ -163,7 +163,7 @@ final class StepRecord {
         endedAtMs = nowMs;
     }
 
-    /** @param heldBackBy the step that this one starts after and that has not ended, or "" */
+    /** @param heldBackBy the unfinished step that this one depends on, or "" */
     StepStatus status(String heldBackBy) {
         return StepStatusBuilder.builder()
                 .id(step.id())

@@ -13,31 +13,31 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Where the steps of the plan stand, in its order, and the hosts that the run goes on without. */
+/** The execution state of all steps in plan order, and the quarantined hosts. */
 final class StepRecords {
     private final Map<String, StepRecord> byId = new LinkedHashMap<>();
     private final Map<String, Failure> quarantined = new LinkedHashMap<>();
 
-    /** Begins with the steps of a plan, none of them started. */
+    /** Resets the records to the steps of a plan, all pending. */
     void begin(Plan plan) {
         byId.clear();
         plan.steps().forEach(step -> byId.put(step.id(), new StepRecord(step)));
     }
 
-    /** The same steps in other batches: each keeps where it stands, gates come and go with their batches. */
+    /** Applies a regrouped plan. Steps keep their state, and gates are added or removed with their batches. */
     void recut(Plan plan) {
         var known = new LinkedHashMap<>(byId);
         byId.clear();
         plan.steps().forEach(step -> byId.put(step.id(), known.getOrDefault(step.id(), new StepRecord(step))));
     }
 
-    /** Goes on from where steps stood, after {@link #begin}. */
+    /** Restores the state from an earlier history. Call after {@link #begin}. */
     void restore(List<CarriedStep> carried, Map<String, Failure> without) {
         carried.forEach(step -> get(step.id()).restore(step));
         quarantined.putAll(without);
     }
 
-    /** Steps that do not stand where every step begins. */
+    /** Returns the steps that are not in their initial state. */
     List<CarriedStep> carried() {
         return byId.values().stream()
                 .filter(step -> !step.untouched())
@@ -49,7 +49,6 @@ final class StepRecords {
         return byId.values();
     }
 
-    /** The step of the plan with this id. */
     StepRecord get(String id) {
         return find(id).orElseThrow();
     }
@@ -58,7 +57,7 @@ final class StepRecords {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** The step of another lane that this one starts after and that has not ended yet. */
+    /** Returns an unfinished step in another lane that this step depends on. */
     Optional<StepRecord> heldBackBy(StepRecord step) {
         return step.step().after().stream()
                 .map(byId::get)
@@ -74,13 +73,13 @@ final class StepRecords {
         return byId.values().stream().filter(step -> step.state() == wanted).toList();
     }
 
-    /** Goes on without a worker: nothing of it starts any more in this run. */
+    /** Quarantines a worker and skips its unfinished steps. */
     void quarantine(String host, Failure why) {
         quarantined.put(host, why);
         on(host, step -> !step.over()).forEach(step -> step.quarantine(why, RunRecord.now()));
     }
 
-    /** Does the steps that were skipped with a worker after all. */
+    /** Lifts a worker's quarantine and requeues its skipped steps. */
     void readmit(String host) {
         quarantined.remove(host);
         on(host, StepRecord::quarantined).forEach(step -> step.retry(RunRecord.now()));
@@ -92,12 +91,12 @@ final class StepRecords {
                 .filter(which);
     }
 
-    /** Workers that the run goes on without, and why. */
+    /** Returns the quarantined workers and their failures. */
     Map<String, Failure> quarantined() {
         return quarantined;
     }
 
-    /** Cancels what has not ended. */
+    /** Cancels all unfinished steps. */
     void cancelRest() {
         byId.values().stream().filter(step -> !step.over()).forEach(step -> step.cancel(RunRecord.now()));
     }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Which host a step works on. */
+/** Resolves the host that a step runs on. */
 final class Targets {
     private final KubeOneCluster manifest;
     private final Map<String, HostConfig> byName = new LinkedHashMap<>();
@@ -29,17 +29,17 @@ final class Targets {
                 .forEach(controlPlanes::add);
     }
 
-    /** Hosts that are to leave the cluster have steps too, although the manifest does not name them any more. */
+    /** Adds the hosts to be removed, which have steps although they are no longer in the manifest. */
     void leaving(List<HostConfig> hosts) {
         hosts.forEach(host -> byName.putIfAbsent(host.displayName(), host));
     }
 
-    /** Control planes of the manifest, the leader first. */
+    /** Returns the manifest's control planes, leader first. */
     List<HostConfig> controlPlanes() {
         return controlPlanes;
     }
 
-    /** The host of a step of a plan without a {@link #problem}. */
+    /** Returns the step's host. The plan must not have a {@link #problem}. */
     HostConfig of(PlannedStep step) {
         return find(step).orElseThrow();
     }
@@ -49,7 +49,7 @@ final class Targets {
                 step.host().equals(PlannedStep.CLUSTER) ? controlPlanes.get(0) : byName.get(step.host()));
     }
 
-    /** Why this plan cannot be walked on these hosts; empty if it can. */
+    /** Returns why the plan cannot be executed on these hosts, or empty if it can. */
     Optional<String> problem(Plan plan) {
         var ids = new TreeSet<String>();
         for (var step : plan.steps().toList()) {
@@ -64,8 +64,8 @@ final class Targets {
     }
 
     /**
-     * Asks for one host's facts. Other workers are left out of the manifest: with it whole, observing n hosts would
-     * write n² hosts into history and meet the server's limits at about eighty.
+     * Builds the request for one host's facts. Other workers are omitted from the manifest. Otherwise, observing n
+     * hosts would write n² hosts to the history and reach the server's limits at about 80 hosts.
      */
     HostRequest look(HostConfig host) {
         var alone = manifest.staticWorkers().hosts().contains(host) ? List.of(host) : List.<HostConfig>of();

@@ -6,7 +6,7 @@ import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.UpgradeWorkflow;
 import io.temporal.workflow.WorkflowInit;
 
-/** Carries out {@link UpgradeWorkflow}. */
+/** Implements {@link UpgradeWorkflow}. */
 public final class UpgradeWorkflowImpl extends ClusterRunWorkflow implements UpgradeWorkflow {
 
     @WorkflowInit

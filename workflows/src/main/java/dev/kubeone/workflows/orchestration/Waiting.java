@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What a run waits for.
+ * Describes what a run is waiting for.
  *
- * @param text what, or "" when it waits for nothing
- * @param sinceMs since when, epoch milliseconds, or 0
- * @param untilMs until when at the latest, or 0 for as long as it takes
+ * @param text the description, or "" if the run is not waiting
+ * @param sinceMs the start of the wait in epoch milliseconds, or 0
+ * @param untilMs the deadline in epoch milliseconds, or 0 if there is none
  */
 record Waiting(String text, long sinceMs, long untilMs) {
     private static final Waiting NOTHING = new Waiting("", 0, 0);
@@ -21,7 +21,7 @@ record Waiting(String text, long sinceMs, long untilMs) {
                 new Waiting(run.phase().text(), run.phase().sinceMs(), 0);
             case PAUSED ->
                 new Waiting(
-                        "resume" + lastSaid(run, "pause") + ending(run),
+                        "resume" + lastDecision(run, "pause") + ending(run),
                         run.decisions().pausedSinceMs(),
                         0);
             case CANCELLING ->
@@ -65,20 +65,21 @@ record Waiting(String text, long sinceMs, long untilMs) {
         return "retry" + (skip ? ", skip" : "") + (force ? ", force" : "") + " or cancel";
     }
 
-    private static String lastSaid(RunRecord run, String what) {
+    private static String lastDecision(RunRecord run, String what) {
         return run.decisions()
                 .last(what)
-                .map(said -> " (paused by " + said.who() + (said.about().isEmpty() ? "" : ": " + said.about()) + ")")
+                .map(decision -> " (paused by " + decision.who()
+                        + (decision.about().isEmpty() ? "" : ": " + decision.about()) + ")")
                 .orElse("");
     }
 
-    /** Which steps still run, to be put behind what is said of the others. */
+    /** Returns a message suffix that lists the steps that are still running. */
     static String ending(RunRecord run) {
         var running = run.steps().inState(StepState.RUNNING);
         return running.isEmpty() ? "" : "; still running: " + named(running);
     }
 
-    /** When the last of the running steps has used up its attempts. */
+    /** Returns the latest time at which the running steps can exhaust their attempts. */
     private static long latestEnd(RunRecord run) {
         return run.steps().inState(StepState.RUNNING).stream()
                 .mapToLong(step -> step.sinceMs()

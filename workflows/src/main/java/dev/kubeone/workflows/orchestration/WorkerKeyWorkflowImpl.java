@@ -4,7 +4,7 @@ import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.workflows.contract.WorkerKeyWorkflow;
 import io.temporal.workflow.Async;
 
-/** Carries out {@link WorkerKeyWorkflow}. */
+/** Implements {@link WorkerKeyWorkflow}. */
 public final class WorkerKeyWorkflowImpl implements WorkerKeyWorkflow {
     @Override
     public WorkerFacts workerKey() {

@@ -5,16 +5,16 @@ import io.temporal.workflow.Promise;
 import io.temporal.workflow.Workflow;
 
 /**
- * Starts an activity anew whose worker was lost, with fresh attempts: that says nothing about the activity. One that loses
- * worker after worker may be what kills them, and is given up.
+ * Restarts an activity with a new set of attempts when its worker is lost, because that is not a failure of the
+ * activity. An activity that repeatedly loses its worker may be the cause, and eventually fails.
  */
 final class WorkerLoss {
-    /** How many workers in a row an activity may lose. */
+    /** The maximum number of consecutive worker losses per activity. */
     static final int MOST = 20;
 
     private WorkerLoss() {}
 
-    /** The activity's own result or failure, however many workers it takes. */
+    /** Returns the activity's result or failure, restarting it after each worker loss. */
     static <R> Promise<R> survived(Func<Promise<R>> activity) {
         return survived(activity, MOST);
     }

@@ -1,4 +1,4 @@
-/** Runs: what is observed, planned, approved and then walked stage by stage, deterministically. */
+/** Deterministic workflows that observe, plan, wait for approval and execute the plan stage by stage. */
 @NullMarked
 package dev.kubeone.workflows.orchestration;
 

@@ -12,8 +12,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * A store that sees nothing of what it keeps: AES-256-GCM with a key that clients and workers share. Payloads name hosts,
- * people and versions.
+ * Encrypts payloads with AES-256-GCM before storing them, using a key that clients and workers share. Payloads contain
+ * hostnames, user names and versions.
  */
 final class EncryptedPayloads implements PayloadStore {
     private static final String CIPHER = "AES/GCM/NoPadding";

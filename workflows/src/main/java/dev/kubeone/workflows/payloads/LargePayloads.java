@@ -30,23 +30,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Payloads that are too large for a history, by the digest of their bytes: the same content is kept once for a workflow,
- * and what comes back is what was put.
+ * Offloads payloads that are too large for a history. Payloads are addressed by digest, so identical content is stored
+ * once per workflow and is verified on retrieval.
  */
 public final class LargePayloads implements StorageDriver {
-    /** Metadata of payloads that never go to a store: answers that are asked for every second. */
+    /** The metadata key of payloads that are never offloaded, such as responses that are polled every second. */
     public static final String INLINE = "inline";
 
-    /** A history holds 50 MB: what is larger than this is not repeated in it. */
+    /** A history is limited to 50 MB, so payloads above this size are offloaded. */
     private static final int LARGE = 128 * 1024;
 
-    /** Temporal servers take payloads of 2 MB; schedules cannot refer to a store. */
+    /** Temporal limits payloads to 2 MB, and schedules cannot refer to a store. */
     public static final int MOST_INLINE = 1_900_000;
 
     private static final ByteString REFERENCE =
             ByteString.copyFromUtf8(ExternalStorageReference.getDescriptor().getFullName());
     private static final String NAME = "kubeone";
-    /** Whose payloads are when the SDK does not say. */
+    /** The owner of payloads for which the SDK provides no workflow ID. */
     static final String NOBODY = "nobody";
 
     private static final String OWNER = "owner";
@@ -58,12 +58,12 @@ public final class LargePayloads implements StorageDriver {
         this.store = store;
     }
 
-    /** Keeps large payloads in a store. */
+    /** Offloads large payloads to the given store. */
     public static ExternalStorage in(PayloadStore store) {
         return storage(store, LARGE);
     }
 
-    /** Keeps none: what the server would not take is refused with a sentence. */
+    /** Offloads nothing, and rejects payloads above the server's limit with a clear error. */
     public static ExternalStorage nowhere() {
         return storage(new NoPayloadStore(), MOST_INLINE);
     }
@@ -77,7 +77,7 @@ public final class LargePayloads implements StorageDriver {
                 .build();
     }
 
-    /** Payloads as they were before some of them went to a store; for those who read histories past the SDK. */
+    /** Resolves references to offloaded payloads, for callers that read histories without the SDK. */
     public static Payloads resolved(Payloads payloads, ExternalStorage storage) {
         var whole = Payloads.newBuilder();
         payloads.getPayloadsList().forEach(payload -> whole.addPayloads(resolved(payload, storage)));
@@ -119,7 +119,7 @@ public final class LargePayloads implements StorageDriver {
         }
     }
 
-    /** Whether this is what the SDK tells of an activity whose input or result the store did not give or take. */
+    /** Returns whether the SDK failed to store or retrieve an activity's input or result. */
     public static boolean failed(ApplicationFailure failure) {
         return "ExternalStorageTaskFailure".equals(failure.getType());
     }
@@ -137,7 +137,7 @@ public final class LargePayloads implements StorageDriver {
     @Override
     public CompletableFuture<List<StorageDriverClaim>> store(
             StorageDriverStoreContext context, List<Payload> payloads) {
-        // Whoever asks waits for it in any case.
+        // Synchronous, because the caller waits for the result anyway.
         return CompletableFuture.completedFuture(payloads.stream()
                 .map(payload -> put(owner(context.getTarget()), payload.toByteArray()))
                 .toList());

@@ -11,7 +11,7 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 
-/** The store that the environment names for clients and workers alike. */
+/** Configures the payload store of clients and workers from the environment. */
 public final class NamedStore {
     private static final String VARIABLE = "KUBEONE_PAYLOADS";
     private static final String KEY = VARIABLE + "_KEY";
@@ -20,10 +20,10 @@ public final class NamedStore {
     private NamedStore() {}
 
     /**
-     * KUBEONE_PAYLOADS names a folder that client and worker share, or a bucket, see {@link StoreLocation}; KUBEONE_PAYLOADS_KEY
-     * the file with the key that the bucket's contents are encrypted with. Without either nothing large can be sent.
+     * KUBEONE_PAYLOADS specifies a shared directory or a bucket; see {@link StoreLocation}. KUBEONE_PAYLOADS_KEY
+     * specifies the file with the encryption key for a bucket. Without a store, large payloads cannot be sent.
      *
-     * @throws IllegalArgumentException that names the variable whose value is not understood
+     * @throws IllegalArgumentException if a variable has an invalid value
      */
     public static ExternalStorage of(Map<String, String> environment) {
         return StoreLocation.named(VARIABLE, environment)
@@ -63,6 +63,7 @@ public final class NamedStore {
     }
 
     private static String notAKey(String file) {
-        return KEY + ": " + file + " must contain 32 base64-encoded bytes. To generate a key, run: openssl rand -base64 32";
+        return KEY + ": " + file
+                + " must contain 32 base64-encoded bytes. To generate a key, run: openssl rand -base64 32";
     }
 }

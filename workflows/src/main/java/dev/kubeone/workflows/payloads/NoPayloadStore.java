@@ -4,7 +4,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.util.List;
 
-/** Stands where no store is named: what is too large for a history is refused in one sentence. */
+/** Used when no store is configured. Rejects payloads that are too large for a history. */
 final class NoPayloadStore implements PayloadStore {
     private static final String NEXT =
             "set KUBEONE_PAYLOADS on all clients and workers, restart the worker, then retry";
@@ -42,6 +42,6 @@ final class NoPayloadStore implements PayloadStore {
 
     @Override
     public void remove(Key key) {
-        // There is none.
+        // Nothing is stored.
     }
 }

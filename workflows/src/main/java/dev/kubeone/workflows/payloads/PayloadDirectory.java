@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A folder that client and worker share, as they do on one machine. Its files are readable by its owner alone: they hold
- * what histories hold.
+ * Stores payloads in a directory that the client and the worker share, for example on the same machine. Only the owner
+ * can read the files, because they contain the same data as histories.
  */
 public final class PayloadDirectory implements PayloadStore {
     private static final String NEXT =

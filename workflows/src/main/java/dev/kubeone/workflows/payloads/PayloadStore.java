@@ -4,27 +4,27 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Keeps what is too large for a history. Clients and workers of a Temporal server share one. Every method throws a {@link
- * dev.kubeone.model.failure.OperatorException} that says in one sentence what is wrong with the store.
+ * Stores payloads that are too large for a history. All clients and workers of a Temporal server share one store. Every
+ * method reports store errors as a {@link dev.kubeone.model.failure.OperatorException}.
  */
 public interface PayloadStore {
     /**
-     * Where a payload lies.
+     * Identifies a payload.
      *
-     * @param owner id of the workflow that it belongs to
-     * @param sha256 of its bytes, in hex
+     * @param owner the ID of the workflow that it belongs to
+     * @param sha256 the hex digest of its bytes
      */
     record Key(String owner, String sha256) {}
 
-    /** What is kept for a workflow, and when it was last put. */
+    /** A stored payload and the time of its last write. */
     record Kept(Key key, Instant putAt) {}
 
-    /** Keeps bytes, or only notes that they were put again. */
+    /** Stores the bytes, or only updates the timestamp if they are already stored. */
     void put(Key key, byte[] bytes);
 
     byte[] get(Key key);
 
-    /** Ids of the workflows that something is kept for. */
+    /** Returns the IDs of the workflows that have stored payloads. */
     List<String> owners();
 
     List<Kept> of(String owner);

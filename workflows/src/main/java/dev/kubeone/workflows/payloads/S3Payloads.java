@@ -19,9 +19,9 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
-/** A bucket that clients and workers on different machines share: {@code s3://<bucket>/<prefix>/<workflow>/<digest>}. */
+/** Stores payloads in a bucket shared across machines: {@code s3://<bucket>/<prefix>/<workflow>/<digest>}. */
 final class S3Payloads implements PayloadStore {
-    /** How long a payload is not put again; well below the time for which cleaning leaves everything alone. */
+    /** A payload newer than this is not uploaded again. Must be well below the cleanup grace period. */
     private static final Duration FRESH = Duration.ofHours(12);
 
     private final S3Options options;
@@ -29,7 +29,7 @@ final class S3Payloads implements PayloadStore {
     private final S3Failures failures;
     private @Nullable S3Client client;
 
-    /** @param variable that names the bucket */
+    /** @param variable the environment variable that specifies the bucket */
     S3Payloads(S3Options options, AwsCredentialsProvider credentials, String variable) {
         this.options = options;
         this.credentials = credentials;
@@ -130,7 +130,7 @@ final class S3Payloads implements PayloadStore {
         }
     }
 
-    /** Made at the first use: most commands have nothing that is large. */
+    /** Created lazily, because most commands have no large payloads. */
     private synchronized S3Client client() {
         if (client == null) {
             client = S3Clients.open(options, credentials);

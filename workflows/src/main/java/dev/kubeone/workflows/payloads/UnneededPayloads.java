@@ -8,11 +8,11 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Takes payloads out of the store that no run needs any more. Whatever a run needs was put when it was started or later:
- * what is older than the oldest run that the server still keeps of a workflow goes.
+ * Removes payloads that no run needs. A run's payloads are written at or after its start, so anything older than a
+ * workflow's oldest retained run can be deleted.
  */
 public final class UnneededPayloads {
-    /** A client puts what it sends before the run begins, and clocks differ. */
+    /** Allows for clock skew and for clients storing payloads before the run starts. */
     private static final Duration MARGIN = Duration.ofDays(1);
 
     private final WorkflowClient client;
@@ -21,7 +21,7 @@ public final class UnneededPayloads {
         this.client = client;
     }
 
-    /** @param now what was put shortly before stays in any case */
+    /** @param now the current time; recently written payloads are always kept */
     public void remove(Instant now) {
         LargePayloads.storeOf(client.getOptions().getExternalStorage())
                 .ifPresent(store -> store.owners().stream()

@@ -1,4 +1,4 @@
-/** Where payloads are kept that are too large for a history: Temporal's external storage, checked on reading. */
+/** Temporal external storage for payloads that are too large for a history, verified on retrieval. */
 @NullMarked
 package dev.kubeone.workflows.payloads;
 

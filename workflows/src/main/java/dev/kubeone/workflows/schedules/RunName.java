@@ -8,7 +8,7 @@ import java.util.Locale;
 final class RunName {
     private RunName() {}
 
-    /** "the apply that ana@desk started at 2026-11-01T12:00:00Z". */
+    /** Returns text such as "the apply that ana@desk started at 2026-11-01T12:00:00Z". */
     static String of(RunStart start) {
         return "the " + start.type().replace("Workflow", "").toLowerCase(Locale.ROOT) + " that "
                 + start.input(RunRequest.class).requestedBy() + " started at " + start.time();

@@ -53,9 +53,9 @@ public final class ScheduleStore {
     }
 
     /**
-     * Creates a schedule, without search attributes if the server does not know them.
+     * Creates a schedule, without search attributes if they are not registered.
      *
-     * @throws StatusRuntimeException with ALREADY_EXISTS if the cluster has one
+     * @throws StatusRuntimeException with ALREADY_EXISTS if the cluster has a schedule
      */
     public StoredSchedule create(StoredSchedule schedule) {
         try {

@@ -31,8 +31,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A cluster's schedule in the server's own representation, so that a change preserves everything it does not name.
- * Immutable. A schedule's memo cannot be updated, so our bookkeeping is in the memo of its action.
+ * An immutable cluster schedule in the server's representation, so that a change preserves all other fields. A
+ * schedule's memo cannot be updated, so KubeOne's metadata is in the memo of its action.
  */
 public record StoredSchedule(String cluster, DescribeScheduleResponse description, DataConverter converter) {
     /** Memo key: the schedule's times as a user wrote them. */
@@ -135,7 +135,7 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
         return !start().getMemo().containsFields(MANIFEST_AT);
     }
 
-    /** When the schedule got its manifest. */
+    /** Returns when the schedule's manifest was last set. */
     public Instant manifestTime() {
         var created = info().getCreateTime();
         return read(start().getMemo(), MANIFEST_AT, Long.class)
@@ -151,7 +151,7 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
     }
 
     /**
-     * The same with another manifest, no longer outdated, and unsigned.
+     * Returns an unsigned copy with a new manifest and without the outdated mark.
      *
      * @throws OperatorException of kind USAGE if the request is too large for a schedule
      */
@@ -184,7 +184,7 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
         return withStart(start -> start.getMemoBuilder().putFields(RHYTHM, payload(rhythm)));
     }
 
-    /** The same with changed times or policies. */
+    /** Returns a copy with changed times or policies. */
     public StoredSchedule with(Consumer<Schedule.Builder> change) {
         var changed = description.toBuilder();
         change.accept(changed.getScheduleBuilder());
@@ -206,7 +206,7 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
         return schedule().getAction().getStartWorkflow();
     }
 
-    /** The same for a server that does not know our search attributes. */
+    /** Returns a copy for a server on which the search attributes are not registered. */
     StoredSchedule withoutSearchAttributes() {
         return withStart(NewWorkflowExecutionInfo.Builder::clearSearchAttributes);
     }

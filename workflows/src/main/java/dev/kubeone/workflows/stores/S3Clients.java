@@ -15,11 +15,11 @@ import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3Configuration;
 
-/** Clients that every S3-compatible store understands, and that give up in bounded time. */
+/** Creates clients that work with any S3-compatible store and have bounded timeouts. */
 public final class S3Clients {
     private static final Duration CONNECT = Duration.ofSeconds(10);
     private static final Duration SILENCE = Duration.ofSeconds(60);
-    /** One part at a poor 1 Mbit/s takes a little more than two minutes. */
+    /** Uploading one part at 1 Mbit/s takes slightly more than two minutes. */
     private static final Duration ATTEMPT = Duration.ofMinutes(4);
 
     private static final Duration CALL = Duration.ofMinutes(10);
@@ -40,8 +40,8 @@ public final class S3Clients {
                         .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                                 .maxAttempts(ATTEMPTS)
                                 .build()))
-                // What is written is read back and compared by SHA-256: trailers that older stores do not know
-                // would add nothing to that.
+                // Uploads are read back and verified by SHA-256, so checksum trailers, which older stores do not
+                // support, are unnecessary.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(
@@ -51,14 +51,14 @@ public final class S3Clients {
         return builder.build();
     }
 
-    /** Stores elsewhere seldom care for the region, but requests are signed with one; no instance is asked for it. */
+    /** Non-AWS stores rarely use the region, but request signing requires one. Instance metadata is not queried. */
     private static Region ownRegion() {
-        AwsRegionProvider said =
+        AwsRegionProvider configured =
                 new AwsRegionProviderChain(new SystemSettingsRegionProvider(), new AwsProfileRegionProvider());
         try {
-            return said.getRegion();
+            return configured.getRegion();
         } catch (SdkClientException e) {
-            return Region.US_EAST_1; // nobody has named one
+            return Region.US_EAST_1; // no region is configured
         }
     }
 }

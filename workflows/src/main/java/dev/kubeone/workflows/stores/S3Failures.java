@@ -8,20 +8,20 @@ import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 
-/** What an operator reads when the store cannot be used. */
+/** Translates S3 errors into errors for the operator. */
 public final class S3Failures {
     private static final int LONGEST = 300;
 
     private final S3Options options;
     private final String variable;
 
-    /** @param variable of the environment that names the place, and begins the names of its settings */
+    /** @param variable the environment variable that specifies the location, and the prefix of related variables */
     public S3Failures(S3Options options, String variable) {
         this.options = options;
         this.variable = variable;
     }
 
-    /** The store has answered, and refuses. */
+    /** Translates an error response from the store. */
     public OperatorException refused(String what, AwsServiceException e) {
         var code = e.awsErrorDetails() == null ? "" : e.awsErrorDetails().errorCode();
         var status = e.statusCode();
@@ -37,7 +37,7 @@ public final class S3Failures {
             return failure(
                     FailureKind.CREDENTIALS,
                     what,
-                    "the store rejected the worker's credentials: " + said(e),
+                    "the store rejected the worker's credentials: " + errorText(e),
                     "check AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY of the worker (or its profile or role) and the"
                             + " bucket policy, restart the worker if you change the credentials, then retry",
                     e);
@@ -46,7 +46,7 @@ public final class S3Failures {
             return failure(
                     FailureKind.RUNTIME,
                     what,
-                    "the bucket is in another region: " + said(e),
+                    "the bucket is in another region: " + errorText(e),
                     "set AWS_REGION on the worker, restart it, then retry",
                     e);
         }
@@ -54,15 +54,15 @@ public final class S3Failures {
             return failure(
                     FailureKind.RUNTIME,
                     what,
-                    "the store cannot encrypt with " + options.encryption() + ": " + said(e),
+                    "the store cannot encrypt with " + options.encryption() + ": " + errorText(e),
                     "unset " + variable + "_ENCRYPTION if the store encrypts by default, and restart the worker; then"
                             + " retry",
                     e);
         }
-        return failure(FailureKind.RUNTIME, what, said(e), "check the store, then retry", e);
+        return failure(FailureKind.RUNTIME, what, errorText(e), "check the store, then retry", e);
     }
 
-    /** Nothing came back, or nothing could be asked. */
+    /** Translates a request that could not be sent or received no response. */
     public OperatorException unreached(String what, SdkClientException e) {
         var why = String.valueOf(e.getMessage());
         if (why.contains("Unable to load credentials")) {
@@ -103,8 +103,8 @@ public final class S3Failures {
         return new OperatorException(new Failure(kind, what, options.where(), why, next), cause);
     }
 
-    /** The store's own code and sentence; its whole answer may repeat what we sent. */
-    private static String said(AwsServiceException e) {
+    /** Returns only the error code and message, because the full response may echo the request. */
+    private static String errorText(AwsServiceException e) {
         AwsErrorDetails details = e.awsErrorDetails();
         var status = "HTTP " + e.statusCode();
         if (details == null || details.errorCode() == null) {

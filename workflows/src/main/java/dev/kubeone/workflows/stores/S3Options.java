@@ -4,34 +4,33 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Where and how files are kept in an S3-compatible store. Who we are there is no part of it: credentials come from
- * the AWS SDK's own chain (environment, profile, web identity, instance) at the moment of use.
+ * The location and settings of an S3-compatible store. Credentials are resolved at the time of use by the AWS SDK's
+ * default chain (environment, profile, web identity, instance).
  *
- * @param prefix what stands before every key, without slashes around it, or ""
- * @param endpoint the store's address; empty for AWS, whose region says it
- * @param pathStyle the bucket stands in the path instead of the host's name, as most stores other than AWS want it
- * @param encryption what the store is asked to encrypt with: "" leaves it to the bucket, "AES256", "aws:kms", or
- *     "aws:kms:" and a key's name
+ * @param prefix the key prefix without leading or trailing slashes, or ""
+ * @param endpoint the store's URL; empty for AWS, where the region determines it
+ * @param pathStyle whether the bucket is in the path instead of the hostname, as most non-AWS stores require
+ * @param encryption the server-side encryption: "" for the bucket default, "AES256", "aws:kms" or "aws:kms:KEY"
  */
 public record S3Options(String bucket, String prefix, Optional<URI> endpoint, boolean pathStyle, String encryption) {
     private static final String KMS = "aws:kms";
 
-    /** The bucket and the store, as an operator reads them. */
+    /** Describes the bucket and endpoint for messages. */
     public String where() {
         return "s3://" + bucket + endpoint.map(address -> " at " + address).orElse("");
     }
 
-    /** The key of what lies at a path. */
+    /** Returns the object key for a path. */
     public String under(String path) {
         return (prefix.isEmpty() ? "" : prefix + "/") + path;
     }
 
-    /** The encryption's name alone. */
+    /** Returns the encryption algorithm without the key name. */
     public Optional<String> algorithm() {
         return Optional.of(encryption.startsWith(KMS) ? KMS : encryption).filter(name -> !name.isEmpty());
     }
 
-    /** The key that the store is to use, where one is named. */
+    /** Returns the KMS key, if one is specified. */
     public Optional<String> kmsKey() {
         return Optional.of(encryption)
                 .filter(text -> text.startsWith(KMS + ":"))

@@ -8,18 +8,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A folder or a bucket, as an environment names it: {@code file:/PATH}, or {@code s3://BUCKET[/PREFIX]} with settings in
- * variables whose names begin like that of the place: {@code …_ENDPOINT}, {@code …_PATH_STYLE}, {@code …_ENCRYPTION}.
- *
- * @param folder the folder, if it is one
- * @param s3 the bucket, if it is one
+ * A directory or bucket specified by an environment variable: {@code file:/PATH} or {@code s3://BUCKET[/PREFIX]}.
+ * Bucket settings are in variables with the same prefix: {@code …_ENDPOINT}, {@code …_PATH_STYLE} and {@code
+ * …_ENCRYPTION}. Exactly one component is present.
  */
 public record StoreLocation(Optional<Path> folder, Optional<S3Options> s3) {
 
     /**
-     * What a variable names; empty if it is not set.
+     * Parses the variable. Returns empty if it is not set.
      *
-     * @throws IllegalArgumentException that names the variable whose value is not understood
+     * @throws IllegalArgumentException if a variable has an invalid value
      */
     public static Optional<StoreLocation> named(String variable, Map<String, String> environment) {
         return new Reading(variable, environment).place();
@@ -69,7 +67,7 @@ public record StoreLocation(Optional<Path> folder, Optional<S3Options> s3) {
                 throw wrong(variable, place, "s3://BUCKET or s3://BUCKET/PREFIX", null);
             }
             var endpoint = endpoint();
-            // Stores other than AWS seldom have a name for each bucket.
+            // Non-AWS stores rarely have a hostname for each bucket.
             var byDefault = endpoint.isPresent() ? "true" : "false";
             var pathStyle = environment.getOrDefault(variable + PATH_STYLE, byDefault);
             if (!pathStyle.equals("true") && !pathStyle.equals("false")) {
@@ -80,7 +78,7 @@ public record StoreLocation(Optional<Path> folder, Optional<S3Options> s3) {
                     parts.group(1), prefix.replaceAll("^/|/$", ""), endpoint, pathStyle.equals("true"), encryption());
         }
 
-        /** Snapshots hold every secret of a cluster: what is kept does not go over a network in the clear. */
+        /** Snapshots contain all of a cluster's secrets, so they must not cross a network unencrypted. */
         private Optional<URI> endpoint() {
             var text = environment.getOrDefault(variable + ENDPOINT, "");
             if (text.isEmpty()) {

@@ -1,4 +1,4 @@
-/** Places that an operator names for files to be kept: a folder, or a bucket of an S3-compatible store. */
+/** Configurable storage locations: a directory, or a bucket in an S3-compatible store. */
 @NullMarked
 package dev.kubeone.workflows.stores;
 

@@ -6,7 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The digest of what a workflow is started with, over the very bytes that the server keeps. */
+/** Computes the digest of a workflow's input from the exact bytes that the server stores. */
 final class InputDigest {
     private InputDigest() {}
 

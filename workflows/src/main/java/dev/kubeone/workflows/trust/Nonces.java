@@ -1,10 +1,10 @@
 package dev.kubeone.workflows.trust;
 
-/** Remembers which requests were carried out, so that none is twice. */
+/** Records used requests to prevent replay. */
 public interface Nonces {
     /**
-     * The run that used a request first: this one, if none did before. Kept for an hour at least, over a restart of the
-     * worker, too.
+     * Returns the first run that used the nonce, which is the given run if the nonce is new. Nonces are retained for at
+     * least an hour, including across worker restarts.
      */
     String firstUse(String nonce, String run);
 }

@@ -2,7 +2,7 @@ package dev.kubeone.workflows.trust;
 
 import java.util.Objects;
 
-/** A request that nobody who may ask for it has signed. The message says why. */
+/** Thrown when a request has no valid signature from an authorized key. */
 public final class NotProvenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

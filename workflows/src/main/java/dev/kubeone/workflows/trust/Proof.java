@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A signed statement, as it travels in the header of a request.
+ * A signed statement, sent in a request header.
  *
- * @param statement the {@link Statement} as JSON: these very bytes are signed
- * @param namespace of the signature: the role that it was made for
+ * @param statement the {@link Statement} as JSON; these exact bytes are signed
+ * @param namespace the signature namespace, which identifies the role
  */
 record Proof(String statement, String namespace, String signature) {
     static final String HEADER = "kubeone-proof";
 
-    // Statements of newer clients may say more.
+    // Statements from newer clients may have additional fields.
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -28,13 +28,13 @@ record Proof(String statement, String namespace, String signature) {
         return new Proof(text, role.namespace(), signer.sign(role.namespace(), text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** The proof of a request, if it brings one. */
+    /** Returns the proof in a request header, if present. */
     static Optional<Proof> in(Map<String, Payload> header) {
         return Optional.ofNullable(header.get(HEADER))
                 .map(payload -> read(payload.getData().toStringUtf8(), Proof.class));
     }
 
-    /** The header with this proof in it. */
+    /** Returns a copy of the header with this proof added. */
     Map<String, Payload> into(Map<String, Payload> header) {
         var all = new HashMap<>(header);
         all.put(
@@ -46,16 +46,17 @@ record Proof(String statement, String namespace, String signature) {
         return all;
     }
 
-    /** What is said, once somebody who may say so has signed it; the principal is that of the key. */
+    /** Verifies the signature for the role, and returns the statement with the key's principal. */
     Proven proven(Role role, Signatures signatures) {
         if (!namespace.equals(role.namespace())) {
-            throw new NotProvenException("the request is signed for " + namespace + ", but requires " + role.namespace());
+            throw new NotProvenException(
+                    "the request is signed for " + namespace + ", but requires " + role.namespace());
         }
         var principal = signatures.principal(namespace, statement.getBytes(StandardCharsets.UTF_8), signature);
         return new Proven(read(statement, Statement.class), principal);
     }
 
-    /** The principal that has signed this, for whichever role, provided that its key also has the given one. */
+    /** Returns the signer, regardless of the role signed for, provided that its key also has the given role. */
     String signerWith(Role role, Signatures signatures) {
         var principal = signatures.principal(namespace, statement.getBytes(StandardCharsets.UTF_8), signature);
         signatures.requireAllowed(role.namespace(), signature);
@@ -63,9 +64,9 @@ record Proof(String statement, String namespace, String signature) {
     }
 
     record Proven(Statement statement, String principal) {
-        void mustSay(String what, String said, String actual) {
-            if (!said.equals(actual)) {
-                throw new NotProvenException("the signature is for " + what + " " + said + ", not for " + actual);
+        void mustSay(String what, String signed, String actual) {
+            if (!signed.equals(actual)) {
+                throw new NotProvenException("the signature is for " + what + " " + signed + ", not for " + actual);
             }
         }
     }

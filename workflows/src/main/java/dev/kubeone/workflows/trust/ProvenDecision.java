@@ -5,34 +5,34 @@ import io.temporal.common.interceptors.WorkflowInboundCallsInterceptor.UpdateInp
 import io.temporal.workflow.Workflow;
 import java.util.Optional;
 
-/** A decision on a run, and who has signed it. */
+/** Verifies the signature of a decision and identifies its signer. */
 final class ProvenDecision {
     private ProvenDecision() {}
 
-    /** @throws NotProvenException if this decision, on this run, now, was signed by nobody who may take it */
+    /** @throws NotProvenException unless an authorized key recently signed this decision for this run */
     static void require(UpdateInput input, Signatures signatures) {
         var proof = Proof.in(input.getHeader().getValues()).orElseThrow(NotProvenException::unsigned);
         var proven = proof.proven(Roles.toDecide(input.getUpdateName()), signatures);
-        var said = proven.statement();
+        var statement = proven.statement();
         var info = Workflow.getInfo();
-        proven.mustSay("a", said.request(), Statement.DECISION);
-        proven.mustSay("decision", said.name(), input.getUpdateName());
-        proven.mustSay("workflow", said.workflow(), info.getWorkflowId());
-        proven.mustSay("run", said.run(), info.getRunId());
+        proven.mustSay("a", statement.request(), Statement.DECISION);
+        proven.mustSay("decision", statement.name(), input.getUpdateName());
+        proven.mustSay("workflow", statement.workflow(), info.getWorkflowId());
+        proven.mustSay("run", statement.run(), info.getRunId());
         proven.mustSay(
                 "update",
-                said.nonce(),
+                statement.nonce(),
                 Workflow.getCurrentUpdateInfo().orElseThrow().getUpdateId());
         var argument = input.getArguments()[0];
-        if (!Proof.read(said.input(), argument.getClass()).equals(argument)) {
-            throw new NotProvenException("the signature is for a different decision: " + said.input());
+        if (!Proof.read(statement.input(), argument.getClass()).equals(argument)) {
+            throw new NotProvenException("the signature is for a different decision: " + statement.input());
         }
-        Freshness.require(said.issuedMs(), Workflow.currentTimeMillis());
+        Freshness.require(statement.issuedMs(), Workflow.currentTimeMillis());
     }
 
     /**
-     * The decision, by the principal of the key that signed it instead of who it says. Which principal that was stands in
-     * the history, because the list of keys may change.
+     * Attributes the decision to the principal of the signing key instead of the claimed user. The principal is
+     * recorded in the history, because the allowed signers may change.
      */
     static UpdateInput byPrincipal(UpdateInput input, Optional<Signatures> signatures) {
         var proof = Proof.in(input.getHeader().getValues());

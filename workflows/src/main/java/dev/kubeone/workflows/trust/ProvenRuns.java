@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who started a run, proven by the first event that the server keeps of it: its header, and the very bytes that it was
- * started with. What the run's workflow claims by itself does not count.
+ * Verifies who started a run, using the header and exact input bytes of its first history event. Claims made by the
+ * workflow itself are not trusted.
  */
 final class ProvenRuns {
     private static final Logger LOG = LoggerFactory.getLogger(ProvenRuns.class);
@@ -25,7 +25,7 @@ final class ProvenRuns {
     private static final String NOTICE = "NoticeWorkflow";
     private static final String MACHINES = "MachinesWorkflow";
 
-    /** How far the clocks of client and server may be apart, and how long a request may take. */
+    /** The maximum combined clock skew and request latency between client and server. */
     static final Duration FRESH = Duration.ofMinutes(5);
 
     private final WorkflowClient client;
@@ -55,9 +55,9 @@ final class ProvenRuns {
     }
 
     /**
-     * The principal that started a run.
+     * Returns the principal that started a run.
      *
-     * @throws NotProvenException if nobody has who may; this is logged once for each run
+     * @throws NotProvenException if no authorized key signed the run; logged once per run
      */
     String principal(String workflow, String run) {
         var known = verdicts.get(run);
@@ -72,7 +72,7 @@ final class ProvenRuns {
         return principal;
     }
 
-    /** What proves to workers that this principal has started a run, also when the run goes on in another history. */
+    /** Returns a voucher that proves to workers who started the run, including after continue-as-new. */
     String voucher(String workflow, String firstRun, String principal) {
         return vouchers.codes(vouched(workflow, firstRun, principal)).get(0);
     }
@@ -109,7 +109,7 @@ final class ProvenRuns {
         return start.type().equals(RunTypes.SCHEDULED) ? ofSchedule(workflow, start) : signed(workflow, run, start);
     }
 
-    /** A run that goes on in a new history says who began it; the server may have forgotten the old one. */
+    /** A continued run carries its requester, because the server may have deleted the earlier history. */
     private String ofBeginning(String workflow, RunStart start) {
         var carried = RunTypes.TYPES.contains(start.type())
                 ? start.input(RunRequest.class).carried()
@@ -120,12 +120,14 @@ final class ProvenRuns {
         var worker = carried.worker();
         var text = vouched(workflow, start.event().getFirstExecutionRunId(), worker.askedBy());
         if (!vouchers.accepts(text, worker.voucher())) {
-            throw new NotProvenException("the run's requester was not verified by a worker with the same key; all workers in a" + " namespace need the same worker-key.json");
+            throw new NotProvenException(
+                    "the run's requester was not verified by a worker with the same key; all workers in a"
+                            + " namespace need the same worker-key.json");
         }
         return worker.askedBy();
     }
 
-    /** A run that a schedule's run starts, and a notice of a run, have the proof of what started them. */
+    /** Scheduled runs and notifications inherit the proof of their parent workflow. */
     private String ofParent(String workflow, RunStart start) {
         var parent = start.event().getParentWorkflowExecution();
         var starter = RunStart.read(client, parent.getWorkflowId(), parent.getRunId());

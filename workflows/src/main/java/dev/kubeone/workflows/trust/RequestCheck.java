@@ -17,8 +17,8 @@ import io.temporal.workflow.Workflow;
 import java.util.Optional;
 
 /**
- * Lets a worker carry out only what somebody has signed who may ask for it: no activity of a run that was not, no decision
- * that was not. History names who it was.
+ * Rejects activities and decisions unless an authorized key has signed the run or the decision. The signer is recorded
+ * in the history.
  */
 public final class RequestCheck extends WorkerInterceptorBase {
     /** What failed, in a failure that reports a missing or rejected signature. */
@@ -42,7 +42,10 @@ public final class RequestCheck extends WorkerInterceptorBase {
                 Optional.of(new ProvenRuns(client, signatures, nonces, vouchers)), Optional.of(signatures));
     }
 
-    /** Checks none: whoever the Temporal server lets in may ask. Decisions are by whoever they say. */
+    /**
+     * Checks no requests. Any client of the Temporal server is trusted, and decisions are attributed to the claimed
+     * user.
+     */
     public static RequestCheck none() {
         return new RequestCheck(Optional.empty(), Optional.empty());
     }
@@ -107,7 +110,7 @@ public final class RequestCheck extends WorkerInterceptorBase {
             this.signatures = signatures;
         }
 
-        // Not part of a replay: what was accepted once stands in the history.
+        // Validators are not replayed; accepted updates are recorded in the history.
         @Override
         public void validateUpdate(UpdateInput input) {
             try {

@@ -2,18 +2,18 @@ package dev.kubeone.workflows.trust;
 
 import java.util.Locale;
 
-/** What somebody may ask for. Each is a namespace of signatures of its own: none includes another. */
+/** The roles that authorize requests. Each has a separate signature namespace, and no role includes another. */
 public enum Role {
-    /** Plans, rehearsals, the worker's public key: nothing is changed. */
+    /** Read-only requests: plans, rehearsals and the worker's public key. */
     VIEW,
-    /** Runs that wait for approval, scheduled observation, and every decision on a run but those below. */
+    /** Runs that wait for approval, scheduled observation, and all decisions not listed below. */
     OPERATE,
-    /** Approval of plans: of one that is shown, or in advance ({@code --auto-approve}, fixes of a schedule). */
+    /** Approval of plans, either interactively or in advance ({@code --auto-approve}, scheduled fixes). */
     APPROVE,
     /** The admin kubeconfig, resets, steps forced past their guards, and signing an open run. */
     ADMIN;
 
-    /** The namespace that signatures of this role are made for: {@code kubeone:operate}. */
+    /** Returns the signature namespace of this role, such as {@code kubeone:operate}. */
     public String namespace() {
         return "kubeone:" + name().toLowerCase(Locale.ROOT);
     }

@@ -8,16 +8,16 @@ import dev.kubeone.workflows.contract.Names;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which role a request needs. */
+/** Determines the role that a request requires. */
 final class Roles {
     private static final Set<String> LOOKS = Set.of("RehearseWorkflow", "WorkerKeyWorkflow");
 
     private Roles() {}
 
     /**
-     * The role that a start needs.
+     * Returns the role required to start a workflow.
      *
-     * @param input what the workflow is started with, decoded
+     * @param input the decoded workflow input
      */
     static Role toStart(String type, @Nullable Object input) {
         if (LOOKS.contains(type)) {
@@ -39,7 +39,7 @@ final class Roles {
         return input instanceof RunRequest run && run.autoApprove() ? Role.APPROVE : Role.OPERATE;
     }
 
-    /** The role that a decision needs. */
+    /** Returns the role required for a decision. */
     static Role toDecide(String name) {
         return switch (name) {
             case "approve" -> Role.APPROVE;

@@ -11,7 +11,7 @@ import java.time.Instant;
 /**
  * The first event of a workflow's history, as the Temporal server recorded it.
  *
- * @param event has the bytes that were signed, also where the history only refers to the store of large payloads
+ * @param event contains the signed input bytes, resolved from the payload store if necessary
  */
 public record RunStart(WorkflowExecutionStartedEventAttributes event, Instant time, DataConverter converter) {
     /** @throws io.grpc.StatusRuntimeException if the server does not respond, or no longer has the history */
@@ -37,7 +37,6 @@ public record RunStart(WorkflowExecutionStartedEventAttributes event, Instant ti
                 options.getDataConverter());
     }
 
-    /** The workflow's type. */
     public String type() {
         return event.getWorkflowType().getName();
     }

@@ -27,9 +27,9 @@ public final class ScheduleProofs {
     }
 
     /**
-     * What a schedule starts its firings with.
+     * The header and input with which a schedule starts its firings.
      *
-     * @param request the input, decoded
+     * @param request the decoded input
      */
     public record Action(Header header, Payloads input, ScheduledRequest request) {
         String scheduleId() {

@@ -1,11 +1,11 @@
 package dev.kubeone.workflows.trust;
 
-/** What a worker knows of the keys that may ask of it. */
+/** Verifies signatures against the keys that a worker allows. */
 public interface Signatures {
     /**
-     * The principal whose key has signed a text for a namespace.
+     * Returns the principal whose key signed the text for the namespace.
      *
-     * @throws NotProvenException if nobody has who may do so; the message says why
+     * @throws NotProvenException if the signature is not from an authorized key
      */
     String principal(String namespace, byte[] text, String signature);
 

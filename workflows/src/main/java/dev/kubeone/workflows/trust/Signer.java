@@ -1,10 +1,10 @@
 package dev.kubeone.workflows.trust;
 
-/** Signs for the person at the client. */
+/** Signs requests on behalf of the client's user. */
 public interface Signer {
-    /** Who signs, as {@code user@machine}: a claim; the key is what proves. */
+    /** Returns the claimed identity as {@code user@machine}. Only the key proves the identity. */
     String who();
 
-    /** A signature of a text, that holds for a namespace only. */
+    /** Returns a signature that is valid only for the given namespace. */
     String sign(String namespace, byte[] text);
 }

@@ -12,13 +12,13 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
 
-/** Signs every start and every decision of a client, in a header of the request. */
+/** Signs every workflow start and decision of a client, and adds the signature to the request header. */
 public final class SigningClient extends WorkflowClientInterceptorBase {
     private final Signer signer;
     private final DataConverter converter;
     private final Clock clock;
 
-    /** @param converter that of the client: what is signed are the bytes that it sends */
+    /** @param converter the client's converter, because the signature covers the bytes that the client sends */
     public SigningClient(Signer signer, DataConverter converter, Clock clock) {
         this.signer = signer;
         this.converter = converter;
@@ -26,11 +26,10 @@ public final class SigningClient extends WorkflowClientInterceptorBase {
     }
 
     /**
-     * The header of a schedule's starts: it holds for this schedule with this input and for nothing else, and as long as
-     * the schedule lasts.
+     * Returns the header for a schedule's firings. It is valid only for this schedule and input, and does not expire.
      *
-     * @param id of the schedule, which the ids of its runs begin with
-     * @param input the request as the schedule stores it, perhaps encoded by another release
+     * @param id the schedule ID, which is the prefix of its firings' IDs
+     * @param input the request as the schedule stores it, possibly encoded by another release
      */
     public io.temporal.api.common.v1.Header schedule(String id, ScheduledRequest request, Payloads input) {
         var statement = statement(

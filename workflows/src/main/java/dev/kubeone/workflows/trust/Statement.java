@@ -1,16 +1,16 @@
 package dev.kubeone.workflows.trust;
 
 /**
- * What a request says about itself, and what is signed: this and nothing else is asked for.
+ * The signed description of a request. The signature authorizes only what it describes.
  *
  * @param request {@link #START}, {@link #SCHEDULE} or {@link #DECISION}
- * @param workflow id of the workflow; of a schedule: what the ids of its runs begin with
- * @param name the workflow's type, or the name of a decision
- * @param run the run that a decision is about; "" for starts
- * @param input digest of what a workflow is started with; of a decision: itself, as JSON
- * @param nonce another one in every request; of a decision: the update's id, so that it is taken once
- * @param issuedMs when it was signed, epoch milliseconds
- * @param who signs, as {@code user@machine}
+ * @param workflow the workflow ID; for a schedule, the prefix of its firings' IDs
+ * @param name the workflow type or the decision name
+ * @param run the run that a decision applies to; "" for starts
+ * @param input the digest of the workflow input; for a decision, the decision as JSON
+ * @param nonce unique per request; for a decision, the update ID, so that it is applied only once
+ * @param issuedMs the signing time, in epoch milliseconds
+ * @param who the signer, as {@code user@machine}
  */
 public record Statement(
         String request,

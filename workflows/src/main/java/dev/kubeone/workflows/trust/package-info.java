@@ -1,4 +1,4 @@
-/** Who asks, proven: requests are signed by clients, and checked by workers before anything runs. */
+/** Request authentication. Clients sign requests, and workers verify them before executing anything. */
 @NullMarked
 package dev.kubeone.workflows.trust;
 

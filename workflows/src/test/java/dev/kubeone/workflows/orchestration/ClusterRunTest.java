@@ -320,8 +320,7 @@ class ClusterRunTest {
                 .containsOnlyOnce("start cp-1/A")
                 .doesNotContain("start cp-1/B")
                 .contains("end cp-2/B");
-        assertThat(parked.waitingFor())
-                .isEqualTo("a decision (retry or cancel) on cp-1: do A: it was told to → look");
+        assertThat(parked.waitingFor()).isEqualTo("a decision (retry or cancel) on cp-1: do A: it was told to → look");
         assertThat(parked.waitingSinceMs()).isPositive();
         assertThat(parked.steps().get(0).failure().kind()).isEqualTo(FailureKind.NO_SUDO);
         refused(() -> run.stub.retry(decision("cp-9/A")), "the plan has no step cp-9/A; parked steps: cp-1/A");

@@ -33,7 +33,7 @@ class TimeLimitTest {
             assertThatThrownBy(() -> TimeLimit.within(
                             Duration.ofSeconds(2), () -> client.nodes().list()))
                     .isInstanceOf(KubernetesClientException.class)
-                    .hasMessageContaining("did not answer within 2 s");
+                    .hasMessageContaining("did not respond within 2 s");
 
             assertThat(asked).isCompleted();
             assertThat(Thread.currentThread().isInterrupted()).isFalse();

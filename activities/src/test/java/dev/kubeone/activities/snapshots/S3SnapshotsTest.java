@@ -191,7 +191,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
         line.close();
         refusal(() -> store().list("demo"), FailureKind.RUNTIME)
                 .hasMessageContaining("s3://snapshots at " + line.address())
-                .hasMessageContaining("cannot be reached");
+                .hasMessageContaining("is unreachable");
     }
 
     @Test

@@ -26,9 +26,9 @@ public final class AddonsExist implements Guard {
                         && ComponentCatalog.bundled().called(name).isEmpty())
                 .map(name -> blocker(
                         "",
-                        "there is no addon " + name
-                                + ": neither a folder of addons.path nor a component of this version",
-                        "make the folder, or take the name out of addons.addons"));
+                        "addon " + name
+                                + " is neither a directory in addons.path nor a built-in component of this version",
+                        "create the directory, or remove the entry from addons.addons"));
         var builtIn = addons.addons().stream()
                 .filter(addon -> !addon.delete() && !addon.dependsOn().isEmpty())
                 .map(Addon::name)

@@ -191,7 +191,7 @@ public final class AppliedObjects {
                 FailureKind.MANIFEST,
                 context.input().step().title(),
                 "",
-                "its objects are not those of the plan: the manifest or this worker's build changed since it was made",
-                "cancel the run and start it again: it makes a new plan");
+                "the objects differ from the plan because the manifest or the worker build changed after planning",
+                "cancel the run and start it again to create a new plan");
     }
 }

@@ -36,7 +36,7 @@ public final class ApplyAddons implements ClusterStep<AppliedObjects.Inputs> {
 
     @Override
     public String title() {
-        return afterReleases ? "apply addons that depend on Helm releases" : "apply the addons folder";
+        return afterReleases ? "apply addons that depend on Helm releases" : "apply the addons directory";
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class ApplyAddons implements ClusterStep<AppliedObjects.Inputs> {
         var applied = view.facts().api().applied().containsKey(name);
         return own.isEmpty() && !applied
                 ? Optional.empty()
-                : AppliedObjects.needed(this, "the addons folder", name, own, view)
+                : AppliedObjects.needed(this, "the addons directory", name, own, view)
                         .map(need -> afterReleases ? need.after("after-releases") : need)
                         .flatMap(Need::planned);
     }

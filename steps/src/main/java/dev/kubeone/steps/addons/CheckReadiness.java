@@ -186,7 +186,7 @@ public final class CheckReadiness implements ClusterStep<CheckReadiness.Inputs> 
                 ? warnings
                 : Stream.concat(
                                 warnings.stream().limit(MOST_WARNINGS),
-                                Stream.of("not ready besides: "
+                                Stream.of("also not ready: "
                                         + Count.of(warnings.size() - MOST_WARNINGS, "addon workload")))
                         .toList();
     }

@@ -33,7 +33,7 @@ public final class RemoveComponents implements ClusterStep<RemoveComponents.Inpu
 
     @Override
     public String title() {
-        return "remove components that are not wanted any more";
+        return "remove components that are no longer in the manifest";
     }
 
     @Override

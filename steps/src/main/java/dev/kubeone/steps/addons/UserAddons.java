@@ -8,7 +8,7 @@ import java.util.List;
 /** What the operator keeps in a folder. */
 public final class UserAddons extends Feature {
     public UserAddons() {
-        super("user-addons", DriftKind.addons, "the manifests of the addons folder");
+        super("user-addons", DriftKind.addons, "the manifests in the addons directory");
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs
 
     @Override
     public String title() {
-        return "check that the provider knows the nodes";
+        return "check that the cloud provider has initialized the nodes";
     }
 
     @Override
@@ -46,7 +46,7 @@ public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs
         if (!wanted(view)) {
             return Optional.empty();
         }
-        return Need.of(this, "nodes wait for the provider's cloud controller manager")
+        return Need.of(this, "nodes must be initialized by the cloud controller manager")
                 .inputs(new Inputs(
                         view.hosts().stream().map(HostView::name).toList(),
                         view.hosts().stream().map(HostView::nodeName).toList(),
@@ -76,11 +76,11 @@ public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs
         try (var api = context.api()) {
             context.progress()
                     .await(
-                            "the cloud controller manager to know all nodes",
+                            "the cloud controller manager to initialize all nodes",
                             LIMIT,
                             () -> waiting(api, nodes, inputs.controllers()));
         }
-        return new StepResult(false, Count.of(nodes.size(), "node") + " initialised", 0);
+        return new StepResult(false, Count.of(nodes.size(), "node") + " initialized", 0);
     }
 
     /** Which nodes wait, and what of the controller does not run. */
@@ -97,7 +97,7 @@ public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs
                 .map(controller -> controller.split("/", 2))
                 .flatMap(parts -> api.workloads().whyNotAvailable(parts[0], parts[1]).stream())
                 .findFirst()
-                .orElse("its log says why: see its pods in kube-system");
-        return Optional.of("it has not initialised " + String.join(", ", waiting) + "; " + why);
+                .orElse("check the logs of its pods in kube-system");
+        return Optional.of("it has not initialized " + String.join(", ", waiting) + "; " + why);
     }
 }

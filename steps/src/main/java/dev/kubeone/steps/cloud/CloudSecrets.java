@@ -8,7 +8,7 @@ import java.util.List;
 /** What a provider's controllers sign in with. */
 public final class CloudSecrets extends Feature {
     public CloudSecrets() {
-        super("cloud-credentials", DriftKind.addons, "the provider's credentials for its own controllers, as Secrets");
+        super("cloud-credentials", DriftKind.addons, "credentials for the cloud provider's controllers, as Secrets");
     }
 
     @Override

@@ -24,7 +24,7 @@ public final class PublishCredentials implements ClusterStep<PublishCredentials.
 
     @Override
     public String title() {
-        return "give the provider's credentials to the cluster";
+        return "store cloud provider credentials in the cluster";
     }
 
     @Override
@@ -36,7 +36,7 @@ public final class PublishCredentials implements ClusterStep<PublishCredentials.
         if (references.isEmpty() || (applied && drift.isEmpty())) {
             return Optional.empty();
         }
-        return Need.of(this, applied ? drift : List.of(Difference.because("they are not there yet")))
+        return Need.of(this, applied ? drift : List.of(Difference.because("the Secrets do not exist yet")))
                 .about(Subject.component(CloudCredentials.ADDON))
                 .inputs(new Inputs(
                         Optional.ofNullable(references.get(CloudCredentials.CREDENTIALS)),

@@ -17,8 +17,8 @@ public final class BudgetsCanBeMet implements Guard {
                 : never(view)
                         .map(budget -> blocker(
                                 "budget " + budget.name(),
-                                demand(budget) + ": none of them can be evicted",
-                                "run more replicas, loosen the budget, or set drain.then: force with"
+                                demand(budget) + ", so none of them can be evicted",
+                                "add replicas, relax the budget, or set drain.then: force with"
                                         + " drain.forcedBy in the manifest"))
                         .toList();
     }
@@ -35,10 +35,10 @@ public final class BudgetsCanBeMet implements Guard {
                         past,
                         budgets(view)
                                 .filter(budget -> !demandsAll(budget) && budget.allowed() == 0)
-                                .map(budget -> "budget " + budget.name() + " allows no disruption now: "
+                                .map(budget -> "budget " + budget.name() + " currently allows no disruptions: "
                                         + budget.healthy() + " of "
                                         + budget.expected() + " pods are healthy, " + budget.wanted()
-                                        + " must be; a drain waits for it"))
+                                        + " required; the drain will wait"))
                 .toList();
     }
 

@@ -69,7 +69,7 @@ public final class Drain {
         var cordon = cordon();
         var ladder = new Escalation(policy, cordon.since());
         var limit = Duration.ofSeconds(context.input().step().policy().timeoutSeconds());
-        context.progress().await("node " + node + " to be empty", limit, () -> look(ladder));
+        context.progress().await("node " + node + " to drain", limit, () -> look(ladder));
         var changed = !evicted.isEmpty() || !deleted.isEmpty() || cordon.now();
         return new StepResult(changed, message(cordon), 0);
     }
@@ -173,13 +173,13 @@ public final class Drain {
         if (rung == EscalationLevel.LAST) {
             giveUp(api, text);
         }
-        return text + ". It is asked again until " + StepTime.text(ladder.endOf(rung)) + ", then " + ladder.after(rung);
+        return text + ". Retrying until " + StepTime.text(ladder.endOf(rung)) + ", then " + ladder.after(rung);
     }
 
     private void tell(ClusterApi api, List<NodePod> held, String text) {
         if (!told) {
             api.drains().warnOwners(node, held, text);
-            context.progress().line("the owners of the pods were told by events");
+            context.progress().line("recorded warning events for the pod owners");
             told = true;
         }
     }
@@ -197,11 +197,11 @@ public final class Drain {
         }
         throw new OperatorException(
                 skip ? FailureKind.DONE_IN_PART : FailureKind.WAITING_FOR_DECISION,
-                "empty node " + node,
+                "drain node " + node,
                 "",
                 text,
-                "make room (more replicas or healthy pods, or a looser budget), then retry; or go on without moving these"
-                        + " pods: skip; or delete them past their budgets: kubeone-client force "
+                "add replicas, fix unhealthy pods or relax the budget, then retry; to continue without evicting these"
+                        + " pods, skip the step; to delete them regardless of their budgets, run: kubeone-client force "
                         + context.input().cluster() + " --step "
                         + context.input().step().id());
     }
@@ -209,17 +209,17 @@ public final class Drain {
     private String message(Cordon cordon) {
         var parts = new StringBuilder();
         var moved = (int) evicted.stream().filter(uid -> !lost.containsKey(uid)).count();
-        parts.append(evicted.isEmpty() && deleted.isEmpty() ? "no pod had to move" : Count.of(moved, "pod") + " moved");
+        parts.append(evicted.isEmpty() && deleted.isEmpty() ? "no pods to evict" : Count.of(moved, "pod") + " evicted");
         if (!deleted.isEmpty()) {
-            parts.append(", ").append(deleted.size()).append(" deleted past their budgets, forced by ");
+            parts.append(", ").append(deleted.size()).append(" deleted regardless of their budgets, forced by ");
             parts.append(policy.forcedBy());
         }
-        parts.append(", ").append(staying).append(" stay with the node");
+        parts.append(", ").append(staying).append(" left on the node");
         if (!lost.isEmpty()) {
-            parts.append("; gone, with no controller to start them again: ")
+            parts.append("; removed with no controller to recreate them: ")
                     .append(Obstacles.named(List.copyOf(lost.values())));
         }
-        parts.append(cordon.ours() ? "" : "; it was cordoned before and will stay so");
+        parts.append(cordon.ours() ? "" : "; the node was already cordoned and remains cordoned");
         return parts.toString();
     }
 }

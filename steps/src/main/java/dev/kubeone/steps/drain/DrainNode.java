@@ -73,13 +73,13 @@ public final class DrainNode implements HostStep<DrainNode.Inputs> {
     }
 
     private static void awaitOthers(StepContext context, String node, Duration longest) {
-        context.progress().await("the other nodes to answer", longest, () -> {
+        context.progress().await("the other nodes to respond", longest, () -> {
             try (var api = context.api()) {
                 return api.nodes().silentBeside(node, longest).entrySet().stream()
                         .findFirst()
-                        .map(silent -> silent.getKey() + " is silent since " + StepTime.text(silent.getValue())
-                                + ": start its host, or wait until "
-                                + StepTime.text(silent.getValue().plus(longest)) + ", when its pods run elsewhere");
+                        .map(silent -> silent.getKey() + " has not reported since " + StepTime.text(silent.getValue())
+                                + "; start its host, or wait until "
+                                + StepTime.text(silent.getValue().plus(longest)) + ", when its pods are rescheduled");
             }
         });
     }

@@ -38,13 +38,13 @@ record Escalation(DrainPolicy policy, Instant began) {
     /** What comes when the clock of a rung has run out. */
     String after(EscalationLevel rung) {
         return switch (rung) {
-            case WAIT -> "the owners are told";
-            case NOTIFY -> "less often";
+            case WAIT -> "notifying the pod owners";
+            case NOTIFY -> "retrying less often";
             case RETRY, LAST ->
                 switch (policy.then()) {
-                    case park -> "a person is asked";
-                    case skip -> "the node is left out";
-                    case force -> "the pods are deleted, as " + policy.forcedBy() + " decided";
+                    case park -> "waiting for a decision";
+                    case skip -> "skipping the node";
+                    case force -> "deleting the pods, forced by " + policy.forcedBy();
                 };
         };
     }

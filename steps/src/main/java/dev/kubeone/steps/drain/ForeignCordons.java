@@ -25,8 +25,8 @@ public final class ForeignCordons implements Guard {
                 ? List.of()
                 : List.of(blocker(
                         "",
-                        "all nodes are cordoned: pods that leave one find no other",
-                        "kubectl uncordon those that are well"));
+                        "all nodes are cordoned, so evicted pods cannot be rescheduled",
+                        "uncordon the healthy nodes: kubectl uncordon NODE"));
     }
 
     @Override
@@ -51,7 +51,7 @@ public final class ForeignCordons implements Guard {
     private static Stream<String> closed(List<NodeFacts> nodes) {
         return nodes.stream()
                 .filter(node -> !node.schedulable() && !ours(node))
-                .map(node -> node.name() + " is cordoned, but not by kubeone; it stays cordoned");
+                .map(node -> node.name() + " is cordoned, but not by kubeone; it remains cordoned");
     }
 
     private static boolean ours(NodeFacts node) {

@@ -39,7 +39,7 @@ final class Obstacles {
         parts.addAll(forbidden(pods.forbidden()));
         parts.addAll(refused(pods.toAsk(), refusals));
         leaving(pods.leaving()).ifPresent(parts::add);
-        return parts.isEmpty() ? "pods are being asked to leave" : String.join("; ", parts);
+        return parts.isEmpty() ? "evicting pods" : String.join("; ", parts);
     }
 
     /** "shop/web-1, shop/web-2 of Deployment web". */
@@ -58,10 +58,10 @@ final class Obstacles {
         var withData = pods.stream().filter(pod -> !PodsToMove.unmanaged(pod)).toList();
         var parts = new ArrayList<String>();
         if (!unmanaged.isEmpty()) {
-            parts.add("no controller would start " + named(unmanaged) + " again, and drain.unmanaged is refuse");
+            parts.add("no controller would recreate " + named(unmanaged) + ", and drain.unmanaged is set to refuse");
         }
         if (!withData.isEmpty()) {
-            parts.add(named(withData) + " would lose data in emptyDir volumes, and drain.emptyDir is refuse");
+            parts.add(named(withData) + " would lose data in emptyDir volumes, and drain.emptyDir is set to refuse");
         }
         return parts;
     }
@@ -83,23 +83,23 @@ final class Obstacles {
     }
 
     private String sentence(List<Budget> budgets, List<NodePod> pods, Map<String, Refusal> refusals) {
-        var first = Objects.requireNonNull(refusals.get(pods.get(0).uid()), "only pods that were refused come here");
+        var first = Objects.requireNonNull(refusals.get(pods.get(0).uid()), "the pod has no recorded refusal");
         if (budgets.isEmpty()) {
-            return "the API server keeps " + named(pods) + " since " + StepTime.text(first.since()) + ": "
-                    + first.why();
+            return "the API server has refused to evict " + named(pods) + " since " + StepTime.text(first.since())
+                    + ": " + first.why();
         }
         if (budgets.size() > 1) {
             return "budgets "
                     + budgets.stream().map(Budget::key).collect(Collectors.joining(" and "))
-                    + " are for the same pods, which Kubernetes cannot evict then: " + named(pods) + "; leave one of"
-                    + " them";
+                    + " select the same pods, which prevents eviction of " + named(pods)
+                    + "; keep only one of the budgets";
         }
         var budget = budgets.get(0);
         var since = budget.exhaustedSince() == null ? first.since() : budget.exhaustedSince();
-        return "budget " + budget.key() + " (" + budget.rule() + ") keeps " + named(pods) + " since "
+        return "budget " + budget.key() + " (" + budget.rule() + ") has blocked eviction of " + named(pods) + " since "
                 + StepTime.text(since)
                 + ": " + budget.healthy() + " of " + budget.expected() + " pods are healthy, " + budget.wanted()
-                + " must be"
+                + " required"
                 + (budget.healthy() < budget.expected()
                         ? whyUnhealthy
                                 .apply(budget)
@@ -114,15 +114,15 @@ final class Obstacles {
         }
         var overdue = pods.stream().filter(pod -> overdue(pod, now)).toList();
         if (!overdue.isEmpty()) {
-            return Optional.of(named(overdue) + " should have ended by "
+            return Optional.of(named(overdue) + " should have terminated by "
                     + StepTime.text(overdue.get(0).ending().orElseThrow())
-                    + ": look at the node's kubelet and at the pods' finalizers");
+                    + "; check the node's kubelet and the pods' finalizers");
         }
         var last = pods.stream()
                 .flatMap(pod -> pod.ending().stream())
                 .max(Instant::compareTo)
                 .orElseThrow();
-        return Optional.of(named(pods) + " must end by " + StepTime.text(last));
+        return Optional.of(named(pods) + " must terminate by " + StepTime.text(last));
     }
 
     /** Whether a pod should have ended a while ago. */

@@ -14,7 +14,7 @@ public final class PodsMayLeave implements Guard {
         return view.manifest().drain().then() == Then.park
                 ? kept(view)
                         .map(pods -> blocker(
-                                pods.node(), pods.why(), "delete them, or set that field to evict in the manifest"))
+                                pods.node(), pods.why(), "delete the pods, or set that field to evict in the manifest"))
                         .toList()
                 : List.of();
     }
@@ -23,7 +23,7 @@ public final class PodsMayLeave implements Guard {
     public List<String> warnings(ClusterView view) {
         return view.manifest().drain().then() == Then.skip
                 ? kept(view)
-                        .map(pods -> pods.node() + " will be left out: " + pods.why())
+                        .map(pods -> pods.node() + " will be skipped: " + pods.why())
                         .toList()
                 : List.of();
     }

@@ -29,7 +29,7 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
         if (DRAIN.needed(view, host).isPresent()) {
             var byOthers = host.node() != null && !host.node().schedulable() && !cordonedByUs(host);
             return planned(
-                    host, byOthers ? "only waits until it is Ready: somebody else's cordon stays" : "it was drained");
+                    host, byOthers ? "only waits for Ready and keeps the pre-existing cordon" : "the node was drained");
         }
         return cordonedByUs(host) ? planned(host, "an earlier run left it cordoned") : Optional.empty();
     }
@@ -58,7 +58,8 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
         });
         try (var api = context.api()) {
             var opened = api.nodes().uncordon(node);
-            return new StepResult(opened, opened ? "takes pods again" : "left as it is: kubeone did not cordon it", 0);
+            return new StepResult(
+                    opened, opened ? "node uncordoned" : "unchanged: the node was not cordoned by kubeone", 0);
         }
     }
 }

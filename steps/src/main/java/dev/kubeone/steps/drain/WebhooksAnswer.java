@@ -17,15 +17,15 @@ public final class WebhooksAnswer implements Guard {
         var silent = safety.webhooks().stream()
                 .map(webhook -> blocker(
                         "",
-                        webhook + " has no ready pod behind it, and the API refuses what it is not asked about",
-                        "bring its service back, or delete the configuration"));
+                        webhook + " has no ready pod, so the API server rejects all requests that it matches",
+                        "restore its Service, or delete the webhook configuration"));
         var alone = safety.webhooksOnOneNode().stream()
                 .map(
                         webhook -> blocker(
                                 "",
                                 webhook
-                                        + " checks its own pods, and has none elsewhere: once they are evicted the API refuses new ones",
-                                "run them on two nodes, or exempt them with the webhook's namespaceSelector or objectSelector"));
+                                        + " intercepts its own pods and has no replica on another node, so they cannot be recreated after eviction",
+                                "run the pods on two nodes, or exempt them with the webhook's namespaceSelector or objectSelector"));
         return Stream.concat(silent, alone).toList();
     }
 }

@@ -18,9 +18,9 @@ public final class ChartsCanBeFetched implements Guard {
                 .mapToObj(releases::get)
                 .map(release -> blocker(
                         "",
-                        "the chart of Helm release " + release.releaseName() + " is " + release.chart()
-                                + " beside the manifest, and did not come with it",
-                        "start again with a client of this version"))
+                        "the local chart " + release.chart() + " of Helm release " + release.releaseName()
+                                + " was not sent with the manifest",
+                        "start the run again with a client of this version"))
                 .toList();
     }
 }

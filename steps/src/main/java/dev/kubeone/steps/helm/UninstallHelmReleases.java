@@ -34,7 +34,7 @@ public final class UninstallHelmReleases implements ClusterStep<UninstallHelmRel
 
     @Override
     public String title() {
-        return "uninstall Helm releases that left the manifest";
+        return "uninstall Helm releases that were removed from the manifest";
     }
 
     /** Our releases that the manifest no longer contains, as {@code namespace/name}. */

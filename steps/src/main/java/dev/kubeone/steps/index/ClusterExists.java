@@ -15,7 +15,7 @@ public final class ClusterExists implements Guard {
                 ? List.of()
                 : List.of(blocker(
                         "",
-                        "there is no cluster on the hosts yet",
+                        "no cluster is installed on the hosts",
                         "install it: kubeone-client start-install -m FILE"));
     }
 }

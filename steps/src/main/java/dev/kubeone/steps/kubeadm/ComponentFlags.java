@@ -59,7 +59,7 @@ public final class ComponentFlags {
                     case CONTROLLER_MANAGER -> arguments.controllerManager();
                     case SCHEDULER -> arguments.scheduler();
                     case ETCD -> arguments.etcd();
-                    default -> throw new IllegalArgumentException("no part of a control plane: " + part);
+                    default -> throw new IllegalArgumentException("unknown control plane component: " + part);
                 });
         flags.remove(MEMBERS);
         USUAL.getOrDefault(part, Map.of()).forEach(flags::putIfAbsent);

@@ -43,7 +43,7 @@ try_flags() {
   folder=$(mktemp -d)
   if [[ -z $image ]] || ! said=$(ctr -n k8s.io images mount "$image" "$folder" 2>&1); then
     rmdir "$folder"
-    echo "kubeone: the flags of $program were not tried: ${said:-its image is not here}"
+    echo "kubeone: could not check the flags of $program: ${said:-its image is not on the host}"
     return 0
   fi
   said=$(timeout 30 "$folder/usr/local/bin/$program" "${flags[@]}" --version 2>&1) || code=$?
@@ -52,7 +52,7 @@ try_flags() {
   sed -nE "s/^.*(Setting GA feature gate .* will be removed .*)/kubeone: $program: \1/p" <<<"$said"
   if ((code != 0)); then
     said=$(grep -vE '^[WI][0-9]{4} ' <<<"$said" | tail -1 | sed -E 's/^.* err="(.*)"$/\1/; s/^Error: //')
-    fail --decision "$program ${KUBERNETES_VERSION:-} does not take its flags: $said" \
-      "correct controlPlaneComponents.$2 in the manifest; cancel this run and start it anew"
+    fail --decision "$program ${KUBERNETES_VERSION:-} rejects its flags: $said" \
+      "fix controlPlaneComponents.$2 in the manifest, then cancel this run and start a new one"
   fi
 }

@@ -73,7 +73,7 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
                 .api()
                 .machineDeployment(name)
                 .map(there -> there.differences())
-                .orElse(List.of(Difference.because("it is not there yet")));
+                .orElse(List.of(Difference.because("it does not exist yet")));
     }
 
     @Override
@@ -92,7 +92,7 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
                     .filter(each -> each.name().equals(name))
                     .findFirst();
             var changed = api.machines().apply(WantedMachines.opened(wanted, there, context.secrets()));
-            return new StepResult(changed, changed ? "applied" : "was so already", 0);
+            return new StepResult(changed, changed ? "applied" : "up to date", 0);
         } catch (OperatorException e) {
             throw e.failure().kind() == FailureKind.KUBERNETES_API
                     ? WantedMachines.withoutSecrets(e, wanted, context.secrets())
@@ -105,9 +105,9 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
                 FailureKind.WAITING_FOR_DECISION,
                 "apply MachineDeployment " + name,
                 name,
-                "the cluster does not know MachineDeployments of Cluster API",
-                "install Cluster API with a provider (clusterctl init) and make the templates that the manifest names, then"
-                        + " retry; or go on without: skip");
+                "the Cluster API MachineDeployment CRD is not installed",
+                "install Cluster API with a provider (clusterctl init) and create the templates that the manifest references, then"
+                        + " retry, or skip the step");
     }
 
     /** Their webhooks are asked about every MachineDeployment, and nothing is accepted while they do not answer. */
@@ -115,7 +115,7 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
         var controllers = WantedComponents.of(AppliedObjects.source(context).manifest()).stream()
                 .filter(component -> CONTROLLERS.contains(component.name()))
                 .toList();
-        context.progress().await("the controllers of machines", CONTROLLERS_READY, () -> {
+        context.progress().await("the machine controllers", CONTROLLERS_READY, () -> {
             try (var api = context.api()) {
                 return controllers.stream()
                         .flatMap(component -> component.ready().stream()

@@ -56,7 +56,7 @@ public record Hints(Map<String, String> machines, String controller) {
         var requests = api.machines().requestsToJoin();
         return requests.isEmpty()
                 ? ""
-                : "these CertificateSigningRequests wait for approval: " + String.join(", ", requests);
+                : "these CertificateSigningRequests are pending approval: " + String.join(", ", requests);
     }
 
     private static String held(ClusterApi api, String node) {
@@ -70,7 +70,7 @@ public record Hints(Map<String, String> machines, String controller) {
 
     private static String held(Budget budget, List<NodePod> pods) {
         var kept = pods.stream().filter(budget::covers).map(NodePod::key).collect(Collectors.joining(", "));
-        return "PodDisruptionBudget " + budget.key() + " (" + budget.rule() + ") keeps " + kept;
+        return "PodDisruptionBudget " + budget.key() + " (" + budget.rule() + ") blocks eviction of " + kept;
     }
 
     /** "; …", or "" where there is nothing to say. */

@@ -36,8 +36,8 @@ public final class MachineCommands {
                     FailureKind.USAGE,
                     "change MachineDeployment " + name,
                     "",
-                    "the cluster has none of that name",
-                    "see which there are: kubeone-client machinedeployments list CLUSTER");
+                    "it does not exist in the cluster",
+                    "list the MachineDeployments: kubeone-client machinedeployments list CLUSTER");
         }
         return new MachinesAnswer(
                 machines.deployments().stream().map(MachineCommands::told).toList());

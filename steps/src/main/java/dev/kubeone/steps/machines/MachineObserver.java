@@ -53,8 +53,8 @@ public final class MachineObserver {
             var why = e.failure().kind() == FailureKind.CREDENTIALS
                     ? e
                     : WantedMachines.withoutSecrets(e, object, secrets);
-            return List.of(
-                    Difference.because("it cannot be compared: " + why.failure().why()));
+            return List.of(Difference.because(
+                    "could not compare it with the manifest: " + why.failure().why()));
         }
     }
 }

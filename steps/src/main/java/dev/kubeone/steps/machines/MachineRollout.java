@@ -31,7 +31,7 @@ public final class MachineRollout {
         var wanted = deployment.wanted();
         var status = deployment.status();
         if (status.seen() < wanted.generation()) {
-            return "waiting for " + deployment.maker().title() + " to notice the change" + hints.ofController();
+            return "waiting for " + deployment.maker().title() + " to observe the change" + hints.ofController();
         }
         var late = deployment.machines().stream()
                 .filter(machine -> machine.leaving().isEmpty() && !whole(machine))
@@ -45,11 +45,12 @@ public final class MachineRollout {
             return waitingForOld(old);
         }
         if (deployment.machines().size() != wanted.replicas() || status.replicas() != wanted.replicas()) {
-            return "waiting for " + deployment.maker().title() + " to make " + wanted.replicas() + " machines of "
+            return "waiting for " + deployment.maker().title() + " to scale to " + wanted.replicas() + " machines from "
                     + deployment.machines().size();
         }
         if (status.updated() < wanted.replicas()) {
-            return "waiting for " + (wanted.replicas() - status.updated()) + " machines of an older template";
+            return "waiting for " + (wanted.replicas() - status.updated())
+                    + " machines with an older template to be replaced";
         }
         return status.available() < wanted.replicas()
                 ? "waiting for " + (wanted.replicas() - status.available()) + " machines to be available"
@@ -60,7 +61,7 @@ public final class MachineRollout {
         return old.stream()
                 .filter(machine -> machine.leaving().isPresent())
                 .findFirst()
-                .map(machine -> "waiting for machine " + machine.name() + " to be gone" + hints.of(machine))
+                .map(machine -> "waiting for machine " + machine.name() + " to be deleted" + hints.of(machine))
                 .orElse("waiting for " + old.size() + " older machines to be replaced");
     }
 
@@ -84,7 +85,7 @@ public final class MachineRollout {
                 .orElse(
                         machine.instance()
                                 ? "its instance has not joined the cluster"
-                                : "the provider has not made its instance"
+                                : "the provider has not created its instance"
                                         + (machine.making().isEmpty() ? "" : ": " + machine.making()));
     }
 }

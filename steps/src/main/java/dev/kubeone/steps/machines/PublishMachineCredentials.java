@@ -27,7 +27,7 @@ public final class PublishMachineCredentials implements ClusterStep<PublishMachi
 
     @Override
     public String title() {
-        return "give machine-controller its credentials";
+        return "store machine-controller credentials in the cluster";
     }
 
     @Override
@@ -44,7 +44,7 @@ public final class PublishMachineCredentials implements ClusterStep<PublishMachi
         if (!wanted(view) || (applied && drift.isEmpty())) {
             return Optional.empty();
         }
-        return Need.of(this, applied ? drift : List.of(Difference.because("they are not there yet")))
+        return Need.of(this, applied ? drift : List.of(Difference.because("the Secrets do not exist yet")))
                 .about(Subject.component(MachineCredentials.ADDON))
                 .inputs(inputs(view))
                 .policy(300, 6, true)

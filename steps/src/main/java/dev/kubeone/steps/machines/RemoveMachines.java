@@ -48,7 +48,7 @@ public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> 
         return !view.removesHosts()
                 ? List.of()
                 : left(view).stream()
-                        .map(facts -> planned(facts, "it is not in the manifest any more", true, DRAINED))
+                        .map(facts -> planned(facts, "it is no longer in the manifest", true, DRAINED))
                         .toList();
     }
 
@@ -64,7 +64,8 @@ public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> 
     /** All of a cluster that goes as a whole: nobody waits for room elsewhere. */
     public List<PlannedStep> forReset(ClusterView view) {
         return view.facts().api().machineDeployments().stream()
-                .map(facts -> planned(facts, "its machines would stay at the provider", false, AT_ONCE))
+                .map(facts ->
+                        planned(facts, "its machines would otherwise remain at the cloud provider", false, AT_ONCE))
                 .toList();
     }
 
@@ -94,8 +95,8 @@ public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> 
             }
         });
         context.progress()
-                .await("machines of " + name + " to be gone", Duration.ofSeconds(inputs.limitSeconds()), look::look);
-        return new StepResult(there, there ? "all of its machines are gone" : "was gone already", 0);
+                .await("machines of " + name + " to be deleted", Duration.ofSeconds(inputs.limitSeconds()), look::look);
+        return new StepResult(there, there ? "all machines deleted" : "already deleted", 0);
     }
 
     private static Optional<MachineDeployment> find(ClusterApi api, String name) {
@@ -106,8 +107,8 @@ public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> 
 
     private static String text(MachineDeployment left, Hints hints) {
         return left.machines().isEmpty()
-                ? "the MachineDeployment is still there"
-                : "still there: "
+                ? "the MachineDeployment still exists"
+                : "remaining: "
                         + left.machines().stream()
                                 .map(machine -> told(machine, hints))
                                 .collect(Collectors.joining(", "));

@@ -59,7 +59,9 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
                 && ApplyMachineDeployment.differences(view, name).isEmpty()) {
             return Optional.empty();
         }
-        return Need.of(this, Difference.because(unfinished.isEmpty() ? "its machines follow the change" : unfinished))
+        return Need.of(
+                        this,
+                        Difference.because(unfinished.isEmpty() ? "the MachineDeployment is changing" : unfinished))
                 .about(new Subject(Subject.Kind.MACHINES, name))
                 .title("roll out machines of " + name)
                 .inputs(new Inputs(name))
@@ -76,7 +78,7 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
         var began = time.now();
         var look = new CachedProbe(time, () -> look(context, name, began, time.now()));
         context.progress().await("machines of " + name, LONGEST, look::look);
-        return new StepResult(false, "all machines of " + name + " are as they should be", 0);
+        return new StepResult(false, "all machines of " + name + " are up to date", 0);
     }
 
     private static Optional<String> look(StepContext context, String name, Instant began, Instant now) {
@@ -104,7 +106,8 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
 
     private static StalledRollout gone(String name) {
         return new StalledRollout(
-                "somebody deleted MachineDeployment " + name, "cancel the run and start it again: it makes a new plan");
+                "MachineDeployment " + name + " was deleted during the run",
+                "cancel the run and start it again to create a new plan");
     }
 
     private static OperatorException stands(String name, StalledRollout stuck) {
@@ -113,6 +116,6 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
                 "roll out machines of " + name,
                 name,
                 stuck.why(),
-                stuck.next() + "; or go on without: skip");
+                stuck.next() + "; or skip the step");
     }
 }

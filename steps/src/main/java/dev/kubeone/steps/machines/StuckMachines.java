@@ -62,7 +62,8 @@ public final class StuckMachines {
                 ? Optional.empty()
                 : Optional.of(new StalledRollout(
                         "machine " + machine.name() + ": " + machine.error(),
-                        "correct what the provider refuses (quota, image, credentials, size), then " + again(machine)));
+                        "fix the cause of the provider error (quota, image, credentials, size), then "
+                                + again(machine)));
     }
 
     private Stream<StalledRollout> unnoticed() {
@@ -70,9 +71,9 @@ public final class StuckMachines {
         var none = deployment.machines().isEmpty() && wanted.replicas() > 0;
         return (deployment.status().seen() < wanted.generation() || none) && over(NOTICED, began)
                 ? Stream.of(new StalledRollout(
-                        deployment.maker().title() + " does not see to MachineDeployment " + deployment.name()
+                        deployment.maker().title() + " is not reconciling MachineDeployment " + deployment.name()
                                 + hints.ofController(),
-                        "look whether it runs and what it says: kubectl -n "
+                        "check that it is running and read its logs: kubectl -n "
                                 + deployment.maker().namespace() + " logs "
                                 + deployment.maker().workload().toLowerCase(Locale.ROOT)))
                 : Stream.of();
@@ -92,34 +93,34 @@ public final class StuckMachines {
     private StalledRollout notJoined(Machine machine) {
         return machine.instance()
                 ? new StalledRollout(
-                        "machine " + machine.name() + " has an instance and no node after " + JOINED.toMinutes()
-                                + " minutes: it did not boot, or did not join" + hints.of(machine),
-                        "see the instance's console and /var/log/cloud-init-output.log, and whether it reaches the API"
+                        "machine " + machine.name() + " has an instance but no node after " + JOINED.toMinutes()
+                                + " minutes; it failed to boot or to join" + hints.of(machine),
+                        "check the instance's console, /var/log/cloud-init-output.log and connectivity to the API"
                                 + " endpoint; then " + again(machine))
                 : new StalledRollout(
                         "machine " + machine.name() + " has no instance after " + JOINED.toMinutes() + " minutes"
                                 + (machine.making().isEmpty() ? "" : ": " + machine.making()),
-                        "see its events: " + describe(machine));
+                        "check its events: " + describe(machine));
     }
 
     private static StalledRollout notReady(Machine machine, MachineNode node) {
         return new StalledRollout(
                 "node " + node.name() + " of machine " + machine.name() + " is not Ready: " + node.problem(),
-                "see kubectl describe node " + node.name() + " and the kubelet's log there; then retry");
+                "check kubectl describe node " + node.name() + " and the kubelet log on the node, then retry");
     }
 
     private Optional<StalledRollout> staying(Machine machine) {
         return machine.leaving()
                 .filter(since -> over(GONE, since))
                 .map(since -> new StalledRollout(
-                        "machine " + machine.name() + " is to go since " + since + " and stays; left to do: "
+                        "machine " + machine.name() + " has been terminating since " + since + "; pending finalizers: "
                                 + String.join(", ", machine.finalizers()) + hints.of(machine),
-                        "see whether a PodDisruptionBudget keeps pods on its node, or the provider its instance: "
+                        "check whether a PodDisruptionBudget blocks the drain or the provider has not deleted the instance: "
                                 + describe(machine) + "; then retry"));
     }
 
     private String again(Machine machine) {
-        return "let it be replaced: " + kubectl("delete", deployment.maker().machines(), machine.name())
+        return "replace the machine: " + kubectl("delete", deployment.maker().machines(), machine.name())
                 + "; then retry";
     }
 

@@ -32,23 +32,24 @@ public final class HostsAreNodes implements Guard {
                         : blocker(
                                 host.name(),
                                 "the host is not a node of the cluster",
-                                "apply upgrades the cluster and adds the host; or finish the install first, at the current version:"
+                                "run kubeone-client apply to upgrade the cluster and add the host, or first finish the installation at the current version:"
                                         + " kubeone-client start-install"));
         var foreign = view.facts().api().nodes().stream()
                 .filter(NodeFacts::controlPlane)
                 .filter(node -> !hosts.contains(node.name()))
-                .map(node -> blocker(
-                        node.name(),
-                        "the control plane is not in the manifest",
-                        "add it to the manifest, or remove it from the cluster: it would stay at the old version"));
+                .map(
+                        node -> blocker(
+                                node.name(),
+                                "the control plane node is not in the manifest",
+                                "add it to the manifest or remove it from the cluster; otherwise it remains at the old version"));
         return Stream.concat(missing, foreign).toList();
     }
 
     private Blocker deleted(HostView host) {
         return blocker(
                 host.name(),
-                "its Node object " + host.nodeName() + " is missing: somebody deleted it",
-                "kubeone-client reconcile --fix labels registers it again; then upgrade");
+                "its Node object " + host.nodeName() + " was deleted",
+                "run kubeone-client reconcile --fix labels to register it again, then upgrade");
     }
 
     /** Workers that somebody else manages are upgraded by somebody else. */
@@ -58,7 +59,7 @@ public final class HostsAreNodes implements Guard {
         return view.facts().api().nodes().stream()
                 .filter(node -> !node.controlPlane() && !hosts.contains(node.name()))
                 .filter(node -> !view.unlisted().listed(node)) // of a host that is quarantined
-                .map(node -> "node " + node.name() + " is not in the manifest: it stays at " + node.kubeletVersion())
+                .map(node -> "node " + node.name() + " is not in the manifest and remains at " + node.kubeletVersion())
                 .toList();
     }
 }

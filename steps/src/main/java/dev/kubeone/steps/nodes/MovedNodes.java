@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public final class MovedNodes implements Guard {
     public static final String CURE =
-            "give the host back its address, or run kubeadm reset -f on it and let kubeone-client apply join it again";
+            "restore the host's address, or run kubeadm reset -f on the host and then kubeone-client apply to rejoin it";
 
     @Override
     public List<String> warnings(ClusterView view) {
@@ -21,7 +21,7 @@ public final class MovedNodes implements Guard {
 
     private static Optional<String> moved(HostView host) {
         return host.previousAddresses()
-                .map(known -> host.name() + ": its node has the address " + known + ", and the manifest says "
-                        + host.config().privateAddress() + ": its pods and logs are not reached; " + CURE);
+                .map(known -> host.name() + ": its node has the address " + known + ", but the manifest specifies "
+                        + host.config().privateAddress() + ", so its pods and logs are unreachable; " + CURE);
     }
 }

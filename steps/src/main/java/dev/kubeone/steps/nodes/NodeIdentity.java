@@ -28,7 +28,7 @@ public final class NodeIdentity extends HostGuard {
                 .or(() -> IpAddress.parse(address).isPresent()
                         ? notOwn(host).or(() -> taken(host))
                         : Problem.of(
-                                "a node needs an IP address, and " + address + " is a name",
+                                "a node needs an IP address, but " + address + " is a hostname",
                                 "add the host's address to the manifest as privateAddress"));
     }
 
@@ -38,8 +38,8 @@ public final class NodeIdentity extends HostGuard {
                 .missingAddress()
                 .map(address -> new Problem(
                         "no interface of the host has the address " + address.wanted()
-                                + ", which its node would have; they have " + address.actual(),
-                        "write the one that the other hosts reach as privateAddress in the manifest"));
+                                + ", which its node would use; the interfaces have " + address.actual(),
+                        "set privateAddress in the manifest to an address of the host that the other hosts can reach"));
     }
 
     private static Optional<Problem> taken(HostView host) {
@@ -50,22 +50,22 @@ public final class NodeIdentity extends HostGuard {
                         || !host.facts().cluster().owner().isEmpty()
                 ? Optional.empty()
                 : Problem.of(
-                        "the cluster has a Ready node " + node.name() + " at another address: "
+                        "the cluster already has a Ready node " + node.name() + " at another address: "
                                 + String.join(", ", node.addresses()),
-                        "give the host another name in the manifest (hostname); if that machine is gone, kubectl delete node "
+                        "set a different hostname in the manifest; if that machine no longer exists, run: kubectl delete node "
                                 + node.name());
     }
 
     private static Optional<Problem> badName(String name) {
         var why = (name + ".").startsWith("localhost.")
-                ? "is every host's name"
+                ? "refers to the loopback address"
                 : name.length() > LONGEST
                         ? "is longer than " + LONGEST + " characters"
-                        : NAME.matcher(name).matches() ? "" : "has other characters than letters, digits, - and .";
+                        : NAME.matcher(name).matches() ? "" : "contains characters other than letters, digits, - and .";
         return why.isEmpty()
                 ? Optional.empty()
                 : Problem.of(
-                        "the host's name \"" + name + "\" cannot be a node's: it " + why,
-                        "give the host another one in the manifest (hostname), or on the host: hostnamectl set-hostname");
+                        "the hostname \"" + name + "\" is not a valid node name because it " + why,
+                        "set a different hostname in the manifest, or on the host with hostnamectl set-hostname");
     }
 }

@@ -13,7 +13,7 @@ public final class NodeMetadata extends Feature {
         super(
                 "node-metadata",
                 DriftKind.labels,
-                "Node objects with their labels, annotations and taints, and pods in the range that a node has");
+                "Node objects with their labels, annotations and taints, and pods in their node's pod CIDR");
     }
 
     @Override

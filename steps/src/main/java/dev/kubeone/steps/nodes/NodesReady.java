@@ -31,13 +31,13 @@ public final class NodesReady implements Guard {
     /** Why a node is not Ready. What its host shows takes precedence over its conditions. */
     public static Problem why(HostView host) {
         var api = NETWORK.of(host).apiUnreachable();
-        var cause = api.map(found -> "its kubelet does not reach the API at " + found.url() + ": " + found.reason())
+        var cause = api.map(found -> "its kubelet cannot reach the API at " + found.url() + ": " + found.reason())
                 .orElse(host.node() == null ? "" : host.node().problem());
         return new Problem(
                 "the node is not Ready" + (cause.isEmpty() ? "" : ": " + cause),
                 api.isEmpty()
-                        ? "see why: kubectl describe node " + host.nodeName() + "; on the host: journalctl -u kubelet"
-                        : "see to the way there from the host: its name servers and /etc/hosts, firewalls, the balancer of the API");
+                        ? "run kubectl describe node " + host.nodeName() + ", and journalctl -u kubelet on the host"
+                        : "check the host's name servers and /etc/hosts, firewalls, and the API load balancer");
     }
 
     private static String problem(String sentence) {
@@ -48,7 +48,7 @@ public final class NodesReady implements Guard {
     private static String next(String sentence) {
         return refused(sentence)
                 ? sentence.substring(sentence.indexOf(NEXT) + NEXT.length())
-                : "check the API servers: their logs are under /var/log/pods; start-install repairs a node";
+                : "check the API server logs in /var/log/pods; to repair a node, run kubeone-client start-install";
     }
 
     private static boolean refused(String sentence) {

@@ -23,8 +23,8 @@ public final class NotInAnotherCluster extends HostGuard {
         }
         if (cluster.owner().isEmpty() && cluster.equals(ONLY_DATA)) {
             return Problem.of(
-                    "/var/lib/etcd holds the data of an earlier cluster",
-                    "move /var/lib/etcd/member elsewhere if you may need it, else delete it");
+                    "/var/lib/etcd contains data from a previous cluster",
+                    "move /var/lib/etcd/member elsewhere if you might need it; otherwise delete it");
         }
         if (cluster.owner().isEmpty() && cluster.any() && host.node() == null) {
             var where = cluster.server().isEmpty() ? "" : " (" + cluster.server() + ")";

@@ -31,8 +31,9 @@ public record Quarantine(ClusterView view, Map<String, Failure> hosts) {
     public Stream<String> warnings() {
         return hosts.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .map(host -> host.getKey() + " is quarantined: "
-                        + host.getValue().why() + "; the others are upgraded without it, and a later run finishes it");
+                .map(host ->
+                        host.getKey() + " is quarantined: " + host.getValue().why()
+                                + "; the other hosts are upgraded now, and a later run upgrades this one");
     }
 
     public static Quarantine of(ClusterView view) {
@@ -61,7 +62,7 @@ public record Quarantine(ClusterView view, Map<String, Failure> hosts) {
                 .findFirst()
                 .or(() -> notReady(view, host) ? Optional.of(NodesReady.why(host)) : Optional.empty())
                 .map(problem -> new Failure(
-                        FailureKind.KUBERNETES_API, "look at the nodes", host.name(), problem.why(), problem.next()));
+                        FailureKind.KUBERNETES_API, "check the nodes", host.name(), problem.why(), problem.next()));
     }
 
     private static boolean begun(ClusterView view, HostView host, NodeFacts node) {

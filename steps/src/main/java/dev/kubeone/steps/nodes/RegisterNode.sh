@@ -9,5 +9,5 @@ if registered >/dev/null 2>&1; then exit 0; fi
 systemctl restart kubelet
 changed "kubelet restarted"
 wait_until 90 "node $NODE to register" registered ||
-  fail "the kubelet does not register node $NODE: $(journalctl -u kubelet -n 200 -o cat | grep -E '^[EF][0-9]' | tail -1)" \
-    "see journalctl -u kubelet on the host"
+  fail "the kubelet did not register node $NODE: $(journalctl -u kubelet -n 200 -o cat | grep -E '^[EF][0-9]' | tail -1)" \
+    "run journalctl -u kubelet on the host"

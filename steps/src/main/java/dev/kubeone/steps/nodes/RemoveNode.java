@@ -28,7 +28,7 @@ public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         return host.node() == null
                 ? Optional.empty()
-                : Need.of(this, host, "the cluster counts on node " + host.nodeName())
+                : Need.of(this, host, "the cluster still has node " + host.nodeName())
                         .inputs(new Inputs(host.nodeName()))
                         .policy(60, 3, true)
                         .planned();
@@ -38,7 +38,7 @@ public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
     public StepResult run(StepContext context, Inputs inputs) {
         try (var api = context.api()) {
             var removed = api.nodes().remove(inputs.node());
-            return new StepResult(removed, removed ? "node removed" : "was gone already", 0);
+            return new StepResult(removed, removed ? "node removed" : "already removed", 0);
         }
     }
 }

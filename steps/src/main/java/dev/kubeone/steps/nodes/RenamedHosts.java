@@ -39,12 +39,12 @@ public final class RenamedHosts implements Guard {
     }
 
     private static String why(HostView host) {
-        return "the host is called " + host.facts().cluster().registersAs() + " now and its node " + host.nodeName()
-                + ": the next start of the kubelet fails";
+        return "the host was renamed to " + host.facts().cluster().registersAs() + " but its node is " + host.nodeName()
+                + ", so the kubelet will fail on its next start";
     }
 
     private static String next(HostView host) {
-        return "give it back its name: hostnamectl set-hostname " + host.nodeName()
-                + "; or reset the host and let it join anew";
+        return "restore the hostname: hostnamectl set-hostname " + host.nodeName()
+                + "; or reset the host and rejoin it";
     }
 }

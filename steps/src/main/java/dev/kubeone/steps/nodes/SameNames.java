@@ -20,8 +20,8 @@ public final class SameNames extends HostGuard {
             return Optional.empty();
         }
         return Problem.of(
-                "the host at " + host.config().publicAddress() + " is the node " + node + ", and the manifest calls it "
-                        + wanted,
-                "write hostname: " + node + " there; a node cannot be renamed without a reset");
+                "the host at " + host.config().publicAddress() + " is the node " + node
+                        + ", but its hostname in the manifest is " + wanted,
+                "set hostname: " + node + " in the manifest; a node cannot be renamed without a reset");
     }
 }

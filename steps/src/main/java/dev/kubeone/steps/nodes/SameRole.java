@@ -17,8 +17,8 @@ public final class SameRole extends HostGuard {
         var is = host.controlPlane() ? "worker" : "control plane";
         var wanted = host.controlPlane() ? "control plane" : "worker";
         return Problem.of(
-                "the host is a " + is + " of this cluster, and the manifest makes it a " + wanted,
-                "take it out of the manifest and run kubeone-client apply --remove-hosts -m FILE, then add it in its new"
+                "the host is a " + is + " of this cluster, but the manifest lists it as a " + wanted,
+                "remove it from the manifest and run kubeone-client apply --remove-hosts -m FILE, then add it in its new"
                         + " role");
     }
 

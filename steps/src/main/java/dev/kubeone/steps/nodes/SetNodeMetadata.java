@@ -62,7 +62,7 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
         try (var api = context.api()) {
             var changed =
                     api.nodes().setMetadata(inputs.node(), inputs.labels(), inputs.annotations(), inputs.taints());
-            return new StepResult(changed, changed ? "node changed" : "was already right", 0);
+            return new StepResult(changed, changed ? "node updated" : "up to date", 0);
         }
     }
 

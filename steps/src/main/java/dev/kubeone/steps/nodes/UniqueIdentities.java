@@ -20,9 +20,9 @@ public final class UniqueIdentities implements Guard {
                         twice(hosts, "hostname", HostView::nodeName, "set the hostname in the manifest or on the host"),
                         twice(
                                 hosts,
-                                "machine id",
+                                "machine ID",
                                 host -> host.facts().machine().machineId(),
-                                "the hosts are clones: empty /etc/machine-id and reboot one of them"))
+                                "the hosts are clones; on one of them, empty /etc/machine-id and reboot"))
                 .toList();
     }
 

@@ -53,7 +53,7 @@ public final class Operations {
                     FailureKind.USAGE,
                     "run step " + name,
                     "",
-                    "this worker does not know it: the plan was made by another version",
+                    "the step is unknown to this worker because the plan was created by a different version",
                     "run a worker of that version, or cancel and start again");
         }
         return step;

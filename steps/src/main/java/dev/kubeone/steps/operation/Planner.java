@@ -66,7 +66,7 @@ public final class Planner {
     private static Stream<String> outsideWindows(ClusterView view) {
         return view.reportUntilMs() == 0
                 ? Stream.of()
-                : Stream.of("outside the maintenance windows nothing is fixed; the next one opens at "
+                : Stream.of("drift is not fixed outside maintenance windows; the next window opens at "
                         + Instant.ofEpochMilli(view.reportUntilMs()));
     }
 }

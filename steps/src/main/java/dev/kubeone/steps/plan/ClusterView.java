@@ -156,7 +156,7 @@ public final class ClusterView {
 
     /** Its Node is the one that it was found by, whatever the machine at that address is now. */
     private HostView leaving(HostConfig host) {
-        var node = Objects.requireNonNull(node(host.hostname()), "hosts that leave are known by their nodes");
+        var node = Objects.requireNonNull(node(host.hostname()), "a host that is being removed must have a node");
         return view(host, node.controlPlane() ? Role.CONTROL_PLANE : Role.WORKER)
                 .with(node);
     }
@@ -237,6 +237,7 @@ public final class ClusterView {
     private static HostFacts notLookedAt(HostConfig host) {
         return HostFacts.unreachable(
                 host.displayName(),
-                new Failure(FailureKind.RUNTIME, "look at the host", host.displayName(), "it was not looked at", ""));
+                new Failure(
+                        FailureKind.RUNTIME, "observe the host", host.displayName(), "the host was not observed", ""));
     }
 }

@@ -32,7 +32,7 @@ public final class PlanDigest {
             var digest = MessageDigest.getInstance("SHA-256").digest(unsigned);
             return HexFormat.of().formatHex(digest).substring(0, 12);
         } catch (JsonProcessingException | NoSuchAlgorithmException e) {
-            throw new IllegalStateException("a plan is plain data", e);
+            throw new IllegalStateException("could not compute the plan digest", e);
         }
     }
 }

@@ -26,7 +26,7 @@ public final class Yaml {
             try {
                 text.append(MAPPER.writeValueAsString(document));
             } catch (JsonProcessingException e) {
-                throw new IllegalStateException("maps are plain data", e);
+                throw new IllegalStateException("could not serialize YAML", e);
             }
         }
         return text.toString();
@@ -37,7 +37,7 @@ public final class Yaml {
         try {
             return MAPPER.readTree(text);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("no YAML: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("invalid YAML: " + e.getOriginalMessage(), e);
         }
     }
 

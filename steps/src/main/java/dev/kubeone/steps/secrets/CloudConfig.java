@@ -34,10 +34,10 @@ public final class CloudConfig {
                         .findFirst())
                 .orElseThrow(() -> new OperatorException(
                         FailureKind.CREDENTIALS,
-                        "fill the provider's configuration",
+                        "render the cloud provider configuration",
                         "",
-                        "it names .Credentials." + name + ", which was not given",
-                        "give it in the credentials file or the environment, then start again"));
+                        "it references .Credentials." + name + ", which is not set",
+                        "set it in the credentials file or the environment, then start the run again"));
     }
 
     private static boolean renamed(String own, String name) {

@@ -78,10 +78,10 @@ public final class CloudCredentials {
         var failure = e.failure();
         return new OperatorException(new Failure(
                 failure.kind(),
-                "write the provider's credentials",
+                "write the cloud provider credentials",
                 failure.where(),
-                "the API did not take secrets of kube-system",
-                "see that it answers and that its admission plugins let secrets be written, then retry"));
+                "the API server did not accept the Secrets in kube-system",
+                "check that it is available and that its admission plugins allow writing Secrets, then retry"));
     }
 
     /** The credentials behind a reference, by name; none behind "". */
@@ -95,10 +95,10 @@ public final class CloudCredentials {
             // Its message would quote the text.
             throw new OperatorException(
                     FailureKind.CREDENTIALS,
-                    "open the provider's credentials",
+                    "read the cloud provider credentials",
                     "",
-                    "they are not what a client seals",
-                    "start again with a client of this version");
+                    "the sealed value has an unexpected format",
+                    "start the run again with a client of this version");
         }
     }
 
@@ -123,6 +123,6 @@ public final class CloudCredentials {
     public static List<Difference> without(List<Difference> differences) {
         return differences.isEmpty()
                 ? List.of()
-                : List.of(Difference.because("the secrets in " + NAMESPACE + " differ from what was given"));
+                : List.of(Difference.because("the secrets in " + NAMESPACE + " differ from the supplied credentials"));
     }
 }

@@ -83,10 +83,10 @@ public final class MachineCredentials {
             // Its message would quote the text.
             throw new OperatorException(
                     FailureKind.CREDENTIALS,
-                    "open the credentials of machine-controller",
+                    "read the machine-controller credentials",
                     "",
-                    "they are not what a client seals",
-                    "start again with a client of this version");
+                    "the sealed value has an unexpected format",
+                    "start the run again with a client of this version");
         }
     }
 }

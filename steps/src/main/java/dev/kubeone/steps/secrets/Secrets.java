@@ -37,7 +37,7 @@ public final class Secrets {
         if (reference.startsWith("env:")) {
             var value = System.getenv(reference.substring(4));
             if (value == null) {
-                throw missing(reference, "the worker's environment has no such variable");
+                throw missing(reference, "the variable is not set in the worker's environment");
             }
             return new Secret(value);
         }
@@ -47,7 +47,7 @@ public final class Secrets {
         if (reference.startsWith("sealed:")) {
             return opened(reference);
         }
-        throw missing("a secret of the manifest", "it is not a reference of the form env:NAME or file:PATH");
+        throw missing("a secret in the manifest", "it is not a reference of the form env:NAME or file:PATH");
     }
 
     /** A code that changes with the text and tells nothing of it; "" on a worker without a key. */
@@ -72,6 +72,10 @@ public final class Secrets {
 
     private static OperatorException missing(String reference, String why) {
         return new OperatorException(
-                FailureKind.CREDENTIALS, "resolve " + reference, "", why, "give it to the worker and retry");
+                FailureKind.CREDENTIALS,
+                "resolve " + reference,
+                "",
+                why,
+                "make the secret available to the worker, then retry");
     }
 }

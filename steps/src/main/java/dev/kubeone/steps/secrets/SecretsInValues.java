@@ -27,7 +27,7 @@ public final class SecretsInValues {
         try {
             return JSON.writeValueAsString(values);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("values of a manifest are plain", e);
+            throw new IllegalStateException("could not serialize manifest values", e);
         }
     }
 

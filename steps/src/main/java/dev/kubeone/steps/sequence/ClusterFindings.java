@@ -48,8 +48,8 @@ public final class ClusterFindings {
                     "api",
                     DriftKind.nodes,
                     PlannedStep.CLUSTER,
-                    "the Kubernetes API cannot be asked, and labels and addons were not looked at: " + problem[0],
-                    problem.length == 2 ? problem[1] : "see to the control planes first");
+                    "the Kubernetes API is unavailable, so labels and addons were not checked: " + problem[0],
+                    problem.length == 2 ? problem[1] : "repair the control plane first");
         }
         return cluster.findings;
     }
@@ -61,7 +61,7 @@ public final class ClusterFindings {
                     "silent",
                     DriftKind.hosts,
                     host.name(),
-                    "it does not answer: " + facts.silence().why(),
+                    "the host is unreachable: " + facts.silence().why(),
                     facts.silence().next());
         } else if (!host.member()) {
             found(
@@ -70,9 +70,9 @@ public final class ClusterFindings {
                     host.name(),
                     host.nodeOfBefore()
                             .map(node ->
-                                    "the host has lost its installation, and the cluster still has its node " + node)
-                            .orElse("the host is in the manifest and no node of the cluster"),
-                    "kubeone-client apply lets it join");
+                                    "the host has lost its installation, but the cluster still has its node " + node)
+                            .orElse("the host is in the manifest but is not a node of the cluster"),
+                    "run kubeone-client apply to join it");
         }
         HostChecks.ALL.forEach(
                 check -> check.findings(view, host, (id, problem) -> found(id, check.drift(), host, problem)));
@@ -89,7 +89,7 @@ public final class ClusterFindings {
                             "address",
                             DriftKind.nodes,
                             host.name(),
-                            "its pods are not reached: its node has the address " + known + ", and the host has "
+                            "its pods are unreachable because its node has the address " + known + ", but the host has "
                                     + host.config().privateAddress(),
                             MovedNodes.CURE));
         }
@@ -103,9 +103,9 @@ public final class ClusterFindings {
                         "node",
                         DriftKind.nodes,
                         host.name(),
-                        "its Node object " + host.nodeName() + " is missing, and the host is called "
-                                + host.facts().cluster().registersAs() + " now",
-                        "give the host back its name, then kubeone-client apply registers the node again");
+                        "its Node object " + host.nodeName() + " is missing, and the host was renamed to "
+                                + host.facts().cluster().registersAs(),
+                        "restore the hostname, then run kubeone-client apply to register the node again");
             }
         } else if (!host.node().ready()) {
             found(Finding.NOT_READY, DriftKind.nodes, host, NodesReady.why(host));
@@ -117,9 +117,9 @@ public final class ClusterFindings {
                             "pressure/" + lacks.group(1),
                             DriftKind.nodes,
                             host.name(),
-                            "the node lacks " + lacks.group(1) + ": its kubelet evicts pods and takes no new ones",
-                            "kubectl describe node " + host.nodeName()
-                                    + " says how much is left; free some on the host"));
+                            "the node is under " + lacks.group(1)
+                                    + " pressure, so its kubelet evicts pods and rejects new ones",
+                            "free resources on the host; for details run: kubectl describe node " + host.nodeName()));
         }
     }
 
@@ -131,9 +131,9 @@ public final class ClusterFindings {
                     "etcd",
                     DriftKind.etcd,
                     host.name(),
-                    "its etcd member does not run or is not ready",
-                    EtcdHealthy.advice(host) + "; with " + whole + " members " + (whole - 1) / 2
-                            + " may be lost before the cluster stops");
+                    "its etcd member is not running or not ready",
+                    EtcdHealthy.advice(host) + "; a cluster of " + whole + " members tolerates the loss of "
+                            + (whole - 1) / 2);
         }
     }
 
@@ -144,7 +144,7 @@ public final class ClusterFindings {
                     "unknown/" + node.name(),
                     DriftKind.nodes,
                     PlannedStep.CLUSTER,
-                    "node " + node.name() + " is of no host in the manifest"
+                    "node " + node.name() + " matches no host in the manifest"
                             + why.get().why(),
                     why.get().next());
         }

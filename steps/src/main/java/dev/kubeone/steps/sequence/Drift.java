@@ -50,10 +50,10 @@ public final class Drift {
 
     /** What is brought back on hosts. */
     public void hosts() {
-        allControlPlanes(Phase.TRUST, "Renew certificates that nobody trusts");
-        allControlPlanes(Phase.BEFORE_CONTROL_PLANES, "Write secrets plain in etcd");
+        allControlPlanes(Phase.TRUST, "Renew expired or untrusted certificates");
+        allControlPlanes(Phase.BEFORE_CONTROL_PLANES, "Decrypt Secrets in etcd");
         hosts("control planes", view.controlPlanesLeaderFirst());
-        allControlPlanes(Phase.AFTER_CONTROL_PLANES, "Encrypt secrets in etcd");
+        allControlPlanes(Phase.AFTER_CONTROL_PLANES, "Encrypt Secrets in etcd");
         hosts("workers", view.workers());
     }
 

@@ -53,7 +53,7 @@ public final class FindingTimes {
         try {
             return records.isEmpty() ? Map.of() : Map.of(KEY, JSON.writeValueAsString(new TreeMap<>(records)));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("records of findings are plain data", e);
+            throw new IllegalStateException("could not serialize finding records", e);
         }
     }
 

@@ -71,7 +71,7 @@ public final class LeavingHosts {
     }
 
     private OutlineBuilder.LaneBuilder leave(OutlineBuilder.LaneBuilder lane, HostView host) {
-        return lane.planned(DRAIN.planned(view, host, "the host is not in the manifest any more"))
+        return lane.planned(DRAIN.planned(view, host, "the host is no longer in the manifest"))
                 .planned(RESET.leaving(view, host))
                 .planned(REMOVE_NODE.needed(view, host));
     }
@@ -80,35 +80,36 @@ public final class LeavingHosts {
     Optional<Problem> whyStays(NodeFacts node) {
         if (!view.removesHosts()) {
             return Problem.of(
-                    "", "put its host into the manifest, or take it away with kubeone-client apply --remove-hosts");
+                    "", "add its host to the manifest, or remove the node with kubeone-client apply --remove-hosts");
         }
         var unknown = view.unlisted().unknownHost();
         if (unknown.isPresent()) {
             return Problem.of(
-                    " and stays: " + unknown.get() + " does not answer, and the node may be its own",
-                    "bring " + unknown.get() + " back, or give it a hostname in the manifest");
+                    " and is kept because " + unknown.get() + " is unreachable and the node may belong to it",
+                    "make " + unknown.get() + " reachable, or set its hostname in the manifest");
         }
         return view.leaving().stream()
                 .filter(host -> node.equals(host.node()))
                 .findFirst()
                 .map(host -> whyStays(host, node))
-                .orElseGet(() -> Problem.of(" and has no address", "drain and delete the node by hand"));
+                .orElseGet(() -> Problem.of(" and has no address", "drain and delete the node manually"));
     }
 
     private Optional<Problem> whyStays(HostView host, NodeFacts node) {
         var facts = host.facts();
         if (!facts.reachable()) {
             return Problem.of(
-                    " and stays: " + host.config().publicAddress() + " does not answer: "
+                    " and is kept because " + host.config().publicAddress() + " is unreachable: "
                             + facts.silence().why(),
-                    facts.silence().next().replaceFirst("[.]$", "") + "; if it is gone for good: "
+                    facts.silence().next().replaceFirst("[.]$", "") + "; if it is permanently lost, run "
                             + (host.controlPlane() ? "etcdctl member remove, then " : "") + "kubectl delete node "
                             + host.nodeName());
         }
         if (facts.cluster().any()
                 && !facts.cluster().owner().equals(view.manifest().name())) {
             return Problem.of(
-                    " and stays: the host at " + host.config().publicAddress() + " does not carry this cluster's mark",
+                    " and is kept because the host at " + host.config().publicAddress()
+                            + " is not marked as part of this cluster",
                     "drain and delete the node, and run kubeadm reset on its host");
         }
         return host.controlPlane() ? whyControlPlaneStays(node) : Optional.empty();
@@ -118,15 +119,16 @@ public final class LeavingHosts {
         var address = view.manifest().apiEndpoint().host();
         if (node.addresses().contains(address)) {
             return Problem.of(
-                    " and stays: the cluster's API is reached through its address " + address,
-                    "give apiEndpoint.host an address that stays, such as a load balancer's");
+                    " and is kept because the API endpoint uses its address " + address,
+                    "set apiEndpoint.host to a stable address, such as a load balancer");
         }
         var leaving = view.leaving().stream().filter(HostView::controlPlane).filter(other -> !hasLeftEtcd(other));
         var ill = Stream.concat(view.controlPlanes().stream(), leaving)
                 .filter(other -> !view.facts().api().etcdMembers().contains(other.nodeName()))
                 .findFirst();
         return ill.flatMap(other -> Problem.of(
-                " and stays: the etcd member of " + other.name() + " does not run, and no other may leave meanwhile",
+                " and is kept because no etcd member can be removed while the member on " + other.name()
+                        + " is not running",
                 "repair " + other.name() + " first"));
     }
 }

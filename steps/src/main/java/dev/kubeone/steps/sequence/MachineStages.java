@@ -79,9 +79,9 @@ public final class MachineStages {
             RemoveMachines.left(view)
                     .forEach(facts -> found(
                             facts.name() + "/left",
-                            "MachineDeployment " + facts.name() + " is not in the manifest any more, and has "
+                            "MachineDeployment " + facts.name() + " is no longer in the manifest but still has "
                                     + facts.machines() + " machines",
-                            "put it back, or take it away with kubeone-client apply --remove-hosts"));
+                            "add it to the manifest again, or remove it with kubeone-client apply --remove-hosts"));
         }
         foreign();
     }
@@ -94,8 +94,8 @@ public final class MachineStages {
                 .filter(facts -> !facts.kubelet().equals(view.version()))
                 .forEach(facts -> found(
                         facts.name() + "/version",
-                        "MachineDeployment " + facts.name() + " is of no manifest and stays at v" + facts.kubelet(),
-                        "change spec.template.spec.versions.kubelet of it, or put it into the manifest"));
+                        "MachineDeployment " + facts.name() + " is unmanaged and remains at v" + facts.kubelet(),
+                        "update its spec.template.spec.versions.kubelet, or add it to the manifest"));
     }
 
     private void found(PlannedStep step) {

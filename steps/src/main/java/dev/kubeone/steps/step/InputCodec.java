@@ -78,7 +78,7 @@ public final class InputCodec {
         try {
             return component.getAccessor().invoke(inputs);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("records of inputs are public", e);
+            throw new IllegalStateException("input records must be public", e);
         }
     }
 
@@ -94,9 +94,9 @@ public final class InputCodec {
             try {
                 return type.getDeclaredConstructor(types).newInstance(values);
             } catch (InvocationTargetException e) {
-                throw new IllegalStateException(step + ": its inputs do not fit together", e.getCause());
+                throw new IllegalStateException(step + " has inconsistent inputs", e.getCause());
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("records of inputs are public", e);
+                throw new IllegalStateException("input records must be public", e);
             }
         }
 
@@ -121,7 +121,7 @@ public final class InputCodec {
                 return variable.read(text);
             } catch (IllegalArgumentException e) {
                 throw new IllegalStateException(
-                        step + " was planned with an input " + variable.name() + " that it cannot read", e);
+                        step + " was planned with an invalid value for the input " + variable.name(), e);
             }
         }
 

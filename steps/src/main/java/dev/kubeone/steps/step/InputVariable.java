@@ -81,7 +81,7 @@ record InputVariable(String name, Type type) {
         return Arrays.stream(type.getEnumConstants())
                 .filter(each -> ((Enum<?>) each).name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no " + name));
+                .orElseThrow(() -> new IllegalArgumentException("unknown enum constant " + name));
     }
 
     private boolean words() {
@@ -103,7 +103,7 @@ record InputVariable(String name, Type type) {
         try {
             return JSON.writeValueAsString(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("maps and records are plain data", e);
+            throw new IllegalStateException("could not serialize a step input", e);
         }
     }
 
@@ -111,7 +111,7 @@ record InputVariable(String name, Type type) {
         try {
             return JSON.readValue(text, JSON.constructType(type));
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("it is not the JSON that is stored for it", e);
+            throw new IllegalArgumentException("invalid JSON for the input's type", e);
         }
     }
 }

@@ -34,7 +34,7 @@ public final class NodeVersion {
         }
         var components = host.facts().components();
         if (!components.unfinished().isEmpty()) {
-            return List.of(Difference.because("an upgrade to " + components.unfinished() + " did not end"));
+            return List.of(Difference.because("an upgrade to " + components.unfinished() + " did not finish"));
         }
         return components.allAt(view.version())
                 ? List.of()
@@ -50,7 +50,7 @@ public final class NodeVersion {
         program("kubelet", software.kubelet(), view.version()).ifPresent(found::add);
         program("kubectl", software.kubectl(), view.version()).ifPresent(found::add);
         if (host.node() != null && !host.node().kubeletVersion().equals(view.version())) {
-            found.add(Difference.of("the kubelet that runs", host.node().kubeletVersion(), view.version()));
+            found.add(Difference.of("the running kubelet", host.node().kubeletVersion(), view.version()));
         }
         return found;
     }

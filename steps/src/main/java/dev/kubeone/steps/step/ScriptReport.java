@@ -59,7 +59,7 @@ public final class ScriptReport {
 
     String summary() {
         if (changes.isEmpty()) {
-            return "was already right";
+            return "up to date";
         }
         var list = List.copyOf(changes);
         var shown = String.join(", ", list.subList(0, Math.min(SHOWN, list.size())));
@@ -75,7 +75,7 @@ public final class ScriptReport {
         var report = new ScriptReport();
         var lines = result.stderr().lines().toList();
         lines.forEach(report::line);
-        return report.failure(what, host, result.exitCode(), lines, "fix the cause on the host, then look again")
+        return report.failure(what, host, result.exitCode(), lines, "fix the cause on the host, then retry")
                 .failure();
     }
 
@@ -100,7 +100,7 @@ public final class ScriptReport {
                 FailureKind.COMMAND_FAILED,
                 what,
                 host,
-                "the script ended with exit code " + exitCode + (last.isEmpty() ? "" : ": " + last),
+                "the script exited with code " + exitCode + (last.isEmpty() ? "" : ": " + last),
                 retry);
     }
 }

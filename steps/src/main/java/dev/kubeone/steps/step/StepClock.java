@@ -20,7 +20,7 @@ public final class StepClock extends Clock {
 
     @Override
     public Clock withZone(ZoneId zone) {
-        throw new UnsupportedOperationException("moments only");
+        throw new UnsupportedOperationException("time zones are not supported");
     }
 
     @Override

@@ -121,7 +121,7 @@ public final class StepContext {
         if (!result.succeeded()) {
             throw report.failure(step, result.exitCode(), result.tail(), progress.log());
         }
-        var message = result.recorded() ? "was done already" : report.summary();
+        var message = result.recorded() ? "already completed" : report.summary();
         return new StepResult(report.changed(), message, result.took().toMillis());
     }
 

@@ -15,8 +15,8 @@ public final class ControlPlaneAtVersion implements Guard {
                 .filter(host -> !atVersion(host, view.version()))
                 .map(host -> blocker(
                         host.name(),
-                        "the control plane is Kubernetes "
-                                + host.facts().components().version("kube-apiserver") + ", the manifest wants "
+                        "the control plane runs Kubernetes "
+                                + host.facts().components().version("kube-apiserver") + ", but the manifest specifies "
                                 + view.version(),
                         SameVersion.cure(host.facts().components().version("kube-apiserver"), view.version())))
                 .toList();

@@ -15,8 +15,9 @@ public final class NoDowngrade implements Guard {
                 .filter(component -> component.version().compareTo(target) > 0)
                 .map(component -> blocker(
                         component.where(),
-                        component.name() + " is " + component.version() + " already, the manifest wants " + target,
-                        "Kubernetes cannot be downgraded: set versions.kubernetes to " + component.version()
+                        component.name() + " is already at " + component.version() + ", but the manifest specifies "
+                                + target,
+                        "Kubernetes cannot be downgraded; set versions.kubernetes to " + component.version()
                                 + " or newer"))
                 .toList();
     }

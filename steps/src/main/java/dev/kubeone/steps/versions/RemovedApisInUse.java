@@ -36,7 +36,7 @@ public final class RemovedApisInUse implements Guard {
                 .map(
                         use -> blocker(
                                 String.join(", ", use.getValue()),
-                                sentence(use.getKey()) + ", the manifest wants " + view.version(),
+                                sentence(use.getKey()) + ", and the manifest specifies " + view.version(),
                                 "find the client in the audit log and update it; the metric is reset when API servers restart"));
         return Stream.concat(asked, addons(view)).toList();
     }
@@ -63,8 +63,8 @@ public final class RemovedApisInUse implements Guard {
                                 "addons/" + file.getKey(),
                                 use.kind() + " of " + use.api() + " was removed in Kubernetes " + use.removedIn(),
                                 use.instead().isEmpty()
-                                        ? "remove it: there is no successor"
-                                        : "write it as " + use.instead())));
+                                        ? "remove the object; the API has no replacement"
+                                        : "migrate it to " + use.instead())));
     }
 
     /** The hosts by what was asked of them. */

@@ -25,11 +25,11 @@ public final class SameVersion implements Guard {
         return version.isEmpty()
                 ? blocker(
                         host.name(),
-                        "the host belongs to a cluster and its kubelet is missing, so its version is unknown",
+                        "the host belongs to a cluster but its kubelet is missing, so its version is unknown",
                         "install the kubelet at the version of the cluster, or reset the host: kubeadm reset")
                 : blocker(
                         host.name(),
-                        "the node runs Kubernetes " + version + ", the manifest wants " + wanted,
+                        "the node runs Kubernetes " + version + ", but the manifest specifies " + wanted,
                         cure(version, wanted));
     }
 
@@ -43,7 +43,7 @@ public final class SameVersion implements Guard {
         var newer = KubernetesVersion.parse(runs)
                 .flatMap(is -> KubernetesVersion.parse(wanted).filter(should -> is.compareTo(should) > 0));
         return newer.isPresent()
-                ? "set versions.kubernetes to " + runs + ": Kubernetes has no downgrade"
-                : "upgrade with start-upgrade, or set versions.kubernetes to the version that runs";
+                ? "set versions.kubernetes to " + runs + "; Kubernetes cannot be downgraded"
+                : "run kubeone-client start-upgrade, or set versions.kubernetes to the running version";
     }
 }

@@ -63,10 +63,10 @@ public final class SkewPolicy implements Guard {
                     component,
                     component + " is newer than " + server,
                     component.name().equals(Component.KUBELET)
-                            ? "nothing may be newer than an API server. A package update moves a kubelet that is not held:"
-                                    + " bring it back with versions.kubernetes: " + server.version()
-                                    + " in the manifest and kubeone-client reconcile --fix packages -m FILE, then upgrade"
-                            : "nothing may be newer than an API server: upgrade that API server, or downgrade the"
+                            ? "a kubelet must not be newer than an API server, but a package update upgrades one that is not held."
+                                    + " Set versions.kubernetes: " + server.version()
+                                    + " in the manifest, run kubeone-client reconcile --fix packages -m FILE, then upgrade"
+                            : "a component must not be newer than an API server; upgrade that API server, or downgrade the"
                                     + " component"));
         }
         var most = component.name().equals(Component.KUBELET) ? MOST_BEHIND_KUBELET : MOST_BEHIND_CONTROL_PLANE;
@@ -84,8 +84,9 @@ public final class SkewPolicy implements Guard {
         path.unknown().stream()
                 .map(minor -> blocker(
                         oldest,
-                        oldest + " cannot go to " + view.version() + ": kubeadm cannot skip a minor release, and this"
-                                + " build knows no version of 1." + minor,
+                        oldest + " cannot be upgraded to " + view.version()
+                                + ": kubeadm cannot skip a minor release, and this"
+                                + " build has no known version of 1." + minor,
                         "upgrade to 1." + minor + " first, with an older build or with kubeadm"))
                 .forEach(blockers::add);
     }

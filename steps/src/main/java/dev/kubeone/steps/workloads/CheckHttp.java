@@ -48,8 +48,8 @@ public final class CheckHttp implements ClusterStep<CheckHttp.Inputs> {
     }
 
     private Optional<PlannedStep> planned(ClusterView view, UpgradeGates gates, UpgradeGates.Http check, String at) {
-        return Need.of(this, "the manifest asks for it")
-                .title("check that " + check.name() + " answers")
+        return Need.of(this, "required by the manifest")
+                .title("check that " + check.name() + " responds")
                 .inputs(new Inputs(
                         check.name(),
                         check.url(),
@@ -71,10 +71,10 @@ public final class CheckHttp implements ClusterStep<CheckHttp.Inputs> {
         new Gate(inputs.name(), inputs.limitSeconds())
                 .await(
                         context,
-                        "see why " + inputs.url() + " does not",
+                        "check the service at " + inputs.url(),
                         () -> row.look(() -> obstacle(context, inputs)));
         return new StepResult(
-                false, inputs.url() + " answered " + inputs.expect() + ", " + inputs.passes() + " times in a row", 0);
+                false, inputs.url() + " returned " + inputs.expect() + ", " + inputs.passes() + " times in a row", 0);
     }
 
     private static Optional<String> obstacle(StepContext context, Inputs inputs) {
@@ -83,9 +83,9 @@ public final class CheckHttp implements ClusterStep<CheckHttp.Inputs> {
             var status = context.web().status(url, ServiceUrl.of(url, inputs.domain()), context::api);
             return status == inputs.expect()
                     ? Optional.empty()
-                    : Optional.of(url + " answers " + status + ", not " + inputs.expect());
+                    : Optional.of(url + " returned " + status + ", expected " + inputs.expect());
         } catch (IOException e) {
-            return Optional.of(url + " does not answer (" + e.getMessage() + ")");
+            return Optional.of(url + " does not respond (" + e.getMessage() + ")");
         }
     }
 }

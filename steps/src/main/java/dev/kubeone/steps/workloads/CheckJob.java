@@ -48,7 +48,7 @@ public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
     }
 
     private Optional<PlannedStep> planned(UpgradeGates gates, UpgradeGates.Job job, String at) {
-        return Need.of(this, "the manifest asks for it")
+        return Need.of(this, "required by the manifest")
                 .title("run Job " + job.name())
                 .inputs(new Inputs(job.name(), job.namespace(), job.fromCronJob(), gates.timeoutSeconds()))
                 .policy(gates.timeoutSeconds() + 60, 1, true)
@@ -61,7 +61,7 @@ public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
         var gate = new Gate(inputs.name(), inputs.limitSeconds());
         // Known as soon as the API has answered once; until then there is nothing to look at.
         var started = new AtomicReference<String>();
-        gate.await(context, "look at it: kubectl -n " + inputs.namespace() + " get jobs,pods", () -> {
+        gate.await(context, "inspect the Job: kubectl -n " + inputs.namespace() + " get jobs,pods", () -> {
             try (var api = context.api()) {
                 var name = started.get();
                 if (name == null) {
@@ -84,7 +84,7 @@ public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
         var place = "Job " + inputs.namespace() + "/" + job.name();
         return switch (job.state()) {
             case SUCCEEDED -> Optional.empty();
-            case RUNNING -> Optional.of(place + " has not ended, " + job.says());
+            case RUNNING -> Optional.of(place + " has not finished, " + job.says());
             case FAILED ->
                 throw gate.shut(
                         place + " has failed (" + job.says() + ")",

@@ -49,7 +49,7 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
     /** @param after what has just been done, unique in the plan: "w-1", "batch 2"; "" for the only check of a plan */
     public Optional<PlannedStep> planned(ClusterView view, String after) {
         var except = view.facts().api().safety().unavailable();
-        return Need.of(this, after.isEmpty() ? "a node that is Ready is not enough" : "after " + after)
+        return Need.of(this, after.isEmpty() ? "workloads can be unavailable on Ready nodes" : "after " + after)
                 .inputs(new Inputs(String.join(",", except), PASSES, LIMIT_SECONDS))
                 .policy(LIMIT_SECONDS + 60, 1, true)
                 .interruptible()
@@ -74,7 +74,9 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
         return new StepResult(
                 false,
                 passes.seen + " workloads available, " + passes.wanted + " times in a row"
-                        + (except.contains("") ? "" : "; not watched, as they were not before: " + except.size()),
+                        + (except.contains("")
+                                ? ""
+                                : "; ignored because already unavailable before the run: " + except.size()),
                 0);
     }
 
@@ -119,7 +121,9 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
                     .limit(NAMED)
                     .map(workload -> workload.key() + " has " + workload.available() + " of " + workload.wanted()
                             + " replicas available"
-                            + (workload.refused().isEmpty() ? "" : ", for its pods are refused: " + workload.refused()))
+                            + (workload.refused().isEmpty()
+                                    ? ""
+                                    : " because its pods are rejected: " + workload.refused()))
                     .collect(Collectors.joining(", "));
             return broken.size() > NAMED ? names + " and " + (broken.size() - NAMED) + " more" : names;
         }

@@ -33,6 +33,6 @@ record Gate(String name, long limitSeconds) {
                 "wait for gate " + name,
                 "",
                 "gate " + name + ": " + why,
-                next + ", then retry; or go on past it: skip");
+                next + ", then retry; or skip the step");
     }
 }

@@ -16,6 +16,6 @@ public final class UnhealthyWorkloads implements Guard {
         }
         var named = String.join(", ", broken.subList(0, Math.min(NAMED, broken.size())));
         var more = broken.size() > NAMED ? " and " + (broken.size() - NAMED) + " more" : "";
-        return List.of("workloads unavailable before the run, which does not check them: " + named + more);
+        return List.of("these workloads are already unavailable and will not be checked: " + named + more);
     }
 }

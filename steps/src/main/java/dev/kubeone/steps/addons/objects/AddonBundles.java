@@ -47,7 +47,7 @@ final class AddonBundles {
     private static byte[] unzipped(InputStream in) throws IOException {
         var archive = in.readNBytes(MAX_TOTAL + 1);
         if (archive.length > MAX_TOTAL) {
-            throw new IOException("all entries are larger than " + MAX_TOTAL + " bytes");
+            throw new IOException("the archive is larger than " + MAX_TOTAL + " bytes");
         }
         return archive;
     }
@@ -74,7 +74,7 @@ final class AddonBundles {
         }
         if (entry.getName().startsWith("/")
                 || List.of(entry.getName().split("/")).contains("..")) {
-            throw new IOException("an entry leads out of the archive");
+            throw new IOException("an entry has a path outside the archive");
         }
     }
 

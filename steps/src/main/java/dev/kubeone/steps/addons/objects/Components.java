@@ -200,7 +200,7 @@ public final class Components {
                         what,
                         path,
                         String.valueOf(e.getMessage()),
-                        "correct the file or its parameters, then start the run again"),
+                        "fix the file or its parameters, then start the run again"),
                 e);
     }
 

@@ -91,7 +91,7 @@ public final class InstallSequence implements Sequence {
 
     /** The gate behind hosts that have joined a cluster. */
     public void checkJoined(OutlineBuilder outline, List<HostView> hosts) {
-        outline.stage("Check the hosts that have joined")
+        outline.stage("Check the joined hosts")
                 .lane("cluster")
                 .clusterSteps(hosts.isEmpty() ? List.of() : List.of(cloudNodes))
                 .end()

@@ -12,7 +12,6 @@ public final class ApiSilent implements Guard {
         return view.facts().api().reachable() || view.hosts().stream().noneMatch(HostView::member)
                 ? List.of()
                 : List.of(
-                        "the Kubernetes API cannot be asked: pods are not evicted, and Node objects and volumes of a cloud stay"
-                                + " as they are");
+                        "the Kubernetes API is unavailable, so pods are not evicted, and Node objects and cloud volumes are left unchanged");
     }
 }

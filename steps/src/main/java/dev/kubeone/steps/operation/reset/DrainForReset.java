@@ -24,7 +24,7 @@ public final class DrainForReset {
     public static Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var possible = view.facts().api().reachable() && host.facts().reachable() && host.node() != null;
         return possible
-                ? DRAIN.planned(host, "its pods get their time to end", POLICY, Optional.empty())
+                ? DRAIN.planned(host, "its pods must terminate gracefully", POLICY, Optional.empty())
                 : Optional.empty();
     }
 

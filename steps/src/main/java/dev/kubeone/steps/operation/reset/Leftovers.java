@@ -20,15 +20,13 @@ final class Leftovers {
     static List<Difference> of(ClusterView view, HostView host) {
         var facts = host.facts();
         if (!facts.reachable()) {
-            return because("it does not answer, so what is on it is unknown: "
+            return because("the host is unreachable, so its state is unknown: "
                     + facts.silence().why());
         }
         var cluster = facts.cluster();
         if (cluster.any()) {
             return because(
-                    cluster.complete()
-                            ? "the host is a member of the cluster"
-                            : "what was begun of a cluster is on the host");
+                    cluster.complete() ? "the host is a member of the cluster" : "the host has a partial installation");
         }
         if (!cluster.owner().isEmpty()) {
             return because("the host was prepared for the cluster");
@@ -46,7 +44,7 @@ final class Leftovers {
         if (!software.kubelet().isEmpty()
                 || !software.kubeadm().isEmpty()
                 || !software.kubectl().isEmpty()) {
-            return because("Kubernetes' programs are installed");
+            return because("Kubernetes binaries are installed");
         }
         return host.supported() ? present(repositories(host), host.facts()) : List.of();
     }

@@ -47,7 +47,7 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
 
     @Override
     public String title() {
-        return "take the cluster off the host";
+        return "reset the host";
     }
 
     @Override
@@ -101,7 +101,7 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
             requireAnswer(context);
         }
         var result = context.runJob(script(""), inputs);
-        context.progress().await("the last job on the host to end", JOB_ENDS, () -> ledgerStays(context));
+        context.progress().await("the last job on the host to finish", JOB_ENDS, () -> ledgerStays(context));
         return result;
     }
 
@@ -115,8 +115,8 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
                             FailureKind.DONE_IN_PART,
                             title(),
                             e.host(),
-                            "it still does not answer, so it is left out: " + e.getMessage(),
-                            "run start-reset again when it answers; what is on it is still there"),
+                            "the host is still unreachable and was skipped: " + e.getMessage(),
+                            "the host was not reset; run kubeone-client start-reset again when it is reachable"),
                     e);
         }
     }

@@ -13,7 +13,7 @@
 #          lost to it (a firewall, SELinux' enforcing mode, swap, others' files) is put back
 
 if [[ -s $KUBEONE_STATE/cluster && $(<"$KUBEONE_STATE/cluster") != "$CLUSTER" ]]; then
-  fail "the host belongs to cluster $(<"$KUBEONE_STATE/cluster")" "take it out of this manifest"
+  fail "the host belongs to cluster $(<"$KUBEONE_STATE/cluster")" "remove it from this manifest"
 fi
 
 # ---- whose host it is: what does not carry our mark is not ours to destroy. The mark goes last, so a host without it
@@ -22,7 +22,7 @@ marked=false
 if [[ -s $KUBEONE_STATE/cluster || $NODE_KNOWN == true ]]; then marked=true; fi
 if [[ $marked == false ]] && { [[ -e /etc/kubernetes/admin.conf || -e /etc/kubernetes/kubelet.conf ]] ||
   has_control_plane || holds /var/lib/etcd; }; then
-  fail "there is a Kubernetes cluster on the host that kubeone did not make" "take the host out of this manifest, or run kubeadm reset on it"
+  fail "the host belongs to a Kubernetes cluster that kubeone did not create" "remove the host from this manifest, or run kubeadm reset on it"
 fi
 
 spare_others_in_etcd
@@ -50,7 +50,7 @@ give_others_back() {
   install -d -m 755 /etc/kubernetes
   cp -a "$spared/." /etc/kubernetes/
   chmod 755 /etc/kubernetes
-  echo "kubeone: left in /etc/kubernetes, for the cluster did not make it: $(cd "$spared" && find . -type f | sed 's|^[.]/||' | sort | paste -sd ' ' | cut -c 1-300)"
+  echo "kubeone: kept unmanaged files in /etc/kubernetes: $(cd "$spared" && find . -type f | sed 's|^[.]/||' | sort | paste -sd ' ' | cut -c 1-300)"
   rm -rf "$spared"
 }
 keep_others
@@ -78,7 +78,7 @@ fi
 # Docker's daemon may be off just now.
 if [[ -z $others ]] && has dockerd; then others=docker; fi
 if [[ -z $others && $marked == false && ! -e $CONTAINERD_REPOSITORY_FILE ]]; then
-  others="somebody who is not known"
+  others="an unknown client"
 fi
 
 # ---- the API server goes as after SIGTERM: not ready first, so that a balancer leaves it, then without open requests.
@@ -91,7 +91,7 @@ if [[ ${API_GOES_ON:-false} == true && -e /etc/kubernetes/manifests/kube-apiserv
     if [[ $member == remove ]]; then changed "etcd member removed"; fi
     member=removed
     rm -f /etc/kubernetes/manifests/kube-apiserver.yaml
-    wait_until 120 "the API server to end" no_api_server
+    wait_until 120 "the API server to exit" no_api_server
   fi
 fi
 
@@ -103,7 +103,7 @@ if has kubeadm && { [[ -e /etc/kubernetes/admin.conf || -e /etc/kubernetes/kubel
   if timeout 180 kubeadm reset "${arguments[@]}" </dev/null; then
     changed "kubeadm reset"
   else
-    echo "kubeone: kubeadm reset ended with exit code $?; all it would have removed is removed without it"
+    echo "kubeone: kubeadm reset exited with code $?; continuing the cleanup without it"
   fi
 fi
 if systemctl cat kubelet >/dev/null 2>&1; then
@@ -129,7 +129,7 @@ for group in /sys/fs/cgroup/kubepods.slice /sys/fs/cgroup/kubepods /sys/fs/cgrou
   if [[ -e $group/cgroup.kill ]]; then echo 1 >"$group/cgroup.kill" || true; fi
 done
 no_pods() { ! pgrep -f 'containerd-shim.* -namespace k8s\.io' >/dev/null; }
-wait_until 20 "the last container to end" no_pods
+wait_until 20 "the last container to exit" no_pods
 
 # ---- mounts
 unmount_below /var/lib/kubelet

@@ -75,7 +75,7 @@ public final class ResetSequence implements Sequence {
         List<HostStep<?>> steps = List.of(RESET);
         var hosts =
                 view.hosts().stream().filter(host -> !host.facts().reachable()).toList();
-        outline.stage("Hosts that do not answer").eachHost(hosts, steps).end();
+        outline.stage("Retry unreachable hosts").eachHost(hosts, steps).end();
     }
 
     private static List<HostView> answering(List<HostView> hosts) {

@@ -17,7 +17,7 @@ if systemctl cat containerd >/dev/null 2>&1; then
     wipe /var/lib/containerd /run/containerd
   else
     timeout 120 ctr -n k8s.io images list -q 2>/dev/null | xargs -r -n 20 ctr -n k8s.io images rm >/dev/null 2>&1 || true
-    echo "kubeone: containerd stays: ${others//$'\n'/, } uses it"
+    echo "kubeone: kept containerd because it is used by ${others//$'\n'/, }"
   fi
 fi
 ours() { grep -qs '^# Written by kubeone' "$1"; }
@@ -37,9 +37,9 @@ if [[ -n $CERTIFICATE_FOLDER ]]; then
   if [[ -e ${trusted[0]} || -e /etc/kubeone/ca-bundle.pem ]]; then
     rm -f "${trusted[@]}"
     if has "${CERTIFICATE_UPDATE[0]}" && ! "${CERTIFICATE_UPDATE[@]}" >/dev/null 2>&1; then
-      echo "kubeone: ${CERTIFICATE_UPDATE[*]} failed; run it on the host, which trusts the certificates until then"
+      echo "kubeone: ${CERTIFICATE_UPDATE[*]} failed; the host trusts the certificates until you run it manually"
     fi
-    changed "certificates of the manifest no longer trusted"
+    changed "CA bundle removed from the trust store"
   fi
 fi
 
@@ -57,7 +57,7 @@ for path in /etc/modules-load.d/kubeone.conf /etc/sysctl.d/{zzz,99}-kubeone.conf
 done
 if [[ -f /etc/fstab ]] && grep -q '^# off by kubeone: ' /etc/fstab; then
   sed -i 's/^# off by kubeone: //' /etc/fstab
-  changed "swap in /etc/fstab again, for the next boot"
+  changed "swap re-enabled in /etc/fstab for the next boot"
 fi
 rm -f /etc/fstab.kubeone-old
 
@@ -66,20 +66,20 @@ while read -r sort value; do shut "$sort" "$value"; done < <(remembered firewall
 rm -f "$KUBEONE_STATE/firewall"
 if [[ -n $(remembered ufw) ]]; then
   ufw --force enable >/dev/null
-  changed "ufw on again"
+  changed "ufw re-enabled"
 fi
 while read -r mode; do
   setenforce "$mode"
   sed -i "s/^SELINUX=permissive/SELINUX=enforcing/" /etc/selinux/config
-  changed "SELinux enforcing again"
+  changed "SELinux set to enforcing"
 done < <(remembered selinux)
 while read -r unit; do
   systemctl unmask --quiet "$unit"
-  changed "$unit no longer masked"
+  changed "$unit unmasked"
 done < <(remembered masked)
 while read -r unit; do
-  systemctl enable --quiet --now "$unit" || echo "kubeone: $unit is enabled again and does not start"
-  changed "$unit on again"
+  systemctl enable --quiet --now "$unit" || echo "kubeone: $unit was re-enabled but failed to start"
+  changed "$unit re-enabled"
 done < <(remembered unit)
 
 # ---- packages, programs, repositories
@@ -107,7 +107,7 @@ if [[ $BINARIES == remove ]]; then
       bandwidth | bridge | calico* | cilium* | dhcp | dummy | firewall | flannel | host-device | host-local | install-conf | ipvlan | loopback | \
         macvlan | portmap | ptp | sbr | static | tap | tuning | vlan | vrf | weave* | README* | LICENSE*) remove_file "$path" || true ;;
       \*) ;;
-      *) echo "kubeone: $path stays: it is no plugin of this cluster" ;;
+      *) echo "kubeone: kept $path because it is not a plugin of this cluster" ;;
     esac
   done
   rmdir /opt/cni/bin /opt/cni 2>/dev/null || true
@@ -120,7 +120,7 @@ while read -r path; do
   if [[ -e $KUBEONE_STATE/aside$path || -L $KUBEONE_STATE/aside$path ]]; then
     install -d -m 755 "${path%/*}"
     mv -f "$KUBEONE_STATE/aside$path" "$path"
-    changed "$path back in its place"
+    changed "$path restored"
   fi
 done < <(remembered file)
 rm -rf "$KUBEONE_STATE/put-back" "$KUBEONE_STATE/aside"

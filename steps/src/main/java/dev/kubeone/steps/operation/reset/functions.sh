@@ -28,7 +28,7 @@ empty() {
     gone=true
   done < <(find "$1/" -mindepth 1 -maxdepth 1 -print0)
   if [[ $gone == true ]]; then changed "$1 emptied"; fi
-  if ((${#stay[@]})); then echo "kubeone: stays in $1, for the cluster did not make it: ${stay[*]}"; fi
+  if ((${#stay[@]})); then echo "kubeone: kept unmanaged files in $1: ${stay[*]}"; fi
 }
 
 # wipe <path…>: what is there. A disk of its own is emptied and stays mounted; a link stays, and what it leads to is emptied.

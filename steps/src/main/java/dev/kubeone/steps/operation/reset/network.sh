@@ -42,7 +42,7 @@ if has ipset; then
   done < <(ipset list -n 2>/dev/null | grep -E '^(KUBE-|cali[46]|cilium_)' || true)
 fi
 if ! has iptables-save && ! has iptables-nft-save && ! has nft; then
-  echo "kubeone: neither iptables nor nft is here: rules of pods and services stay until the next boot"
+  echo "kubeone: neither iptables nor nft is installed, so pod and Service rules remain until the next boot"
 fi
 
 while read -r family destination rest; do

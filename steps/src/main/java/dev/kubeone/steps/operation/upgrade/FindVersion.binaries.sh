@@ -8,5 +8,5 @@
 for program in $PACKAGES; do
   url=$BINARIES_URL/v$KUBERNETES_VERSION/bin/linux/$ARCHITECTURE/$program
   curl -fsSL --retry 3 --retry-connrefused --head -o /dev/null "$url" ||
-    fail "$url cannot be fetched" "name another version in versions.kubernetes or upgrade.through, or set packageSources in the manifest"
+    fail "could not download $url" "set a different version in versions.kubernetes or upgrade.through, or set packageSources in the manifest"
 done

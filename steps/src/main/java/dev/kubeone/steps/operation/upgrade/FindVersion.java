@@ -48,7 +48,7 @@ public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptSt
 
     private Optional<PlannedStep> planned(ClusterView view, HostView host, String packages) {
         var repositories = new Repositories(view.manifest(), host);
-        return Need.of(this, host, "nothing moves before every version on the way is found")
+        return Need.of(this, host, "all versions on the upgrade path must be available first")
                 .inputs(new Inputs(
                         KubernetesPrograms.of(view, host, view.version(), packages),
                         repositories.kubernetes(),

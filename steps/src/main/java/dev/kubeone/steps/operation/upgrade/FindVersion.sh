@@ -9,6 +9,6 @@ present=$(ctr --namespace k8s.io images list -q)
 while read -r image; do
   if grep -qxF "$image" <<<"$present"; then continue; fi
   pull "$image" "$log" ||
-    not_pulled "$image" "$log" "name another version in versions.kubernetes or upgrade.through, or check the registry, the mirror or the proxy in the manifest"
+    not_pulled "$image" "$log" "set a different version in versions.kubernetes or upgrade.through, or check the registry, the mirror or the proxy in the manifest"
   changed "$image"
 done <<<"$IMAGES"

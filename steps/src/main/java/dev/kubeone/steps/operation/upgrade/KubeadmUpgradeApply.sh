@@ -9,7 +9,7 @@
 # Effect:  this host's control plane, the cluster's shared settings, CoreDNS and kube-proxy are at the version
 
 if control_plane_done; then
-  echo "kubeone: the control plane is at $KUBERNETES_VERSION already"
+  echo "kubeone: the control plane is already at $KUBERNETES_VERSION"
   exit 0
 fi
 mark_started

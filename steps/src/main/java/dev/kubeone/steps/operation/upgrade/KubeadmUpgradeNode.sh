@@ -13,7 +13,7 @@ if [[ $ROLE == worker ]]; then
   exit 0
 fi
 if control_plane_done; then
-  echo "kubeone: the control plane is at $KUBERNETES_VERSION already"
+  echo "kubeone: the control plane is already at $KUBERNETES_VERSION"
   exit 0
 fi
 mark_started

@@ -16,7 +16,8 @@ public final class NoForeignLock implements Guard {
                 .map(node -> blocker(
                         node.name(),
                         "a KubeOne upgrade of the node is in progress",
-                        "wait for it; if it was aborted: kubectl label node " + node.name() + " " + LABEL + "-"))
+                        "wait for it to finish; if it was aborted, run: kubectl label node " + node.name() + " " + LABEL
+                                + "-"))
                 .toList();
     }
 }

@@ -8,7 +8,7 @@
 for program in $PACKAGES; do
   url=$BINARIES_URL/v$KUBERNETES_VERSION/bin/linux/$ARCHITECTURE/$program
   curl -fsSL --retry 3 --retry-connrefused --head -o /dev/null "$url" ||
-    fail "$url cannot be fetched" "check that the host reaches it, or set packageSources in the manifest"
+    fail "could not download $url" "check that the host can reach the URL, or set packageSources in the manifest"
 done
 
 fetched_kubelet() { curl -fsSL --retry 3 -o "$1" "$BINARIES_URL/v$KUBERNETES_VERSION/bin/linux/$ARCHITECTURE/kubelet"; }

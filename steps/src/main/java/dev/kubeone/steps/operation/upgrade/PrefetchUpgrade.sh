@@ -11,14 +11,14 @@ if [[ " $PACKAGES " == *" kubelet "* && $(kubelet --version 2>/dev/null || true)
   { [[ -n ${FEATURE_GATES:-} ]] || grep -qsE '^( *KUBELET_EXTRA_ARGS=.*--|featureGates:)' /etc/default/kubelet /etc/sysconfig/kubelet /var/lib/kubelet/config.yaml; }; then
   new=$(mktemp "$KUBEONE_STATE/kubelet.XXXXXX")
   trap 'rm -f "$new"' EXIT
-  fetched_kubelet "$new" || fail "the kubelet that was fetched cannot be read" "see the lines above; then retry"
+  fetched_kubelet "$new" || fail "could not read the downloaded kubelet" "check the preceding output, then retry"
   chmod 700 "$new"
   try_kubelet_flags "$new"
   # It knows the gates of all programs.
   if [[ -n ${FEATURE_GATES:-} ]]; then said=$(kubelet_refuses "$new" "--feature-gates=$FEATURE_GATES"); else said=; fi
   if [[ -n $said ]]; then
-    fail --decision "Kubernetes $KUBERNETES_VERSION does not take the manifest's featureGates: $said" \
-      "correct them under controlPlaneComponents in the manifest, cancel this run and start another"
+    fail --decision "Kubernetes $KUBERNETES_VERSION rejects the manifest's featureGates: $said" \
+      "fix them under controlPlaneComponents in the manifest, then cancel this run and start a new one"
   fi
   rm -f "$new"
 fi

@@ -108,7 +108,7 @@ public final class UpgradeSequence implements Sequence {
         if (!path.throughOthers()) {
             return;
         }
-        var stage = outline.stage("Find every version on the way: "
+        var stage = outline.stage("Find all versions on the upgrade path: "
                 + String.join(
                         ", ", path.hops().stream().map(UpgradePath.Hop::version).toList()));
         for (var host : view.hosts()) {
@@ -141,7 +141,7 @@ public final class UpgradeSequence implements Sequence {
 
     private void fetch(ClusterView view, UpgradePath.Hop hop, OutlineBuilder outline) {
         var where = hop.movesKubelets() ? "all hosts" : "the control planes";
-        var stage = outline.stage("Fetch " + view.version() + " on " + where + ", keep a snapshot");
+        var stage = outline.stage("Fetch " + view.version() + " on " + where + ", take an etcd snapshot");
         if (hop.movesKubelets()) {
             stage.eachHost(view.hosts(), fetch);
         } else {
@@ -214,8 +214,7 @@ public final class UpgradeSequence implements Sequence {
         if (toMove(view).isEmpty()) {
             return;
         }
-        var lane = outline.stage("Check the manifest's gates before anything moves")
-                .lane("gates");
+        var lane = outline.stage("Check the manifest's gates before upgrading").lane("gates");
         Stream.concat(http.planned(view, "before"), job.planned(view, "before"))
                 .forEach(step -> lane.planned(Optional.of(step)));
         lane.end().end();

@@ -15,7 +15,7 @@ restore_lost_manifests() {
     if [[ -n $kept ]]; then
       cp "$kept" "/etc/kubernetes/$component.kubeone-new"
       mv "/etc/kubernetes/$component.kubeone-new" "$manifests/$component.yaml"
-      changed "$component.yaml put back from kubeadm's copy"
+      changed "$component.yaml restored from kubeadm's backup"
     fi
   done
 }
@@ -58,8 +58,8 @@ control_planes_ready() {
 await_control_planes() {
   local names
   if wait_until 180 "every control plane to be Ready" control_planes_ready; then return 0; fi
-  names=$(control_planes_not_ready | tr '\n' ' ') || fail "the API does not answer" "see why: systemctl status kubelet on this host, then retry"
-  fail "control planes are not Ready: ${names% }" "see why: kubectl describe node, and journalctl -u kubelet on them; then retry"
+  names=$(control_planes_not_ready | tr '\n' ' ') || fail "the Kubernetes API is unavailable" "run systemctl status kubelet on this host, then retry"
+  fail "control planes are not Ready: ${names% }" "run kubectl describe node, and journalctl -u kubelet on those hosts, then retry"
 }
 
 # kubeadm has the cluster run a Job before it changes anything, and waits 15 seconds for it. That is not enough while the cluster
@@ -91,10 +91,10 @@ upgrade() {
     if [[ ! $checks =~ ^CreateJob:\ [^\;]*did\ not\ complete\ in[^\;]*$ ]]; then upgrade_failed "$log" "$checks"; fi
     if ((SECONDS - began >= job_patience)); then
       rm -f "$log"
-      fail "the cluster runs no Job in time, which kubeadm wants to see before an upgrade; asked for $((SECONDS - began)) s: $checks" \
-        "see what keeps pods from starting: kubectl get pods -A -o wide, and kubectl -n kube-system get leases; then retry"
+      fail "kubeadm's preflight Job did not complete in time after retrying for $((SECONDS - began)) s: $checks" \
+        "check why pods do not start with kubectl get pods -A -o wide and kubectl -n kube-system get leases, then retry"
     fi
-    echo "the cluster is busy and did not run kubeadm's Job in time; asking again"
+    echo "the cluster is busy and did not run kubeadm's Job in time; retrying"
   done
   rm -f "$log"
 }
@@ -106,7 +106,7 @@ changes=$KUBEONE_STATE/changed-by-others
 keep_changes() {
   local name fields
   if [[ ! -v CHANGED_BY_OTHERS && ! -d $changes ]]; then
-    fail "the API did not answer, and the upgrade would lose what people set on CoreDNS and kube-proxy" "retry when it answers"
+    fail "the Kubernetes API is unavailable, so the upgrade would lose user changes to CoreDNS and kube-proxy" "retry when the API is available"
   fi
   install -d -m 700 "$changes"
   while read -r name fields; do
@@ -121,10 +121,10 @@ give_back_changes() {
   for file in "$changes"/*.json; do
     if [[ ! -e $file ]]; then continue; fi
     if ! said=$(kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=60s apply --server-side --force-conflicts -f "$file" 2>&1); then
-      fail "what people had set on $(basename "$file" .json) cannot be set again: $(tail -1 <<<"$said")" \
-        "correct $file on this host, or delete it to go without; then retry"
+      fail "could not restore user changes to $(basename "$file" .json): $(tail -1 <<<"$said")" \
+        "fix $file on this host, or delete it to discard the changes, then retry"
     fi
-    echo "$said: what people had set on it is set again"
+    echo "$said: user changes restored"
     rm -f "$file"
   done
   rm -rf "$changes"
@@ -137,10 +137,10 @@ upgrade_failed() { # <log> <failed checks>
   if grep -q 'tried to recover everything into the earlier state' "$1"; then
     rm -f "$1"
     wait_until 120 "the old API server" own_api || true
-    if own_api; then answers="and it answers"; else answers="but it does not answer yet"; fi
-    fail --decision "the new control plane did not come up; kubeadm put the old one back (API server $(version_of kube-apiserver)), $answers: $(sed -E 's/^.*error( execution phase [a-z/-]+)?:? *//' <<<"$failed")" \
-      "see the logs of the pods in /var/log/pods on the host, fix the cause, then retry"
+    if own_api; then answers="which is responding"; else answers="which is not responding yet"; fi
+    fail --decision "the new control plane did not start; kubeadm rolled back to the previous one (API server $(version_of kube-apiserver)), $answers: $(sed -E 's/^.*error( execution phase [a-z/-]+)?:? *//' <<<"$failed")" \
+      "check the pod logs in /var/log/pods on the host, fix the cause, then retry"
   fi
   rm -f "$1"
-  fail "kubeadm upgrade ended with: $failed" "fix what it names, then retry"
+  fail "kubeadm upgrade failed: $failed" "fix the cause, then retry"
 }

@@ -26,18 +26,21 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What steps that apply objects have in common: plans name the objects, the worker makes them again and compares. */
+/**
+ * Shared logic of steps that apply objects. The plan lists the objects; the worker renders them again and compares the
+ * result.
+ */
 public final class AppliedObjects {
     private AppliedObjects() {}
 
     /**
-     * What such a step must know.
+     * The step's inputs.
      *
-     * @param digest of the objects; what is recorded as applied
-     * @param objects their keys; plans of older versions have none
-     * @param manifests their text in plans of older versions; runs that wait with one go on with it
-     * @param folder digest of the addons folder where they are made of that
-     * @param cloud whether they are made of what was given for the provider; its credentials travel with the step then
+     * @param digest digest of the objects, recorded as applied
+     * @param objects the object keys; absent in plans of older versions
+     * @param manifests the object text in plans of older versions, which waiting runs continue to use
+     * @param folder digest of the addons directory, if the objects are rendered from it
+     * @param cloud whether rendering uses the cloud provider credentials, which are then passed to the step
      * @param prunesLater whether {@link RemoveComponents} prunes the sets instead of this step
      * @param deleteData objects that the plan deletes with their user data
      */
@@ -51,9 +54,9 @@ public final class AppliedObjects {
             Optional<List<String>> deleteData) {}
 
     /**
-     * The step, if other objects were applied last or the cluster's have drifted.
+     * Returns the step if the objects differ from the last applied ones or have drifted.
      *
-     * @param name of all sets together in the record of what was applied
+     * @param name the key of these sets in the applied record
      */
     static Optional<Need<Inputs>> needed(
             ClusterStep<Inputs> step, String what, String name, List<ObjectSet> sets, ClusterView view) {
@@ -95,7 +98,7 @@ public final class AppliedObjects {
                         .isPresent();
     }
 
-    /** What the step's objects are made of. */
+    /** Returns the manifest and files from which the step's objects are rendered. */
     public static ObjectSource source(StepContext context) {
         var source = context.input().source();
         if (source == null) {
@@ -105,9 +108,9 @@ public final class AppliedObjects {
     }
 
     /**
-     * Applies the sets that are meant, with the secrets among their parameters, and records that.
+     * Applies the selected sets with their secrets resolved, and records them as applied.
      *
-     * @throws OperatorException of kind MANIFEST if they are not the planned ones
+     * @throws OperatorException of kind MANIFEST if they differ from the plan
      */
     static StepResult apply(StepContext context, Inputs inputs, String name, Predicate<ObjectSet> meant) {
         var source = source(context);
@@ -134,7 +137,7 @@ public final class AppliedObjects {
         }
     }
 
-    /** @param name what the text of an older plan is recorded as */
+    /** @param name the key under which the text of an older plan is recorded */
     static StepResult applyText(StepContext context, Inputs inputs, String name) {
         try (var api = context.api()) {
             var changed = api.objects().apply(Manifests.parse(inputs.manifests().orElseThrow()));
@@ -153,7 +156,7 @@ public final class AppliedObjects {
         return result(changes.applied(), changes.pruned());
     }
 
-    /** An API server quotes what it refuses. */
+    /** API server errors may quote the rejected object. */
     private static OperatorException withoutSecrets(StepContext context, Inputs inputs, OperatorException e) {
         var failure = e.failure();
         var source = source(context);

@@ -11,9 +11,12 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The operator's own manifests, the pod network among them. Addons that depend on Helm releases have a step of their own. */
+/**
+ * Applies the user's addons, which may include the pod network. Addons that depend on Helm releases use a separate
+ * step.
+ */
 public final class ApplyAddons implements ClusterStep<AppliedObjects.Inputs> {
-    /** The names of the two groups of addons in the record of what was applied. */
+    /** The keys of the two addon groups in the applied record. */
     private static final String NAME = "user-addons";
 
     private static final String DEPENDENT = "user-addons.after-releases";
@@ -58,7 +61,7 @@ public final class ApplyAddons implements ClusterStep<AppliedObjects.Inputs> {
                         .flatMap(Need::planned);
     }
 
-    /** The planned step decides on the group: both instances have the same activity type. */
+    /** The planned step selects the group, because both instances have the same activity type. */
     @Override
     public StepResult run(StepContext context, AppliedObjects.Inputs inputs) {
         if (inputs.manifests().isPresent()) {

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A component of the catalog. There is one such step for each; any of them runs what a plan has for another. */
+/**
+ * Applies a catalog component. Each component has an instance, and any instance can run the planned step of another.
+ */
 public final class ApplyComponent implements ClusterStep<AppliedObjects.Inputs> {
     private final Component component;
 
@@ -39,7 +41,7 @@ public final class ApplyComponent implements ClusterStep<AppliedObjects.Inputs> 
         return view.components().stream().anyMatch(of(component.name()));
     }
 
-    /** The component is the one that the planned step is about. */
+    /** The subject of the planned step selects the component. */
     @Override
     public StepResult run(StepContext context, AppliedObjects.Inputs inputs) {
         var name = context.input().step().subject().name();

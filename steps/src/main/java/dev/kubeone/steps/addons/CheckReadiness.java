@@ -34,16 +34,16 @@ public final class CheckReadiness implements ClusterStep<CheckReadiness.Inputs> 
 
     private static final Duration LIMIT = Duration.ofHours(2);
 
-    /** Since the step began. Long enough for a pod to start, or to show why it does not. */
+    /** Measured from the start of the step. Long enough for a pod to start or to report an error. */
     private static final Duration ADDONS_START = Duration.ofSeconds(20);
 
     private static final int MOST_WARNINGS = 20;
 
     /**
-     * Workloads, by the keys of their objects.
+     * The workloads to check, as object keys.
      *
-     * @param components each with its component in front: "canal:kube-system/DaemonSet/canal"
-     * @param addons "shop/Deployment/web"
+     * @param components prefixed with the component name: "canal:kube-system/DaemonSet/canal"
+     * @param addons for example "shop/Deployment/web"
      */
     public record Inputs(List<String> components, List<String> addons) {}
 
@@ -97,7 +97,7 @@ public final class CheckReadiness implements ClusterStep<CheckReadiness.Inputs> 
                         .planned();
     }
 
-    /** A workload that the component renders only for some manifests is required only there. */
+    /** A conditionally rendered workload is required only if it was rendered. */
     private static Stream<String> required(ObjectSet set) {
         var ready = ComponentCatalog.bundled().find(set.name()).orElseThrow().ready();
         return set.objects().stream()
@@ -146,7 +146,7 @@ public final class CheckReadiness implements ClusterStep<CheckReadiness.Inputs> 
         });
     }
 
-    /** The component that stalled may only be waiting for a later one, so those are named too. */
+    /** The stalled component may be waiting for a later one, so those are reported too. */
     private static String notReady(Workloads workloads, Target stalled, Readiness readiness, List<Target> all) {
         var later = all.subList(all.indexOf(stalled) + 1, all.size()).stream()
                 .flatMap(target -> target.in(workloads).whyNotReady().map(why -> sentence(target, why)).stream());
@@ -158,7 +158,7 @@ public final class CheckReadiness implements ClusterStep<CheckReadiness.Inputs> 
         return "component " + target.component() + " is not ready: " + why;
     }
 
-    /** Not retried: another attempt would only wait as long again. */
+    /** Not retried, because another attempt would only repeat the wait. */
     private OperatorException stopped(String why, Target target) {
         return new OperatorException(
                 FailureKind.WAITING_FOR_DECISION,

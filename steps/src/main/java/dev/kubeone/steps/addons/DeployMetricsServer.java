@@ -4,7 +4,7 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 
-/** metrics-server as older versions planned it; {@link ApplyComponent} is planned in its place. */
+/** Runs the metrics-server step in plans of older versions. New plans use {@link ApplyComponent}. */
 public final class DeployMetricsServer implements Step<AppliedObjects.Inputs> {
     @Override
     public StepResult run(StepContext context, AppliedObjects.Inputs inputs) {

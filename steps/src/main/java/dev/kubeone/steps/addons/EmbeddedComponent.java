@@ -8,7 +8,7 @@ import dev.kubeone.steps.step.ClusterStep;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A component of the catalog. */
+/** Exposes a catalog component as a feature. */
 public final class EmbeddedComponent extends Feature {
     private final Component component;
 

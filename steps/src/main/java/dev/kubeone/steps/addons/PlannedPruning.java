@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The leftovers that one step prunes, as the plan shows them and as the step's inputs name them. */
+/** The objects that one step prunes, for display in the plan and for the step's inputs. */
 public record PlannedPruning(ClusterView view, List<Leftover> leftovers) {
-    /** The number of objects without user data that a plan names, unless it lists all differences. */
+    /** The number of objects without user data that a plan lists, unless it lists all differences. */
     private static final int NAMED = 20;
 
     public static PlannedPruning of(ClusterView view, Predicate<Leftover> selected) {
@@ -23,8 +23,8 @@ public record PlannedPruning(ClusterView view, List<Leftover> leftovers) {
     }
 
     /**
-     * Whether the operator's addons are pruned by {@link RemoveComponents} rather than when they are applied. A Helm release
-     * may take their objects over, and a namespace or CRD may be empty only once a removed addon is gone.
+     * Whether user addons are pruned by {@link RemoveComponents} rather than when they are applied. A Helm release may
+     * adopt their objects, and a namespace or CRD may be empty only after a removed addon is deleted.
      */
     static boolean deferred(ClusterView view) {
         return !view.manifest().helmReleases().isEmpty() || !removedSets(view).isEmpty();
@@ -40,7 +40,7 @@ public record PlannedPruning(ClusterView view, List<Leftover> leftovers) {
         return present.stream().filter(name -> !wanted.contains(name)).toList();
     }
 
-    /** Objects with user data come first and are always named. */
+    /** Objects with user data are listed first and are never omitted. */
     public List<Difference> differences() {
         var differences = new ArrayList<Difference>();
         leftovers.stream()
@@ -68,7 +68,7 @@ public record PlannedPruning(ClusterView view, List<Leftover> leftovers) {
         };
     }
 
-    /** A built-in component that stays is pruned before any release is deployed. */
+    /** A built-in component that remains enabled is pruned before any release is deployed. */
     private boolean mayBeAdopted(Leftover leftover) {
         return !view.manifest().helmReleases().isEmpty()
                 && !leftover.ofRelease()
@@ -80,7 +80,7 @@ public record PlannedPruning(ClusterView view, List<Leftover> leftovers) {
         return input(leftovers.stream().map(Leftover::object).toList());
     }
 
-    /** Only what the plan shows as deleted: a step deletes no other data, whatever it finds. */
+    /** Returns only the objects that the plan shows as deleted. A step never deletes other data. */
     public Optional<List<String>> deleteData() {
         var addons = view.manifest().addons();
         var allowed = addons == null ? List.<String>of() : addons.deleteData();
@@ -91,7 +91,7 @@ public record PlannedPruning(ClusterView view, List<Leftover> leftovers) {
                 .toList());
     }
 
-    /** An empty list is no input, as in plans of earlier versions. */
+    /** An empty list is omitted, as in plans of earlier versions. */
     public static Optional<List<String>> input(List<String> objects) {
         return objects.isEmpty() ? Optional.empty() : Optional.of(objects);
     }

@@ -5,7 +5,7 @@ import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.step.ClusterStep;
 import java.util.List;
 
-/** What the operator keeps in a folder. */
+/** The user-supplied manifests in the addons directory. */
 public final class UserAddons extends Feature {
     public UserAddons() {
         super("user-addons", DriftKind.addons, "the manifests in the addons directory");

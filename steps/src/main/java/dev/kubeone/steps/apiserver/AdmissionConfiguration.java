@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The file that names the configuration of each admission plugin that has one. */
+/** The file that lists the configuration files of the admission plugins. */
 public final class AdmissionConfiguration implements ApiServerFeature.Content {
-    /** Where the API server's pod finds what configures its admission plugins. */
+    /** The directory of admission plugin configuration in the API server's pod. */
     public static final String FOLDER = "/etc/kubernetes/kubeone/admission";
 
     public static final ApiServerFeature.HostFile FILE =
@@ -23,7 +23,7 @@ public final class AdmissionConfiguration implements ApiServerFeature.Content {
     @Override
     public String text(KubeOneCluster manifest, NamedFiles files) {
         var plugins = new ArrayList<Map<String, Object>>();
-        // Paths are relative to the file that they stand in.
+        // Paths are relative to the containing file.
         configurations(manifest)
                 .forEach(file -> plugins.add(Yaml.fields()
                         .put("name", file.configures())

@@ -3,7 +3,9 @@ package dev.kubeone.steps.apiserver;
 import dev.kubeone.model.manifest.Features;
 import java.util.stream.Stream;
 
-/** Pods pull their images again each time: kubernetes.io/docs/reference/access-authn-authz/admission-controllers. */
+/**
+ * Forces an image pull for every new pod. See kubernetes.io/docs/reference/access-authn-authz/admission-controllers.
+ */
 final class AlwaysPullImages implements ApiServerFeature {
     @Override
     public boolean wanted(Features features) {

@@ -8,54 +8,53 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Something that the API server does because the manifest says so: its flags, mounts, files and admission plugin. A new one
- * is a class and a line in {@link ApiServerFeatures}; kubeadm's configuration, observers, drift and scripts follow. See
- * {@code docs/adding-a-field.md}.
+ * An optional API server feature with its flags, mounts, files and admission plugins. To add one, write a class and
+ * list it in {@link ApiServerFeatures}; the kubeadm configuration, observers, drift detection and scripts use that
+ * list. See {@code docs/adding-a-field.md}.
  */
 public interface ApiServerFeature {
     boolean wanted(Features features);
 
-    /** Its flags besides those of admission, by name; asked only where it is wanted. */
+    /** Returns the flags by name, excluding admission flags. Called only if the feature is enabled. */
     default Map<String, String> flags(KubeOneCluster manifest) {
         return Map.of();
     }
 
-    /** What the names of its flags begin with; nobody else's do. */
+    /** Returns the prefixes of the feature's flags. No other flag may use them. */
     default List<String> flagPrefixes() {
         return List.of();
     }
 
-    /** What the server's pod must see of its host; asked only where it is wanted. */
+    /** Returns the host paths to mount in the API server's pod. Called only if the feature is enabled. */
     default Stream<Mount> mounts(KubeOneCluster manifest) {
         return Stream.of();
     }
 
-    /** Names of admission plugins that are switched on. */
+    /** Returns the admission plugins to enable. */
     default Stream<String> plugins() {
         return Stream.of();
     }
 
-    /** Files on control planes, wanted or not. */
+    /** Returns the feature's files on control plane hosts, whether or not it is enabled. */
     default Stream<HostFile> files() {
         return Stream.of();
     }
 
     /**
-     * A folder or file of the host that the server's pod sees at the same path.
+     * A host directory or file that is mounted at the same path in the API server's pod.
      *
-     * @param type of {@code hostPath}: File, Directory, DirectoryOrCreate
+     * @param type the {@code hostPath} type: File, Directory or DirectoryOrCreate
      */
     record Mount(String name, String path, boolean readOnly, String type) {}
 
     /**
-     * A file that flags of the feature name.
+     * A file referenced by the feature's flags.
      *
-     * @param path where it is on the host, below {@link #FOLDER}
-     * @param content the text, or what stands for it in a step's inputs
+     * @param path the path on the host, under {@link #FOLDER}
      * @param configures the admission plugin that it configures, or ""
      */
     record HostFile(String path, Content content, String configures) {
-        /** What is here is put back with the old flags where a server does not become ready. */
+        /** This directory is rolled back with the flags if the API server does not become ready. */
         static final String FOLDER = "/etc/kubernetes/kubeone/";
 
         public HostFile {
@@ -65,9 +64,9 @@ public interface ApiServerFeature {
         }
     }
 
-    /** Where a file's text comes from. */
+    /** The source of a file's content. */
     interface Content {
-        /** The text, or what stands for it in a step's inputs. */
+        /** Returns the text, or a reference to it for a step's inputs. */
         String text(KubeOneCluster manifest, NamedFiles files);
 
         /** SHA-256 of the text in hex. */
@@ -88,7 +87,7 @@ public interface ApiServerFeature {
             };
         }
 
-        /** A file that comes with the manifest, by the field that names it. */
+        /** A file sent with the manifest, identified by the field that references it. */
         static Content named(String field) {
             return new Content() {
                 @Override

@@ -4,9 +4,9 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The one list of what the API server may do because the manifest says so. */
+/** The list of optional API server features. */
 public final class ApiServerFeatures {
-    /** In the order of their admission plugins and mounts. */
+    /** The order determines the order of admission plugins and mounts. */
     public static final List<ApiServerFeature> ALL = List.of(
             new AuditLog(),
             new AlwaysPullImages(),
@@ -18,7 +18,7 @@ public final class ApiServerFeatures {
 
     private ApiServerFeatures() {}
 
-    /** Those that the manifest wants. */
+    /** Returns the features that the manifest enables. */
     public static Stream<ApiServerFeature> wanted(KubeOneCluster manifest) {
         return ALL.stream().filter(feature -> feature.wanted(manifest.features()));
     }

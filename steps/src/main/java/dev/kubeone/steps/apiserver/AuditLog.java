@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The audit log in files of the host, by our policy or the operator's own. */
+/** Writes the audit log to files on the host, using the default policy or a user-supplied one. */
 final class AuditLog implements ApiServerFeature {
     private static final Content OWN = Content.named(NamedFile.AUDIT_POLICY);
 
@@ -52,7 +52,7 @@ final class AuditLog implements ApiServerFeature {
         return Stream.of(new HostFile(AuditPolicy.PATH, new Policy(), ""));
     }
 
-    /** Ours, unless the operator brings another. */
+    /** The default policy, unless the user supplies one. */
     private static final class Policy implements Content {
         @Override
         public String text(KubeOneCluster manifest, NamedFiles files) {

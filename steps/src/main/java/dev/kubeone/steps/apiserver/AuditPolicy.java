@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** What the API server writes to its audit log. */
+/** The API server's audit policy. */
 public final class AuditPolicy {
-    /** Where the policy is on control planes. */
+    /** The path on control plane hosts. */
     public static final String PATH = "/etc/kubernetes/kubeone/audit-policy.yaml";
 
     private static final String RESOURCE = "audit-policy.yaml";
 
     private AuditPolicy() {}
 
-    /** The policy of the product, for those who bring none of their own. */
+    /** Returns the default policy. */
     static String text() {
         try (var resource = AuditPolicy.class.getResourceAsStream(RESOURCE)) {
             if (resource == null) {
-                throw new IllegalStateException(RESOURCE + " is missing in this build");
+                throw new IllegalStateException(RESOURCE + " is missing from this build");
             }
             return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

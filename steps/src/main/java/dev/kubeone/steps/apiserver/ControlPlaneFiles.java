@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Files on control planes that the API server's flags name. Each must be there before the server starts. */
+/** The files referenced by API server flags. They must exist before the API server starts. */
 public final class ControlPlaneFiles {
     /**
-     * Contents of the files, those that the manifest asks for. Stored plans and ledgers on hosts have four of them by their
-     * own names; a file of any other feature needs none.
+     * The contents of the required files. Four have dedicated names because stored plans and host ledgers use them;
+     * files of other features do not need one.
      *
-     * @param apiServerFile all others: the content of the n-th is "n", and where it is on the host is "n__PATH"
+     * @param apiServerFile all other files: "n" is the content of the nth file and "n__PATH" is its path on the host
      */
     public record Inputs(
             Optional<String> auditPolicy,
@@ -31,14 +31,14 @@ public final class ControlPlaneFiles {
     private ControlPlaneFiles() {}
 
     /**
-     * One of them.
+     * A rendered file.
      *
-     * @param content the text, or what stands for it in a step's inputs
+     * @param content the text, or a reference to it for a step's inputs
      * @param digest SHA-256 of the text in hex
      */
     public record HostFile(String path, String content, String digest) {}
 
-    /** Those that the manifest asks for. */
+    /** Returns the files that the manifest requires. */
     public static List<HostFile> of(KubeOneCluster manifest, NamedFiles files) {
         var admission = AdmissionConfiguration.wanted(manifest)
                 ? Stream.of(AdmissionConfiguration.FILE)
@@ -55,7 +55,7 @@ public final class ControlPlaneFiles {
                 file.content().digest(manifest, files));
     }
 
-    /** Their contents as inputs of a step that makes or moves a control plane. */
+    /** Returns the inputs for a step that creates or upgrades a control plane node. */
     public static Inputs inputs(ClusterView view) {
         var contents = new LinkedHashMap<String, String>();
         of(view.manifest(), view.files()).forEach(file -> contents.put(file.path(), file.content()));
@@ -83,7 +83,7 @@ public final class ControlPlaneFiles {
         return new InputFamily(values);
     }
 
-    /** Where any of them may be, for those who look at hosts. */
+    /** Returns all possible paths, for host observation. */
     public static List<String> paths() {
         return Stream.concat(
                         ApiServerFeatures.ALL.stream().flatMap(ApiServerFeature::files),

@@ -4,22 +4,22 @@ import dev.kubeone.model.manifest.Features.EncryptionProviders;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.Optional;
 
-/** Encryption of secrets in etcd: with a key that is made once on the hosts, or as the operator's configuration says. */
+/** Encryption of Secrets in etcd, using a key generated once on the hosts or a user-supplied configuration. */
 public final class Encryption {
-    /** Where control planes have it: kubeadm lets the API server's pod see that folder anyway. */
+    /** The path on control plane hosts. kubeadm already mounts this directory in the API server's pod. */
     static final String PATH = "/etc/kubernetes/pki/kubeone/encryption.yaml";
 
-    /** Name of the flag that the API server has where secrets are encrypted. */
+    /** The API server flag that enables encryption. */
     public static final String FLAG = "encryption-provider-config";
 
-    /** What an observer says of a host whose secrets are still to be rewritten. */
+    /** The observed state of a host whose Secrets still need to be rewritten. */
     public static final String SWITCHING = "switching";
 
     /**
-     * What a step must know of it.
+     * The encryption inputs of a step.
      *
-     * @param encryption made on the hosts or given by the operator; empty where secrets are not encrypted
-     * @param encryptionReference where the operator's configuration is
+     * @param encryption "made" for a generated key or "given" for a user-supplied configuration; empty if disabled
+     * @param encryptionReference reference to the user-supplied configuration
      */
     public record Inputs(Optional<String> encryption, Optional<String> encryptionReference) {
         public static final Inputs NONE = new Inputs(Optional.empty(), Optional.empty());
@@ -31,7 +31,7 @@ public final class Encryption {
         return manifest.features().encryptionProviders().enable();
     }
 
-    /** Inputs of a step that makes or configures a control plane. */
+    /** Returns the inputs for a step that creates or configures a control plane node. */
     public static Inputs inputs(KubeOneCluster manifest) {
         if (!wanted(manifest)) {
             return Inputs.NONE;

@@ -4,7 +4,7 @@ import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.beside.NamedFile;
 import java.util.stream.Stream;
 
-/** Limits how many events the API server takes, by the operator's own file. */
+/** Limits the rate of events that the API server accepts, using a user-supplied configuration file. */
 final class EventRateLimit implements ApiServerFeature {
     static final String PATH = AdmissionConfiguration.FOLDER + "/event-rate-limit.yaml";
 

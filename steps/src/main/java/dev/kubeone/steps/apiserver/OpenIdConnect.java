@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Users from an OpenID Connect provider. */
+/** Authenticates users with an OpenID Connect provider. */
 final class OpenIdConnect implements ApiServerFeature {
-    /** As the API server writes "no prefix". */
+    /** The API server's value for "no prefix". */
     private static final String NO_PREFIX = "-";
 
     @Override
@@ -31,7 +31,7 @@ final class OpenIdConnect implements ApiServerFeature {
         put(flags, "oidc-username-claim", config.usernameClaim());
         put(flags, "oidc-username-prefix", config.usernamePrefix());
         put(flags, "oidc-groups-claim", config.groupsClaim());
-        // Only the prefix of users knows a word for "none"; that of groups is left out.
+        // Only the username prefix accepts "-". For groups, the flag is omitted.
         put(flags, "oidc-groups-prefix", config.groupsPrefix().equals(NO_PREFIX) ? "" : config.groupsPrefix());
         put(flags, "oidc-required-claim", config.requiredClaim());
         put(flags, "oidc-signing-algs", config.signingAlgs());

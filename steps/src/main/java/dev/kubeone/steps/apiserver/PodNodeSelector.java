@@ -4,7 +4,7 @@ import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.beside.NamedFile;
 import java.util.stream.Stream;
 
-/** Gives pods node selectors by their namespace, by the operator's own file. */
+/** Assigns node selectors to pods by namespace, using a user-supplied configuration file. */
 final class PodNodeSelector implements ApiServerFeature {
     static final String PATH = AdmissionConfiguration.FOLDER + "/pod-node-selector.yaml";
 

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What pods may do where their namespace does not say it by labels. The plugin is always on; it only gets other defaults:
+ * Sets Pod Security defaults for namespaces without labels. The plugin itself is always enabled. See
  * kubernetes.io/docs/tasks/configure-pod-container/enforce-standards-admission-controller.
  */
 final class PodSecurity implements ApiServerFeature {
@@ -59,7 +59,7 @@ final class PodSecurity implements ApiServerFeature {
             return NamedFiles.digest(text(manifest, files));
         }
 
-        /** A pod network that is refused leaves no node Ready. */
+        /** Exempts system namespaces, because no node becomes Ready if the network plugin's pods are rejected. */
         private static List<String> namespaces(KubeOneCluster manifest) {
             var namespaces =
                     new TreeSet<>(manifest.features().podSecurity().exemptions().namespaces());

@@ -5,7 +5,9 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.List;
 import java.util.Map;
 
-/** Encryption of Secrets in etcd; its file holds a key and is no input of a step (see {@link Encryption}). */
+/**
+ * Encrypts Secrets in etcd. The configuration file contains a key, so it is not a step input. See {@link Encryption}.
+ */
 final class SecretsAtRest implements ApiServerFeature {
     @Override
     public boolean wanted(Features features) {

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A new node on AWS has a name by which the cloud controller manager finds its instance. Any other node keeps the
- * "uninitialized" taint, and cannot be renamed without a reset. See {@code getInstanceByNodeName} in
+ * Checks that the AWS cloud controller manager can find the instance of each new node by its name. Otherwise the node
+ * keeps the "uninitialized" taint and cannot be renamed without a reset. See {@code getInstanceByNodeName} in
  * kubernetes/cloud-provider-aws.
  */
 public final class AwsNodeNames extends HostGuard {
-    /** As the EC2 API reports it, whichever domain the VPC's DHCP options give to the host. */
+    /** The name as the EC2 API reports it, regardless of the domain in the VPC's DHCP options. */
     private static final Pattern PRIVATE_DNS_NAME =
             Pattern.compile("ip(-[0-9]{1,3}){4}[.](ec2|[a-z0-9-]+[.]compute)[.]internal");
 

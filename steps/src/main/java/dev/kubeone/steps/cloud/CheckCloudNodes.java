@@ -18,16 +18,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** No node waits for the provider's cloud controller manager any more: until then it runs next to nothing. */
+/** Waits until the cloud controller manager has initialized all nodes. An uninitialized node runs almost no pods. */
 public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
-    /** By it the catalog says that a component initialises nodes. */
+    /** A catalog component with a condition on this field initializes nodes. */
     private static final String EXTERNAL = "cloudProvider.external";
 
     /**
-     * @param hosts display names, in the order of the nodes
-     * @param controllers what initialises them: namespace, kind and name; empty where the operator brings it
+     * @param hosts display names, in the same order as the nodes
+     * @param controllers namespace, kind and name of each controller; empty if the controller is user-managed
      */
     public record Inputs(List<String> hosts, List<String> nodes, List<String> controllers) {}
 
@@ -83,7 +83,7 @@ public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs
         return new StepResult(false, Count.of(nodes.size(), "node") + " initialized", 0);
     }
 
-    /** Which nodes wait, and what of the controller does not run. */
+    /** Describes the uninitialized nodes and any unavailable controller workload. */
     private static Optional<String> waiting(ClusterApi api, List<String> nodes, List<String> controllers) {
         var waiting = api.facts().nodes().stream()
                 .filter(node -> nodes.contains(node.name()))

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Names and addresses that a cloud controller manager gives a node beside those of its host in the manifest. Whoever acts as
- * the node could write them, too: so none counts that leads to another node, to the API server or into the cluster's networks.
+ * Filters the names and addresses that a cloud controller manager adds to a node. Anyone with the node's credentials
+ * can also set them, so those of other nodes, the API server and the cluster networks are excluded.
  */
 public record CloudAddresses(List<String> reserved) {
 
-    /** @return names, addresses, networks and, with a dot before them, domains that are not this host's */
+    /** @return the names, addresses, networks and domains (with a leading dot) that this host must not use */
     public static CloudAddresses of(ClusterView view, HostView host) {
         var manifest = view.manifest();
         var network = manifest.clusterNetwork();
@@ -49,7 +49,7 @@ public record CloudAddresses(List<String> reserved) {
                 host.ipv6Addresses().stream());
     }
 
-    /** What the node says of itself and may serve with. */
+    /** Returns the addresses that the node reports and may use in its serving certificate. */
     public Set<String> on(String node, List<NodeFacts> nodes) {
         var taken = nodes.stream()
                 .filter(other -> !other.name().equals(node))

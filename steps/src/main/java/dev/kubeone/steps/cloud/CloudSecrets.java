@@ -5,7 +5,7 @@ import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.step.ClusterStep;
 import java.util.List;
 
-/** What a provider's controllers sign in with. */
+/** The credentials of the cloud provider's controllers. */
 public final class CloudSecrets extends Feature {
     public CloudSecrets() {
         super("cloud-credentials", DriftKind.addons, "credentials for the cloud provider's controllers, as Secrets");

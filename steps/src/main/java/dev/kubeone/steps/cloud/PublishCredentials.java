@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The provider's credentials and configuration for a controller manager that the operator brings. */
+/** Stores the cloud provider's credentials and configuration for a user-managed cloud controller manager. */
 public final class PublishCredentials implements ClusterStep<PublishCredentials.Inputs> {
-    /** What is recorded: what the secrets hold is compared, and never written down. */
+    /** Recorded instead of a digest. Secret contents are compared but never recorded. */
     private static final String THERE = "there";
 
-    /** What it must know. References only. */
+    /** Contains only secret references. */
     public record Inputs(Optional<String> credentials, Optional<String> cloudConfig) {}
 
     @Override

@@ -8,7 +8,7 @@ import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** No PodDisruptionBudget demands all of its pods at all times: a node with one of them could never be emptied. */
+/** Checks that no PodDisruptionBudget requires all of its pods, which would block a drain indefinitely. */
 public final class BudgetsCanBeMet implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {

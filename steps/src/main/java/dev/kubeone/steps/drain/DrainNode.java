@@ -13,20 +13,21 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Closes a node for new pods and moves those that are on it, within their budgets.
+ * Cordons a node and evicts its pods, respecting PodDisruptionBudgets.
  *
- * <p>It fails with kind WAITING_FOR_DECISION when the policy's patience is over, so that the run parks, or with
- * DONE_IN_PART when the policy says that the node is to be left out then.
+ * <p>When the policy's timeouts expire, the step fails with kind WAITING_FOR_DECISION, which parks the run, or with
+ * DONE_IN_PART if the policy skips the node.
  */
 public final class DrainNode implements HostStep<DrainNode.Inputs> {
-    /** Beyond the ladder, for pods that take their time to end. */
+    /** Time for pods to terminate, in addition to the escalation timeouts. */
     private static final int TIME_TO_END = 900;
 
-    /** By then Kubernetes has replaced the pods of a dead node on other nodes. */
+    /** After this many seconds, Kubernetes has rescheduled the pods of a failed node. */
     private static final int PODS_MOVED = 420;
 
     /**
-     * @param othersSeconds how long other nodes may be silent and are waited for: pods must not go to one that is gone
+     * @param othersSeconds how long to wait for other nodes that stopped reporting, so that pods are not scheduled on
+     *     them
      */
     public record Inputs(String node, DrainPolicy policy, Optional<Integer> othersSeconds) {}
 
@@ -35,7 +36,7 @@ public final class DrainNode implements HostStep<DrainNode.Inputs> {
         return "drain the node";
     }
 
-    /** Needed where the kubelet will be replaced, and there is another node that its pods could go to. */
+    /** Needed if the kubelet will be replaced and the cluster has another node. */
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         if (host.node() == null || host.node().kubeletVersion().equals(view.version())) {
@@ -45,12 +46,12 @@ public final class DrainNode implements HostStep<DrainNode.Inputs> {
         return alone ? Optional.empty() : planned(view, host, "its kubelet will be replaced");
     }
 
-    /** The step for a host whatever its version. */
+    /** Plans the step regardless of the host's version. */
     public Optional<PlannedStep> planned(ClusterView view, HostView host, String reason) {
         return planned(host, reason, view.manifest().drain(), Optional.of(PODS_MOVED));
     }
 
-    /** The step with a policy of its own. */
+    /** Plans the step with the given policy. */
     public Optional<PlannedStep> planned(
             HostView host, String reason, DrainPolicy policy, Optional<Integer> othersSeconds) {
         var patience = policy.waitSeconds() + policy.notifySeconds() + policy.retrySeconds() + othersSeconds.orElse(0);

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * What a drain does as time passes without success.
+ * The escalation schedule of a blocked drain.
  *
- * @param began when the drain began
+ * @param began the start time of the drain
  */
 record Escalation(DrainPolicy policy, Instant began) {
 
@@ -21,7 +21,7 @@ record Escalation(DrainPolicy policy, Instant began) {
         return now.isBefore(endOf(EscalationLevel.RETRY)) ? EscalationLevel.RETRY : EscalationLevel.LAST;
     }
 
-    /** When the clock of a rung runs out. */
+    /** Returns the time at which a level expires. */
     Instant endOf(EscalationLevel rung) {
         return switch (rung) {
             case WAIT -> began.plusSeconds(policy.waitSeconds());
@@ -30,12 +30,12 @@ record Escalation(DrainPolicy policy, Instant began) {
         };
     }
 
-    /** How long nobody is asked again who has just refused. */
+    /** Returns the delay before a rejected eviction is retried. */
     static Duration pause(EscalationLevel rung) {
         return rung == EscalationLevel.RETRY ? Duration.ofSeconds(15) : Duration.ofSeconds(3);
     }
 
-    /** What comes when the clock of a rung has run out. */
+    /** Describes the action that follows when a level expires. */
     String after(EscalationLevel rung) {
         return switch (rung) {
             case WAIT -> "notifying the pod owners";

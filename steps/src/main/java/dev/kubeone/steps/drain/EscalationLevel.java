@@ -1,6 +1,6 @@
 package dev.kubeone.steps.drain;
 
-/** Where on the ladder a drain is that does not get on. Each has a clock of its own but the last. */
+/** The escalation levels of a blocked drain. Each level except the last has a timeout. */
 enum EscalationLevel {
     WAIT,
     NOTIFY,

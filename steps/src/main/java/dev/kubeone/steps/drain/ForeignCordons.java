@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Nodes that the run will neither repair nor uncordon: those of no host of the manifest, and those that others cordoned. */
+/**
+ * Reports nodes that the run will not repair or uncordon: nodes that are not in the manifest, and nodes that kubeone
+ * did not cordon.
+ */
 public final class ForeignCordons implements Guard {
     private final boolean drains;
 
-    /** @param drains whether the run moves pods from node to node */
+    /** @param drains whether the run drains nodes */
     public ForeignCordons(boolean drains) {
         this.drains = drains;
     }

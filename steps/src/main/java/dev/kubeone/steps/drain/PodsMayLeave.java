@@ -7,7 +7,7 @@ import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The drain policy lets every pod go that has to move. Waiting changes nothing about one that it keeps. */
+/** Checks that the drain policy allows evicting all affected pods. Waiting does not resolve a violation. */
 public final class PodsMayLeave implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
@@ -30,7 +30,7 @@ public final class PodsMayLeave implements Guard {
 
     private record Kept(String node, String why) {}
 
-    /** On nodes that the run drains. */
+    /** Considers only nodes that the run drains. */
     private static Stream<Kept> kept(ClusterView view) {
         var forbidden = view.facts().api().safety().forbiddenPods();
         return view.hosts().stream()

@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The pods of a node, sorted by what a drain does with them.
+ * The pods of a node, grouped by how a drain handles them.
  *
- * @param toAsk those that must leave and were not asked yet, or refused
- * @param leaving those on their way out
- * @param forbidden those that the policy does not let go
- * @param staying how many stay: a DaemonSet's, which comes back wherever it leaves, and static ones
+ * @param toAsk pods whose eviction has not been requested yet or was rejected
+ * @param leaving terminating pods
+ * @param forbidden pods that the policy forbids evicting
+ * @param staying the number of static pods and DaemonSet pods, which would be recreated
  */
 record PodsToMove(List<NodePod> toAsk, List<NodePod> leaving, List<NodePod> forbidden, int staying) {
 
-    /** @param forced nothing is forbidden any more */
+    /** @param forced whether to ignore the policy's restrictions */
     static PodsToMove of(List<NodePod> pods, DrainPolicy policy, boolean forced) {
         var toAsk = new ArrayList<NodePod>();
         var leaving = new ArrayList<NodePod>();
@@ -27,7 +27,7 @@ record PodsToMove(List<NodePod> toAsk, List<NodePod> leaving, List<NodePod> forb
             if (pod.mirror() || (pod.ownerKind().equals("DaemonSet") && !pod.finished())) {
                 staying++;
             } else if (pod.ending().isPresent()) {
-                // One that its kubelet is done with is there for a finalizer alone, which is its owner's affair.
+                // A finished pod remains only because of a finalizer, which its owner must handle.
                 if (!pod.finished()) {
                     leaving.add(pod);
                 }
@@ -40,7 +40,7 @@ record PodsToMove(List<NodePod> toAsk, List<NodePod> leaving, List<NodePod> forb
         return new PodsToMove(toAsk, leaving, forbidden, staying);
     }
 
-    /** Pods that have ended hold nothing that anybody needs. */
+    /** Finished pods can always be evicted. */
     private static boolean forbids(DrainPolicy policy, NodePod pod) {
         return !pod.finished()
                 && !ours(pod)
@@ -48,12 +48,12 @@ record PodsToMove(List<NodePod> toAsk, List<NodePod> leaving, List<NodePod> forb
                         || (policy.emptyDir() == Pods.refuse && pod.emptyDir()));
     }
 
-    /** A pod that checks the pod network; a cancelled check may leave one. */
+    /** Matches network probe pods, which a canceled check may leave behind. */
     private static boolean ours(NodePod pod) {
         return pod.namespace().equals("kube-system") && pod.name().startsWith(Probes.NAME);
     }
 
-    /** Whether somebody's work ends for good when it leaves. */
+    /** Whether the pod is a running user pod that no controller would recreate. */
     static boolean irreplaceable(NodePod pod) {
         return unmanaged(pod) && !pod.finished() && !ours(pod);
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An admission webhook without a server refuses nodes, pods and drains to everybody. One that checks its own pods stays without
- * a server once the node of all of them was drained.
+ * Checks that admission webhooks will not block the run. An unavailable webhook rejects changes to nodes and pods,
+ * including evictions. A webhook that intercepts its own pods cannot recover if they all run on a drained node.
  */
 public final class WebhooksAnswer implements Guard {
     @Override

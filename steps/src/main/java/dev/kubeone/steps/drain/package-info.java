@@ -1,4 +1,4 @@
-/** Emptying a node: which pods must go, who is in the way, and what is done about it as time passes. */
+/** Node draining: pod selection, diagnosis of blocked evictions, and escalation. */
 @NullMarked
 package dev.kubeone.steps.drain;
 

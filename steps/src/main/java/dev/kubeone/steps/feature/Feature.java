@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Something that a cluster has because its manifest says so, and all there is to know of it. A plan of any kind is made
- * from the features' steps; nobody else keeps a list of them.
+ * A capability that the manifest configures, with its steps and files. All plans take their configuration steps from
+ * the features.
  *
- * <p>Obligations: every file that a step of it compares stands in {@link #files}, else the step never becomes right.
+ * <p>{@link #files} must list every file that the feature's steps compare. Otherwise those steps never converge.
  */
 public abstract class Feature {
     private final String name;
@@ -19,9 +19,9 @@ public abstract class Feature {
     private final String gives;
 
     /**
-     * @param name "containerd", "api-server"
-     * @param drift the kind of drift that a running cluster has if one of the feature's steps is needed
-     * @param gives what it gives the cluster, in one sentence
+     * @param name for example "containerd" or "api-server"
+     * @param drift the kind of drift reported if a running cluster needs one of the feature's steps
+     * @param gives a one-sentence description
      */
     protected Feature(String name, DriftKind drift, String gives) {
         this.name = name;
@@ -41,27 +41,27 @@ public abstract class Feature {
         return gives;
     }
 
-    /** Its steps on hosts, in the order in which they have their turn within a phase. */
+    /** Returns the host steps, in execution order within each phase. */
     public List<OnHost> onHosts() {
         return List.of();
     }
 
-    /** Its steps on the cluster as a whole. */
+    /** Returns the cluster-wide steps. */
     public List<ClusterStep<?>> onCluster() {
         return List.of();
     }
 
-    /** Its steps on machines that the cluster makes itself, one of each for a MachineDeployment. */
+    /** Returns the steps that are planned once for each MachineDeployment. */
     public List<ClusterStep<?>> onMachines() {
         return List.of();
     }
 
-    /** Paths of all files on hosts that its steps compare or take away, whatever the host's family. */
+    /** Returns the paths of all host files that the steps compare or remove, for any OS family. */
     public Stream<String> files(KubeOneCluster manifest, OsCatalog catalog) {
         return Stream.of();
     }
 
-    /** URLs that hosts must reach for it, one for each place that software comes from. */
+    /** Returns the URLs that hosts must be able to reach, one for each software source. */
     public Stream<String> sources(KubeOneCluster manifest) {
         return Stream.of();
     }

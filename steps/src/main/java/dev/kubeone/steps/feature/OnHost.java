@@ -2,5 +2,5 @@ package dev.kubeone.steps.feature;
 
 import dev.kubeone.steps.step.HostStep;
 
-/** A step of a feature on hosts, and when it has its turn. */
+/** A host step of a feature and the phase in which it runs. */
 public record OnHost(Phase phase, HostStep<?> step) {}

@@ -1,18 +1,18 @@
 package dev.kubeone.steps.feature;
 
-/** When in the life of a host a step of a feature has its turn. */
+/** The point in a host's lifecycle at which a feature's step runs. */
 public enum Phase {
     /** Before the host becomes a node, and on a node that has drifted. */
     PREPARE,
-    /** On a node that has drifted, and never before there is one. */
+    /** Only on an existing node that has drifted. */
     RESTORE,
-    /** On control planes, one after the other with no gate between: what they need to trust each other again. */
+    /** Restores trust between control plane nodes, one at a time with no gate in between. */
     TRUST,
-    /** On control planes that run, one by one, before any has its turn of {@link #CONTROL_PLANE}. */
+    /** On running control plane nodes, one at a time, before any enters {@link #CONTROL_PLANE}. */
     BEFORE_CONTROL_PLANES,
-    /** On control planes that run, one by one, each whole before the next. */
+    /** On running control plane nodes, completing each before starting the next. */
     CONTROL_PLANE,
-    /** On control planes that run, one by one, when every one had its turn of {@link #CONTROL_PLANE}. */
+    /** On running control plane nodes, one at a time, after all have completed {@link #CONTROL_PLANE}. */
     AFTER_CONTROL_PLANES,
     /** As soon as the host is a node. */
     MEMBER

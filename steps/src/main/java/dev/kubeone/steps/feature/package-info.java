@@ -1,4 +1,4 @@
-/** The contract of features: what a cluster has because of its manifest. */
+/** The contract for features, the capabilities that a manifest configures. */
 @NullMarked
 package dev.kubeone.steps.feature;
 

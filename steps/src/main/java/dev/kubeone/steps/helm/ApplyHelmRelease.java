@@ -26,14 +26,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A Helm release of the manifest. It is upgraded where its chart or its values are others than last time. */
+/** Installs a Helm release, or upgrades it if its chart or values have changed. */
 public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inputs> {
     private static final int DIGITS = 40;
 
     /**
-     * @param values by their place: YAML, or what stands for a file
-     * @param username reference to it, or ""
-     * @param adoptable see {@link Transfers}, also for the following two
+     * @param values YAML or file references, by position
+     * @param username a secret reference, or ""
+     * @param adoptable see {@link Transfers} for this and the next two components
      */
     public record Inputs(
             String namespace,
@@ -133,12 +133,12 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                         .deleteData());
     }
 
-    /** @param packed what stands for a chart beside the manifest, or "" */
+    /** @param packed reference to a local chart, or "" */
     private static String chart(HelmRelease release, String packed) {
         return !packed.isEmpty() ? packed : release.chartURL().isEmpty() ? release.chart() : release.chartURL();
     }
 
-    /** Of all that makes a release another; short enough for a label. Credentials may be renewed. */
+    /** Covers the inputs that define the release and fits in a label. Excludes credentials, which may be rotated. */
     private static String digest(Inputs inputs) {
         var relevant = InputCodec.write(inputs);
         relevant.keySet().removeAll(List.of("USERNAME", "PASSWORD", "WAITS", "TIMEOUT_SECONDS", "INSECURE"));
@@ -160,7 +160,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
         var caller =
                 new Caller(context.input().runId(), context.input().step().id(), redactor(context, inputs, release));
         try (var api = context.api()) {
-            // The digest is of the references, as the plan had them.
+            // The digest covers the unresolved references, as in the plan.
             var result = new HelmWait(context.progress(), release.namespace(), release.name(), release.timeout())
                     .run(api.releases(), releases -> releases.apply(release, digest(planned), transfers, caller));
             return new StepResult(

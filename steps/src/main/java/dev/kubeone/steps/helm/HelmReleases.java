@@ -6,7 +6,7 @@ import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.step.ClusterStep;
 import java.util.List;
 
-/** What Helm keeps installed. */
+/** The manifest's Helm releases and the addons that depend on them. */
 public final class HelmReleases extends Feature {
     public HelmReleases() {
         super("helm-releases", DriftKind.addons, "the manifest's Helm releases, and the addons that depend on them");

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Helm releases that came from a manifest and left it. Releases of others are never touched. */
+/** Uninstalls Helm releases that were removed from the manifest. Unmanaged releases are never changed. */
 public final class UninstallHelmReleases implements ClusterStep<UninstallHelmReleases.Inputs> {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -37,7 +37,7 @@ public final class UninstallHelmReleases implements ClusterStep<UninstallHelmRel
         return "uninstall Helm releases that were removed from the manifest";
     }
 
-    /** Our releases that the manifest no longer contains, as {@code namespace/name}. */
+    /** Returns the managed releases that are no longer in the manifest, as {@code namespace/name}. */
     public static List<String> removed(KubeOneCluster manifest, ApiFacts facts) {
         var wanted = manifest.helmReleases().stream()
                 .map(release -> release.namespace() + "/" + release.releaseName())

@@ -6,7 +6,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** There is a cluster that can be upgraded. */
+/** Checks that a cluster is installed on the hosts. */
 public final class ClusterExists implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {

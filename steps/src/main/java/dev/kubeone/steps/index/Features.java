@@ -30,7 +30,7 @@ import dev.kubeone.steps.step.Step;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The one list of what a cluster has, in the order in which it is made so. */
+/** The list of all features, in the order in which they are applied. */
 public final class Features {
     private static final List<Feature> OWN = List.of(
             new OperatingSystem(),
@@ -52,9 +52,9 @@ public final class Features {
             new MachineSecrets());
 
     /**
-     * Components come behind those: they need all the rest. The operator's own addons may need kinds that components define.
-     * What is not wanted goes when its successor is there. Machines are last: a component makes them, and others make them
-     * Ready.
+     * Components depend on the core features, and user addons may need CRDs from components. Obsolete objects are
+     * removed after their replacements exist. Machines are last, because they need components to be created and to
+     * become Ready.
      */
     public static final List<Feature> ALL = Stream.of(
                     OWN.stream(),
@@ -65,7 +65,7 @@ public final class Features {
 
     private Features() {}
 
-    /** The steps of all features that have their turn in a phase. */
+    /** Returns the host steps of all features for a phase. */
     public static List<HostStep<?>> onHosts(Phase phase) {
         return ALL.stream()
                 .flatMap(feature -> feature.onHosts().stream())
@@ -74,17 +74,16 @@ public final class Features {
                 .toList();
     }
 
-    /** The steps of all features on the cluster as a whole. */
+    /** Returns the cluster-wide steps of all features. */
     public static List<ClusterStep<?>> onCluster() {
         return ALL.stream().flatMap(feature -> feature.onCluster().stream()).toList();
     }
 
-    /** The steps of all features on machines that the cluster makes itself. */
+    /** Returns the MachineDeployment steps of all features. */
     public static List<ClusterStep<?>> onMachines() {
         return ALL.stream().flatMap(feature -> feature.onMachines().stream()).toList();
     }
 
-    /** Every step of every feature. */
     public static Stream<Step<?>> steps() {
         return ALL.stream()
                 .flatMap(feature -> Stream.of(

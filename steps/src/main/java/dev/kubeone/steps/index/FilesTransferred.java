@@ -7,12 +7,15 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** Every file that the manifest names was sent with it: clients of older versions, and their schedules, send none. */
+/**
+ * Checks that each file referenced by the manifest was sent with it. Older clients and their schedules do not send
+ * files.
+ */
 public final class FilesTransferred implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         return NamedFile.of(view.manifest()).stream()
-                // Values of charts are not needed yet.
+                // Chart values are not needed yet.
                 .filter(file -> file.kind() != FileKind.HELM_VALUES)
                 .filter(file -> view.files().digestOf(file.field()).isEmpty())
                 .map(file -> blocker(

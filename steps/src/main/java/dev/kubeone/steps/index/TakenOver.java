@@ -4,7 +4,9 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** Warns about what a new node already has, and what happens to it. The rules are in docs/existing-hosts.md. */
+/**
+ * Warns about pre-existing software and settings on a new node, and how they are handled. See docs/existing-hosts.md.
+ */
 final class TakenOver implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {

@@ -8,7 +8,7 @@ import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Fields of the manifest that this version does not support are said before anything runs, never ignored. */
+/** Reports unsupported manifest fields before the run starts, so that they are never silently ignored. */
 public final class UnsupportedFields implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {

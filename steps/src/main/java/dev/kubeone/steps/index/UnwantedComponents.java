@@ -7,7 +7,7 @@ import dev.kubeone.steps.helm.UninstallHelmReleases;
 import dev.kubeone.steps.step.ClusterStep;
 import java.util.List;
 
-/** What a manifest wants no more. */
+/** Removes components, addons and Helm releases that are no longer in the manifest. */
 final class UnwantedComponents extends Feature {
     public UnwantedComponents() {
         super(

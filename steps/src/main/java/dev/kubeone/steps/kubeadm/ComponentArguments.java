@@ -13,19 +13,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Flags and mounts of the control plane's programs. What the manifest says of a flag wins over everything else. */
+/** The flags and mounts of the control plane components. Flags set in the manifest take precedence. */
 final class ComponentArguments {
     static final String NODE_RESTRICTION = "NodeRestriction";
 
     private static final int USUAL_NODE_MASK = 24;
     private static final int ETCD_PORT = 2379;
 
-    /** How long an API server that stops still answers while it tells balancers that it is not ready any more. */
+    /** How long a stopping API server keeps serving while it reports not ready to load balancers. */
     private static final String SHUTDOWN_DELAY = "8s";
 
     /**
-     * How long watches may take to end after that. Without it an API server waits a minute for clients that would watch
-     * for ever, and is killed in the middle of it.
+     * The grace period for watches after that delay. Without it, the API server waits a minute for open watches and is
+     * killed while waiting.
      */
     private static final String SHUTDOWN_WATCHES = "10s";
 
@@ -61,8 +61,8 @@ final class ComponentArguments {
     }
 
     /**
-     * The member beside the API server, then all: an API server bears the restart of its own member then, and so does
-     * the kubelet that asks it while it restarts that member.
+     * Lists the local etcd member first, then all members. This lets the API server, and the kubelet that depends on
+     * it, tolerate a restart of the local member.
      */
     private List<String> etcdMembers() {
         var members = new ArrayList<String>();
@@ -79,7 +79,7 @@ final class ComponentArguments {
         return address.contains(":") ? "[" + address + "]" : address;
     }
 
-    /** The list replaces kubeadm's own, which is NodeRestriction alone. */
+    /** The list replaces kubeadm's default, which contains only NodeRestriction. */
     private void admission(Map<String, String> arguments) {
         var plugins = Stream.concat(
                         Stream.of(NODE_RESTRICTION),
@@ -93,7 +93,7 @@ final class ComponentArguments {
         }
     }
 
-    /** What the API server's pod must see of its host. */
+    /** Returns the host paths to mount in the API server's pod. */
     List<Map<String, Object>> apiServerVolumes() {
         var mounts = ApiServerFeatures.wanted(manifest).flatMap(feature -> feature.mounts(manifest));
         var admission = AdmissionConfiguration.wanted(manifest)
@@ -148,7 +148,7 @@ final class ComponentArguments {
         return Yaml.arguments(arguments);
     }
 
-    /** @param arguments what else the program gets; the component's own win over it */
+    /** @param arguments default flags, which the component's flags in the manifest override */
     static List<Map<String, String>> own(Map<String, String> arguments, Component component) {
         var gates = component.featureGates().entrySet().stream()
                 .map(gate -> gate.getKey() + "=" + gate.getValue())

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Flags of a control plane's parts that follow from the manifest, as their static pods have them. Observers report the same
- * ones, and those that the manifest had before.
+ * The static pod flags that the manifest implies for each control plane component. Observers report these flags and any
+ * that the manifest set previously.
  */
 public final class ComponentFlags {
     public static final String API_SERVER = "kube-apiserver";
@@ -25,7 +25,7 @@ public final class ComponentFlags {
     private static final String ETCD = "etcd";
     private static final List<String> PARTS = List.of(API_SERVER, CONTROLLER_MANAGER, SCHEDULER, ETCD);
 
-    /** What kubeadm writes where nothing else is asked for, of flags that people often set. */
+    /** kubeadm's defaults for commonly customized flags. */
     private static final Map<String, Map<String, String>> USUAL = Map.of(
             API_SERVER,
             Map.of("enable-admission-plugins", ComponentArguments.NODE_RESTRICTION),
@@ -40,17 +40,17 @@ public final class ComponentFlags {
             SCHEDULER,
             Map.of("bind-address", "127.0.0.1", "leader-elect", "true"));
 
-    /** Follows the hosts of the control plane, and is brought when one joins or is upgraded. */
+    /** Depends on the control plane hosts, and is updated when one joins or is upgraded. */
     private static final String MEMBERS = "etcd-servers";
 
     private ComponentFlags() {}
 
-    /** Every one that each part should have, by the part and by its name. */
+    /** Returns the desired flags by component and name. */
     public static Map<String, Map<String, String>> wanted(KubeOneCluster manifest) {
         return PARTS.stream().collect(Collectors.toMap(part -> part, part -> wanted(manifest, part)));
     }
 
-    /** Every one that a part should have, by its name. */
+    /** Returns the desired flags of a component by name. */
     public static Map<String, String> wanted(KubeOneCluster manifest, String part) {
         var arguments = new ComponentArguments(manifest);
         var flags = named(
@@ -75,7 +75,7 @@ public final class ComponentFlags {
                         TreeMap::new));
     }
 
-    /** What a host is asked for: a line for each part, with the names of its flags as a regular expression. */
+    /** Returns the query for a host: one line per component, with its flag names as a regular expression. */
     public static String asked(KubeOneCluster manifest) {
         return PARTS.stream()
                 .map(part -> part + " " + String.join("|", names(part, wanted(manifest, part))))
@@ -94,7 +94,7 @@ public final class ComponentFlags {
         return Stream.concat(features, wanted.keySet().stream()).distinct().toList();
     }
 
-    /** How the flags that were seen of a part are not those of the manifest. */
+    /** Compares the observed flags of a component with the manifest. */
     public static List<Difference> differences(String part, Map<String, String> seen, KubeOneCluster manifest) {
         var wanted = wanted(manifest, part);
         var usual = USUAL.getOrDefault(part, Map.of());
@@ -104,7 +104,7 @@ public final class ComponentFlags {
         for (var name : names) {
             var is = seen.get(name);
             var should = wanted.get(name);
-            // A release of kubeadm may leave out what is its program's default.
+            // Some kubeadm releases omit flags that have the component's default value.
             if (!Objects.equals(is, should) && !(is == null && Objects.equals(should, usual.get(name)))) {
                 differences.add(Difference.of(part + "'s flag " + name, shown(is), shown(should)));
             }

@@ -19,8 +19,8 @@ public final class KubeProxyDocument {
     }
 
     /**
-     * What a manifest says of it. The rest belongs to those who edit it in the cluster, as MetalLB has them do, and so has the
-     * mode where the manifest names none.
+     * Returns the fields that the manifest sets. Other fields, and the mode if unset, remain user-managed; MetalLB, for
+     * example, requires users to edit them.
      */
     public static Map<String, Object> stated(KubeOneCluster manifest) {
         var proxy = manifest.clusterNetwork().kubeProxy();

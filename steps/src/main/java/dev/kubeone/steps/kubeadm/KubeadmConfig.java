@@ -15,15 +15,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** kubeadm's configuration, in the version of its API that the wanted release reads. */
+/** Renders the kubeadm configuration in the API version that the target release supports. */
 public final class KubeadmConfig {
-    /** Stands for the bootstrap token, which only the host's memory ever holds. */
+    /** Placeholder for the bootstrap token, which is only kept in memory on the host. */
     public static final String TOKEN = "@@JOIN_TOKEN@@";
 
-    /** Stands for the cluster CA's certificate in base64, known once there is a cluster. */
+    /** Placeholder for the base64-encoded cluster CA certificate, which is unknown until the cluster exists. */
     public static final String CA_DATA = "@@CA_DATA@@";
 
-    /** Where the joining script puts {@link #discovery()}. */
+    /** The path to which the join script writes {@link #discovery()}. */
     private static final String DISCOVERY_FILE = "/run/kubeone-discovery.conf";
 
     private static final int API_SERVER_PORT = 6443;
@@ -46,8 +46,8 @@ public final class KubeadmConfig {
     }
 
     /**
-     * What the cluster's own configuration is brought up to before an upgrade: as {@link #init}, at the version that
-     * still runs on this host, so that nothing moves yet.
+     * Returns the configuration to upload before an upgrade. It matches {@link #init} but keeps the version running on
+     * this host, so nothing is upgraded yet.
      */
     public String upgrade(HostView host) {
         var running = host.facts().components().version("kube-apiserver");
@@ -55,7 +55,7 @@ public final class KubeadmConfig {
                 List.of(initConfiguration(host), cluster(running), KubeletDocument.of(manifest), kubeProxy()));
     }
 
-    /** What {@link KubeadmSettings} finds in the configuration that an upgrade writes. */
+    /** Returns the {@link KubeadmSettings} of the configuration that an upgrade writes. */
     public List<String> settings() {
         return KubeadmSettings.of(
                 Yaml.documents(List.of(cluster(manifest.versions().kubernetes()))),
@@ -63,9 +63,8 @@ public final class KubeadmConfig {
     }
 
     /**
-     * How a joining host finds the cluster, knows it for the right one and makes itself known: kubeadm's discovery by
-     * file. By token it would first have to wait, after the initialisation, for the controller manager to sign the
-     * token. CA and token stand as placeholders.
+     * Returns the kubeconfig for kubeadm's file-based discovery, with placeholders for the CA and token. Token-based
+     * discovery would have to wait after initialization for the controller manager to sign the token.
      */
     public String discovery() {
         var server = Yaml.fields()
@@ -111,7 +110,7 @@ public final class KubeadmConfig {
         return Yaml.documents(List.of(document.map()));
     }
 
-    /** URL of the API server that a control plane's own host runs. */
+    /** Returns the URL of the API server on a control plane host. */
     public static String localServer(HostConfig host) {
         return "https://" + ComponentArguments.inUrl(host.privateAddress()) + ":" + API_SERVER_PORT;
     }
@@ -120,7 +119,8 @@ public final class KubeadmConfig {
         return Yaml.fields()
                 .put("apiVersion", api)
                 .put("kind", "InitConfiguration")
-                // kubeadm always makes one, for a day by default. Nobody uses it: each join has its own.
+                // kubeadm always creates a token, valid for a day by default. It is unused because each join has a
+                // separate token.
                 .put("bootstrapTokens", List.of(Map.of("ttl", "1m0s")))
                 .put("localAPIEndpoint", localEndpoint(host))
                 .put("nodeRegistration", registration(host))
@@ -159,14 +159,14 @@ public final class KubeadmConfig {
                 .toList();
     }
 
-    /** What the kubelet can be told by flags only; settings of this host alone lie in the folder. */
+    /** Returns the settings that are only available as flags. Per-host settings are in the drop-in directory. */
     private Map<String, String> kubeletArguments(HostConfig host) {
         var arguments = new TreeMap<String, String>();
-        // The kubelet takes addresses only; with a name it finds its address by itself.
+        // The flag accepts only IP addresses. For a hostname, the kubelet detects its address.
         IpAddress.parse(host.privateAddress()).ifPresent(ip -> arguments.put("node-ip", nodeAddresses(host)));
         arguments.put("config-dir", KubeletSettings.FOLDER);
         if (manifest.cloudProvider().external()) {
-            // The node registers with a taint that only a cloud controller manager takes away.
+            // The node registers with a taint that only a cloud controller manager removes.
             arguments.put("cloud-provider", "external");
         }
         return arguments;
@@ -230,12 +230,12 @@ public final class KubeadmConfig {
                 manifest.clusterNetwork().podSubnet(), manifest.clusterNetwork().podSubnetIPv6());
     }
 
-    /** Both families' networks, the preferred one first. */
+    /** Joins the networks of both IP families, primary first. */
     private String joined(String ipv4, String ipv6) {
         return manifest.clusterNetwork().dualStack() ? ipv4 + "," + ipv6 : ipv4;
     }
 
-    /** Names the API server's certificate is good for; the loopback names are those of our own tunnels. */
+    /** Returns the SANs of the API server certificate. The loopback names are for kubeone's tunnels. */
     private Set<String> names() {
         var names = new LinkedHashSet<String>();
         names.add(manifest.apiEndpoint().host());

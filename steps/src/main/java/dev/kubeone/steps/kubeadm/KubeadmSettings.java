@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What people add by hand to the configuration that kubeadm keeps in the cluster: names for the API server's certificate; flags,
- * volumes and variables of the control plane; settings of kubelets. What may be a secret is told by its name alone.
+ * Extracts commonly hand-edited settings from kubeadm's configuration in the cluster: certificate SANs, control plane
+ * flags, volumes and environment variables, and kubelet settings. Values that may be secret are reported by name only.
  */
 public final class KubeadmSettings {
 
-    /** What kubeadm fills in by itself in every cluster (its componentconfigs/kubelet.go). */
+    /** Defaults that kubeadm sets in every cluster. See its componentconfigs/kubelet.go. */
     private static final Set<String> OF_KUBEADM = Set.of(
             "kubelet.authentication.webhook.enabled: true",
             "kubelet.authentication.x509.clientCAFile: /etc/kubernetes/pki/ca.crt",
@@ -25,20 +25,21 @@ public final class KubeadmSettings {
             "kubelet.resolvConf: /run/systemd/resolve/resolv.conf",
             "kubelet.staticPodPath: /etc/kubernetes/manifests");
 
-    /** May hold credentials; or durations of the manifest, which Go writes in another form. */
+    /** Fields that may contain credentials, and durations that Go formats differently from the manifest. */
     private static final Pattern BY_NAME = Pattern.compile("kubelet\\.(staticPodURL.*|image\\w+GCAge)");
 
-    /** As Go writes a field that nobody has set. */
+    /** Go's representations of an unset field. */
     private static final Set<String> UNSET = Set.of("", "0", "0s", "null");
 
     private KubeadmSettings() {}
 
     /**
-     * Such as "apiServer.certSANs: api.example.com", "scheduler.extraArgs: v", "kubelet.maxPods: 200".
+     * Returns settings such as "apiServer.certSANs: api.example.com", "scheduler.extraArgs: v" and "kubelet.maxPods:
+     * 200".
      *
-     * @param clusterConfiguration YAML; of "" there are none
-     * @param kubeletConfiguration likewise
-     * @throws IllegalArgumentException if one is no YAML
+     * @param clusterConfiguration YAML, or "" for none
+     * @param kubeletConfiguration YAML, or "" for none
+     * @throws IllegalArgumentException if either is not valid YAML
      */
     public static List<String> of(String clusterConfiguration, String kubeletConfiguration) {
         var document = Yaml.read(clusterConfiguration);
@@ -70,7 +71,7 @@ public final class KubeadmSettings {
         return Stream.of(BY_NAME.matcher(path).matches() ? path : path + ": " + value.asText());
     }
 
-    /** Before v1beta4 they were a mapping, since then a list of names and values. */
+    /** Arguments are a map before v1beta4, and a list of names and values from v1beta4. */
     private static Stream<String> flags(JsonNode arguments) {
         return arguments.isArray()
                 ? arguments.valueStream().map(each -> each.path("name").asText())

@@ -13,7 +13,7 @@ final class KubeletDocument {
     static final String API = "kubelet.config.k8s.io/v1beta1";
     static final String KIND = "KubeletConfiguration";
 
-    /** Where the node-local DNS cache answers on every node; the component's manifest has it too. */
+    /** The address of the node-local DNS cache. Must match the component's manifest. */
     private static final String LOCAL_DNS = "169.254.20.10";
 
     private KubeletDocument() {}
@@ -30,13 +30,13 @@ final class KubeletDocument {
                         "authentication",
                         Yaml.fields().put("anonymous", Yaml.fields().put("enabled", false)));
         putSettings(document, manifest, manifest.kubeletConfig());
-        // Else the cache answers at the address of CoreDNS too, and pods need no other.
+        // In other modes, the cache also listens on the CoreDNS address, so pods need no change.
         if (manifest.features().nodeLocalDNS().deploy()
                 && manifest.clusterNetwork().kubeProxy().ipvs() != null) {
             document.put("clusterDNS", List.of(LOCAL_DNS));
         }
-        // From 1.35 on a kubelet does not start on cgroup v1 without it. All nodes share this, also those that join
-        // later.
+        // From 1.35, the kubelet requires this to start on cgroup v1. The setting applies to all nodes, including
+        // future ones.
         document.put("failCgroupV1", false);
         return document.map();
     }
@@ -57,7 +57,7 @@ final class KubeletDocument {
                 .put("podPidsLimit", kubelet.podPidsLimit());
     }
 
-    /** With what kubeadm derives from the cluster's network: its domain, and the tenth address of its Services. */
+    /** Adds the fields that kubeadm derives from the cluster network: the domain and the tenth Service address. */
     static Map<String, Object> withDns(KubeOneCluster manifest) {
         var network = manifest.clusterNetwork();
         var document = new LinkedHashMap<>(of(manifest));

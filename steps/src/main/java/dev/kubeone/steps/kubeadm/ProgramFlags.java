@@ -9,20 +9,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Flags and feature gates that the manifest gives the control plane's programs, for scripts that try them beforehand. Those of
- * the product fit every release that it supports.
+ * The control plane flags and feature gates from the manifest, for scripts that validate them in advance. Built-in
+ * flags are valid in every supported release.
  */
 public final class ProgramFlags {
-    /** What such a script must know: flags as on a command line, one a line; nothing for a program without any. */
+    /** Flags in command-line form, one per line; empty for a component without flags. */
     public record Inputs(
             Optional<String> apiServerFlags, Optional<String> controllerManagerFlags, Optional<String> schedulerFlags) {
-        /** Where nothing of the control plane runs. */
+        /** For hosts without control plane components. */
         public static final Inputs NONE = new Inputs(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private ProgramFlags() {}
 
-    /** Those of all three. */
     public static Inputs of(KubeOneCluster manifest) {
         var components = manifest.controlPlaneComponents();
         return new Inputs(

@@ -1,20 +1,20 @@
 #!/usr/bin/env bash
-# Purpose: see that the control plane's programs take the manifest's flags and feature gates, before anything depends on
-#          them: a release leaves out some of earlier ones, and a program ends at once where it does not know one.
-# Inputs:  KUBERNETES_VERSION   without a leading v; its images are on the host
-#          API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS   one a line
-# Effect:  the names of flags are remembered, see remember_flags
+# Purpose: verify in advance that the control plane components accept the manifest's flags and feature gates.
+#          Releases remove flags, and a component exits immediately on an unknown one.
+# Inputs:  KUBERNETES_VERSION   without a leading v; its images must be on the host
+#          API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS   one per line
+# Effect:  the flag names are recorded; see remember_flags
 
 program_flags=$KUBEONE_STATE/program-flags
 
-# flag_names: of the manifest's flags, a line each: program, name
+# flag_names: prints the component and name of each flag in the manifest, one per line
 flag_names() {
   sed -nE 's/^--([^=]+)=.*/kube-apiserver \1/p' <<<"${API_SERVER_FLAGS:-}"
   sed -nE 's/^--([^=]+)=.*/kube-controller-manager \1/p' <<<"${CONTROLLER_MANAGER_FLAGS:-}"
   sed -nE 's/^--([^=]+)=.*/kube-scheduler \1/p' <<<"${SCHEDULER_FLAGS:-}"
 }
 
-# remember_flags <names>: those that the programs run with, or soon will: a look at the host finds one that leaves the manifest.
+# remember_flags <names>: records the current and pending flags, so that observation detects removed ones
 remember_flags() {
   install -d -m 700 "$KUBEONE_STATE" || exit 1
   sort -u <<<"$1" | sed '/^$/d' >"$program_flags.new" || exit 1
@@ -22,10 +22,10 @@ remember_flags() {
 }
 remembered_flags() { cat "$program_flags" 2>/dev/null || true; }
 
-# only_flags <program>: it runs with the manifest's flags now, and with no other
+# only_flags <program>: records that the component runs with only the manifest's flags
 only_flags() { remember_flags "$(remembered_flags | grep -v "^$1 " || true; flag_names | grep "^$1 " || true)"; }
 
-# try_program_flags: each program reads its flags, and then only tells its version
+# try_program_flags: runs each component with its flags and --version
 try_program_flags() {
   remember_flags "$(remembered_flags; flag_names)"
   try_flags kube-apiserver apiServer "${API_SERVER_FLAGS:-}"

@@ -2,15 +2,15 @@ package dev.kubeone.steps.kubernetes;
 
 import java.util.Map;
 
-/** What the cluster itself keeps of what was done to it; {@link ClusterApi#facts()} gives it back. */
+/** The record of applied objects that is stored in the cluster. {@link ClusterApi#facts()} returns it. */
 public interface AppliedRecord {
 
     /** Records that objects with this digest were applied. */
     void add(String name, String digest);
 
-    /** Takes back what {@link #add} recorded under a name. */
+    /** Removes the entry with this name. */
     void remove(String name);
 
-    /** Remembers, beside what was applied, exactly these moments by name. */
+    /** Replaces the finding records that are stored with the applied entries. */
     void rememberFindings(Map<String, String> moments);
 }

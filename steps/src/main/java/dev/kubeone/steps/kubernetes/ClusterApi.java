@@ -8,14 +8,14 @@ import dev.kubeone.steps.kubernetes.pods.Probes;
 import dev.kubeone.steps.kubernetes.pods.Workloads;
 
 /**
- * A cluster's API as far as the product needs it, by what is asked. Every method of its parts throws {@code
- * OperatorException} of kind KUBERNETES_API when the API does not answer or refuses.
+ * The Kubernetes API operations that kubeone uses, grouped by topic. All methods of these groups throw {@code
+ * OperatorException} of kind KUBERNETES_API if the API is unavailable or rejects the request.
  */
 public interface ClusterApi extends AutoCloseable {
 
     ApiFacts facts();
 
-    /** The certificate of the cluster's own authority, as PEM. */
+    /** Returns the cluster CA certificate in PEM format. */
     String certificateAuthority();
 
     ClusterObjects objects();

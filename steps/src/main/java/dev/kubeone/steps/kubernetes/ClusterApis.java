@@ -4,16 +4,16 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.manifest.HostConfig;
 import java.util.List;
 
-/** Ways to clusters' APIs. */
+/** Opens connections to Kubernetes APIs. */
 public interface ClusterApis {
 
     /**
-     * Connects through the first of the control planes that is reachable and holds the cluster's credentials.
+     * Connects through the first control plane host that is reachable and has the cluster's credentials.
      *
-     * @throws dev.kubeone.model.failure.OperatorException of kind KUBERNETES_API if none is
+     * @throws dev.kubeone.model.failure.OperatorException of kind KUBERNETES_API if there is none
      */
     ClusterApi connect(List<HostConfig> controlPlanes);
 
-    /** The admin kubeconfig, from the first of the control planes that has it. */
+    /** Returns the admin kubeconfig from the first control plane host that has it. */
     Secret kubeconfig(List<HostConfig> controlPlanes);
 }

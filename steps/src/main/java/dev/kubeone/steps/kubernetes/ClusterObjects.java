@@ -4,19 +4,16 @@ import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.plan.Difference;
 import java.util.List;
 
-/** Objects of any kind, from manifests. */
+/** Applies and compares Kubernetes objects of any kind. */
 public interface ClusterObjects {
 
     /**
-     * Server-side apply of all of them; namespaces and custom resource definitions go first.
+     * Applies the objects server-side, starting with namespaces and CRDs.
      *
-     * @return how many objects were created or changed
+     * @return the number of objects created or changed
      */
     int apply(List<KubeObject> objects);
 
-    /**
-     * How the cluster's objects differ from what {@link #apply} would make of them, one for each field that would change;
-     * changes nothing.
-     */
+    /** Returns one difference for each field that {@link #apply} would change. Changes nothing. */
     List<Difference> differences(List<KubeObject> objects);
 }

@@ -3,16 +3,16 @@ package dev.kubeone.steps.kubernetes;
 import java.time.Instant;
 
 /**
- * That a node takes no new pods.
+ * The result of cordoning a node.
  *
- * @param ours whether this product closed it; a node that somebody else had closed stays closed afterwards
- * @param now whether it was open until it was asked for
- * @param since when the drain that asked for it began
+ * @param ours whether kubeone cordoned it; a pre-existing cordon is kept after the drain
+ * @param now whether this call cordoned it
+ * @param since the start time of the drain
  */
 public record Cordon(boolean ours, boolean now, Instant since) {
-    /** On a node that this product closed: the run and step that did. */
+    /** Node annotation with the run and step that cordoned the node. */
     public static final String CORDONED = "kubeone.io/cordoned-by";
 
-    /** On a node that is being emptied: the drain's id and when it began, so that its clocks outlive a worker. */
+    /** Node annotation with the drain's ID and start time, so that its timers survive a worker restart. */
     public static final String DRAINING = "kubeone.io/draining";
 }

@@ -6,9 +6,9 @@ import java.time.Duration;
 /** Bootstrap tokens. */
 public interface JoinTokens {
 
-    /** Makes one for one join. */
+    /** Creates a token for a single join. */
     Secret create(Duration lifetime);
 
-    /** Takes one back as soon as it was used. */
+    /** Deletes a token after use. */
     void delete(Secret token);
 }

@@ -4,34 +4,30 @@ import dev.kubeone.model.plan.Difference;
 import java.util.List;
 import java.util.Map;
 
-/** What kubeadm itself keeps in a cluster, and what people changed of it. */
+/** The objects that kubeadm manages in a cluster, and user changes to them. */
 public interface KubeadmAddons {
 
     /**
-     * What is missing, by the name of the object: "coredns", "kube-proxy", "kubeadm-config", "kubelet-config", "kube-dns";
-     * "ConfigMap coredns" where only their configuration is; "cluster-info"; roles and bindings with their kind.
-     * What else of the Service "kube-dns" keeps pods from DNS has a
-     * field behind that name.
+     * Returns the missing objects by name: "coredns", "kube-proxy", "kubeadm-config", "kubelet-config", "kube-dns",
+     * "cluster-info", or "ConfigMap coredns" if only the configuration is missing. Roles and bindings include their
+     * kind. Other problems of the "kube-dns" Service that break DNS are reported with the field after the name.
      */
     List<Difference> differences();
 
     /**
-     * How kube-proxy's configuration differs from these fields of it. None where there is no kube-proxy: somebody else does
-     * its work.
+     * Compares kube-proxy's configuration with these fields. Returns nothing if kube-proxy is absent, because another
+     * component replaces it.
      *
-     * @param wanted fields of a KubeProxyConfiguration, as {@code KubeProxyDocument.stated} gives them
+     * @param wanted KubeProxyConfiguration fields from {@code KubeProxyDocument.stated}
      */
     List<Difference> kubeProxyDifferences(Map<String, Object> wanted);
 
-    /**
-     * Brings these fields into kube-proxy's configuration, where all others stay, and has its pods replaced. True if that
-     * changed something.
-     */
+    /** Merges these fields into kube-proxy's configuration and restarts its pods. Returns whether anything changed. */
     boolean configureKubeProxy(Map<String, Object> wanted);
 
     /**
-     * What others than kubeadm set on the objects that it replaces whole at an upgrade: for {@code kubectl apply
-     * --server-side}, by a name without blanks. Objects that nobody changed are not in it.
+     * Returns user changes to the objects that kubeadm replaces during an upgrade, as input for {@code kubectl apply
+     * --server-side}. Keys contain no spaces. Unmodified objects are omitted.
      */
     Map<String, String> changedByOthers();
 }

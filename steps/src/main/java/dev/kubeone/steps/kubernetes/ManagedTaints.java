@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which taints of a node are ours to take away: those that a manifest gave it, which the node remembers, and that of
- * control planes, which kubeadm sets for us. All others belong to a person or a controller and stay.
+ * Identifies the taints that kubeone may remove: those from a manifest, which are recorded on the node, and kubeadm's
+ * control plane taint. Taints from users and controllers are preserved.
  */
 public final class ManagedTaints {
-    /** Annotation of a node with the taints that the manifest gave it: "key:effect", separated by commas. */
+    /** Node annotation that lists the manifest's taints as comma-separated "key:effect" pairs. */
     public static final String ANNOTATION = "kubeone.io/taints";
 
     private static final Set<String> ROLES =
@@ -21,13 +21,13 @@ public final class ManagedTaints {
 
     private final Set<String> remembered;
 
-    /** @param annotations of the node, as they were before anything is changed */
+    /** @param annotations the node's annotations before any change */
     public ManagedTaints(Map<String, String> annotations) {
         remembered =
                 Stream.of(annotations.getOrDefault(ANNOTATION, "").split(",")).collect(Collectors.toSet());
     }
 
-    /** What the node must remember of a manifest's taints; "" for nothing. */
+    /** Returns the annotation value for these taints, or "" for none. */
     public static String record(List<Taint> wanted) {
         return wanted.stream()
                 .filter(taint -> !ROLES.contains(taint.key()))
@@ -37,7 +37,7 @@ public final class ManagedTaints {
                 .collect(Collectors.joining(","));
     }
 
-    /** What a node should have: its taints without those of ours that are no longer wanted, and the wanted ones. */
+    /** Returns the node's taints with obsolete managed taints removed and the desired ones added. */
     public List<Taint> merged(List<Taint> seen, List<Taint> wanted) {
         var asWanted = wanted.stream()
                 .collect(Collectors.toMap(ManagedTaints::identity, taint -> taint, (first, second) -> first));
@@ -60,7 +60,7 @@ public final class ManagedTaints {
         return ROLES.contains(taint.key()) || remembered.contains(identity(taint));
     }
 
-    /** No node has two taints of the same key and effect. */
+    /** The key and effect identify a taint on a node. */
     public static String identity(Taint taint) {
         return taint.key() + ":" + taint.effect();
     }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 public interface Nodes {
 
     /**
-     * Sets labels and annotations (an empty value with a key that ends in "-" removes) and, unless null, these taints;
-     * of the others only {@link ManagedTaints ours} go.
+     * Sets labels, annotations and, unless null, taints. A key that ends in "-" with an empty value removes the entry.
+     * Only {@link ManagedTaints managed} taints are removed.
      *
      * @return whether anything changed
      */
@@ -24,16 +24,16 @@ public interface Nodes {
     /**
      * Deletes a Node object.
      *
-     * @return whether it was there
+     * @return whether it existed
      */
     boolean remove(String node);
 
     /**
-     * Nodes whose kubelets have gone silent, with the time of their last sign of life: those that pods of a node could go to, and
-     * those that run other pods of its workloads. Kubernetes calls a node Ready for 50 seconds after that, and moves its pods
-     * after 5 minutes more.
+     * Returns the last heartbeat of each node that stopped reporting and could receive this node's pods or runs other
+     * pods of its workloads. Kubernetes reports such a node as Ready for 50 seconds and evicts its pods 5 minutes
+     * later.
      *
-     * @param longest those that are silent for longer are left out
+     * @param longest nodes whose last heartbeat is older than this are omitted
      */
     Map<String, Instant> silentBeside(String node, Duration longest);
 
@@ -41,27 +41,27 @@ public interface Nodes {
     Optional<String> whyNotReady(String node);
 
     /**
-     * Lets the cluster sign the certificate that a node's kubelet asks to serve with.
+     * Approves the serving certificate request of a node's kubelet.
      *
-     * @param names and addresses of the node's host; a request for anything else is refused with an {@code OperatorException}
-     *     of kind MANIFEST
+     * @param names the host's names and addresses; a request for any other name causes an {@code OperatorException} of
+     *     kind MANIFEST
      */
     ServingCertificate approveServing(String node, Set<String> names);
 
     /**
-     * Closes a node for new pods and notes on it who did and when this drain began. Twice is the same as once.
+     * Cordons a node and annotates it with the drain's ID and start time. Idempotent.
      *
-     * @param drain the same for every attempt of one drain
+     * @param drain an ID that is stable across attempts
      */
     Cordon cordon(String node, String drain);
 
     /**
-     * Opens a node again if {@link #cordon} closed it, and takes the notes away.
+     * Uncordons a node if {@link #cordon} cordoned it, and removes the annotations.
      *
-     * @return whether it was opened
+     * @return whether it was uncordoned
      */
     boolean uncordon(String node);
 
-    /** Takes away the note of when a drain began, so that the next one's clocks start over; the node stays closed. */
+    /** Removes the drain annotation so that the next drain restarts its timers. The node remains cordoned. */
     void forgetDrain(String node);
 }

@@ -17,7 +17,7 @@ public interface Releases {
      * Starts to install or upgrade a release, taking over a revision that one of our runs left unfinished. A failed release
      * is not rolled back.
      *
-     * @param digest kept with the release: {@link dev.kubeone.model.facts.ApiFacts#releases()} gives it back
+     * @param digest stored with the release and returned by {@link dev.kubeone.model.facts.ApiFacts#releases()}
      */
     Operation apply(Release release, String digest, Transfers transfers, Caller caller);
 
@@ -58,7 +58,7 @@ public interface Releases {
         public void close() {}
     }
 
-    /** @param changed false if the release was already as wanted */
+    /** @param changed false if the release was already up to date */
     record Result(boolean changed, Pruned pruned) {}
 
     /**
@@ -78,15 +78,15 @@ public interface Releases {
     record Transfers(Set<String> adoptable, Set<String> wantedByAddons, Set<String> deleteData) {}
 
     /**
-     * A release that is wanted.
+     * The desired state of a release.
      *
-     * @param chart its name in the repository, or the address of the packed chart: {@code https://…}, {@code oci://…}
-     * @param repository address of the chart's repository, or ""
-     * @param version of the chart, or "" for the newest
-     * @param values YAML texts; later ones win
-     * @param waits whether everything of it must be ready in time
-     * @param insecure whether any certificate of the repository will do
-     * @param username of the repository, or empty
+     * @param chart the name in the repository, or the URL of the packaged chart: {@code https://…}, {@code oci://…}
+     * @param repository the repository URL, or ""
+     * @param version the chart version, or "" for the latest
+     * @param values YAML documents; later ones take precedence
+     * @param waits whether all resources must become ready within the timeout
+     * @param insecure whether to skip TLS verification of the repository
+     * @param username the repository user, or empty
      */
     record Release(
             String namespace,

@@ -2,19 +2,19 @@ package dev.kubeone.steps.kubernetes;
 
 import java.util.List;
 
-/** Services of a cluster. */
+/** Queries Kubernetes Services. */
 public interface ServiceQueries {
 
-    /** The status that a service answers a GET with, asked through the API server, which chooses one of its pods. */
+    /** Sends a GET request through the API server proxy, which selects a pod, and returns the status code. */
     int status(ServiceUrl service);
 
-    /** Cluster address of a service. */
+    /** Returns the cluster IP of a Service. */
     String address(String namespace, String service);
 
     /**
-     * Ready pods behind a service on other nodes than one, "NODE=ADDRESS" each; one a node.
+     * Returns one ready pod of the Service for each other node, as "NODE=ADDRESS".
      *
-     * @param node whose own pods are left out
+     * @param node the node to exclude
      */
     List<String> podsElsewhere(String namespace, String service, String node);
 }

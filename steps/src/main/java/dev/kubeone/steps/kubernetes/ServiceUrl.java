@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A URL that leads to a service inside a cluster, which only the cluster can resolve.
+ * The URL of a Kubernetes Service, which resolves only inside the cluster.
  *
  * @param scheme "http" or "https"
- * @param path with its leading slash
+ * @param path includes the leading slash
  */
 public record ServiceUrl(String scheme, String namespace, String service, int port, String path) {
     private static final Pattern HOST = Pattern.compile("([a-z0-9-]+)\\.([a-z0-9-]+)\\.svc(\\..+)?");
@@ -16,9 +16,9 @@ public record ServiceUrl(String scheme, String namespace, String service, int po
     private static final int HTTPS = 443;
 
     /**
-     * Empty for every other URL.
+     * Returns empty if the URL does not refer to a Service.
      *
-     * @param domain the cluster's own: "cluster.local"
+     * @param domain the cluster domain, such as "cluster.local"
      */
     public static Optional<ServiceUrl> of(URI url, String domain) {
         var host = HOST.matcher(url.getHost());
@@ -35,7 +35,7 @@ public record ServiceUrl(String scheme, String namespace, String service, int po
         return namespace + "/" + service;
     }
 
-    /** Where the API server passes a request on to it. */
+    /** Returns the path of the Service in the API server proxy. */
     public String proxyPath() {
         return "/api/v1/namespaces/" + namespace + "/services/" + scheme + ":" + service + ":" + port + "/proxy" + path;
     }

@@ -1,11 +1,11 @@
 package dev.kubeone.steps.kubernetes;
 
-/** How far a node is with the certificate that its kubelet serves with. */
+/** The approval state of a kubelet's serving certificate. */
 public enum ServingCertificate {
-    /** The kubelet has not asked for one yet. */
+    /** The kubelet has not requested a certificate yet. */
     NOT_ASKED,
-    /** It asked, and the cluster was allowed to sign it just now. */
+    /** This call approved the request. */
     APPROVED,
-    /** That was done before. */
+    /** The request was already approved. */
     APPROVED_BEFORE
 }

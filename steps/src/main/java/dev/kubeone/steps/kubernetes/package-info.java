@@ -1,4 +1,4 @@
-/** A cluster through its API, as far as steps and looks need it: interfaces and plain values. */
+/** Interfaces and value types for the Kubernetes API operations that steps and observers use. */
 @NullMarked
 package dev.kubeone.steps.kubernetes;
 

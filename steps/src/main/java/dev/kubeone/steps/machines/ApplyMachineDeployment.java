@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A MachineDeployment as the manifest wants it. Its controller begins to make, or to replace, machines at once. */
+/** Applies a MachineDeployment from the manifest. Its controller immediately starts to create or replace machines. */
 public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDeployment.Inputs> {
     private static final Set<String> CONTROLLERS = Set.of("machine-controller", "operating-system-manager");
     private static final Duration CONTROLLERS_READY = Duration.ofMinutes(10);
 
     /**
-     * @param digest of the object with its references
-     * @param objects its key
+     * @param digest digest of the object with unresolved references
+     * @param objects the object's key
      */
     public record Inputs(String digest, List<String> objects) {}
 
@@ -67,7 +67,7 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
                         .planned();
     }
 
-    /** Of a MachineDeployment that the manifest wants. */
+    /** Returns the differences of a MachineDeployment in the manifest. */
     static List<Difference> differences(ClusterView view, String name) {
         return view.facts()
                 .api()
@@ -110,7 +110,7 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
                         + " retry, or skip the step");
     }
 
-    /** Their webhooks are asked about every MachineDeployment, and nothing is accepted while they do not answer. */
+    /** The controllers' webhooks intercept all MachineDeployments, so requests fail until they are available. */
     private static void awaitControllers(StepContext context) {
         var controllers = WantedComponents.of(AppliedObjects.source(context).manifest()).stream()
                 .filter(component -> CONTROLLERS.contains(component.name()))
@@ -126,7 +126,7 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
         });
     }
 
-    /** Made again from the manifest of the run. */
+    /** Renders the object again from the run's manifest. */
     private static KubeObject planned(StepContext context, Inputs inputs, String name) {
         return WantedMachines.of(AppliedObjects.source(context).manifest())
                 .find(name)

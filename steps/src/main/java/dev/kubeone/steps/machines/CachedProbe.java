@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Looks at what costs a cluster something, with a rest between two looks; meanwhile the last answer stands. */
+/** Rate-limits an expensive probe by returning the cached result between calls. */
 final class CachedProbe {
     private static final Duration REST = Duration.ofSeconds(2);
 

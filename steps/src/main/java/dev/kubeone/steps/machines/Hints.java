@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What the rest of the cluster says of machines that do not come or go.
+ * Diagnostic information about machines that are not joining or not being deleted.
  *
- * @param machines a sentence by the name of the machine that it is about
- * @param controller why the controller of machines does not run, or ""
+ * @param machines a message for each affected machine, by name
+ * @param controller why the machine controller is unavailable, or ""
  */
 public record Hints(Map<String, String> machines, String controller) {
     public static final Hints NONE = new Hints(Map.of(), "");
@@ -23,7 +23,7 @@ public record Hints(Map<String, String> machines, String controller) {
         machines = Map.copyOf(machines);
     }
 
-    /** Asks for nothing where every machine is on its way. */
+    /** Makes no API requests if all machines are progressing. */
     public static Hints of(ClusterApi api, MachineDeployment deployment) {
         var machines = new TreeMap<String, String>();
         waitingToJoin(deployment).forEach(machine -> machines.put(machine.name(), asked(api)));
@@ -73,7 +73,7 @@ public record Hints(Map<String, String> machines, String controller) {
         return "PodDisruptionBudget " + budget.key() + " (" + budget.rule() + ") blocks eviction of " + kept;
     }
 
-    /** "; …", or "" where there is nothing to say. */
+    /** Returns the hint prefixed with "; ", or "" if there is none. */
     public String of(Machine machine) {
         var hint = machines.getOrDefault(machine.name(), "");
         return hint.isEmpty() ? "" : "; " + hint;

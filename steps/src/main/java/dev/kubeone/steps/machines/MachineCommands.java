@@ -9,7 +9,7 @@ import dev.kubeone.steps.kubernetes.machines.Machine;
 import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import dev.kubeone.steps.kubernetes.machines.Machines;
 
-/** What people ask of machines beside the manifest. */
+/** Runs user commands on MachineDeployments, independently of the manifest. */
 public final class MachineCommands {
     private final Machines machines;
 
@@ -18,9 +18,9 @@ public final class MachineCommands {
     }
 
     /**
-     * Changes what is asked for, then tells what is.
+     * Applies the requested change and returns the current state.
      *
-     * @throws OperatorException of kind USAGE where there is no such MachineDeployment
+     * @throws OperatorException of kind USAGE if the MachineDeployment does not exist
      */
     public MachinesAnswer answer(MachinesRequest request) {
         var name = request.machineDeployment();

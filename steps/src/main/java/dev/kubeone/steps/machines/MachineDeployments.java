@@ -5,7 +5,7 @@ import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.step.ClusterStep;
 import java.util.List;
 
-/** Workers that machine-controller makes. */
+/** Worker nodes provisioned by machine-controller. */
 public final class MachineDeployments extends Feature {
     public MachineDeployments() {
         super(

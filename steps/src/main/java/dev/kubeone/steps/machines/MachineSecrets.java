@@ -5,7 +5,7 @@ import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.step.ClusterStep;
 import java.util.List;
 
-/** What machines are made with. */
+/** The credentials used to provision machines. */
 public final class MachineSecrets extends Feature {
     public MachineSecrets() {
         super(

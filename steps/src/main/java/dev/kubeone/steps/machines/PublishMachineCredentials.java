@@ -14,12 +14,12 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
-/** The credentials that machines are made with, and that they fetch images with. */
+/** Stores the credentials for provisioning machines and pulling their images. */
 public final class PublishMachineCredentials implements ClusterStep<PublishMachineCredentials.Inputs> {
-    /** What it must know. References only. */
+    /** Contains only secret references. */
     public record Inputs(Optional<String> provider, Optional<String> registries) {}
 
-    /** They read them when they start. */
+    /** These workloads read the credentials at startup. */
     private static final List<String> READERS = List.of(
             "Deployment/machine-controller",
             "Deployment/machine-controller-webhook",

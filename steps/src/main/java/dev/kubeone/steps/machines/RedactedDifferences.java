@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What may be said of how a MachineDeployment differs. Settings of the provider may be secrets: one is shown only where the
- * manifest has it in plain words.
+ * Redacts the differences of a MachineDeployment. Provider settings may be secret, so a value is shown only if the
+ * manifest has it in plain text.
  */
 final class RedactedDifferences {
     private static final String PROVIDER = "spec.template.spec.providerSpec";
     private static final String HIDDEN = "[not shown]";
 
-    /** Facts travel through histories, and nobody reads a hundred. */
+    /** Limits the size of facts in workflow histories and keeps the list readable. */
     private static final int MOST = 20;
 
     private final KubeObject wanted;
 
-    /** @param wanted with references where the manifest has them */
+    /** @param wanted the object with unresolved references */
     RedactedDifferences(KubeObject wanted) {
         this.wanted = wanted;
     }
@@ -42,7 +42,7 @@ final class RedactedDifferences {
                 : Difference.of(path, difference.is(), difference.should());
     }
 
-    /** Without the object's kind and name before it. */
+    /** Removes the object's kind and name from the path. */
     private static String withinObject(String path) {
         int object = path.startsWith("MachineDeployment ") ? path.indexOf(": ") : -1;
         return object < 0 ? path : path.substring(object + 2);

@@ -1,8 +1,8 @@
 package dev.kubeone.steps.machines;
 
 /**
- * What does not end by waiting.
+ * A rollout problem that waiting does not resolve.
  *
- * @param next what a person can do
+ * @param next the suggested action
  */
 public record StalledRollout(String why, String next) {}

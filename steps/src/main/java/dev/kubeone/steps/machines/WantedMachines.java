@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The MachineDeployments that a manifest wants, as they are applied. Whether one is paused is for people to say. */
+/** Renders the manifest's MachineDeployments for applying. The paused field is left to the user. */
 public final class WantedMachines {
     private final List<KubeObject> objects;
 
@@ -26,7 +26,7 @@ public final class WantedMachines {
         this.objects = objects;
     }
 
-    /** With references where the manifest has them: plans are made of these. */
+    /** Leaves secret references unresolved, for planning. */
     public static WantedMachines of(KubeOneCluster manifest) {
         return new WantedMachines(MachineDeployments.of(manifest).stream()
                 .map(tree -> object(marked(tree).toString()))
@@ -42,10 +42,7 @@ public final class WantedMachines {
         return objects.stream().filter(object -> object.name().equals(name)).findFirst();
     }
 
-    /**
-     * The object with its secrets, for the cluster as it is: where an autoscaler decides how many machines there are, the
-     * cluster's number stays.
-     */
+    /** Returns the object with its secrets resolved. If it is autoscaled, the current replica count is preserved. */
     public static KubeObject opened(KubeObject wanted, Optional<MachineDeployment> there, Secrets secrets) {
         var object = object(SecretsInValues.opened(wanted.json(), secrets));
         there.filter(is -> is.autoscaled() || autoscaled(wanted))
@@ -54,7 +51,7 @@ public final class WantedMachines {
         return object;
     }
 
-    /** An API server, and the webhook behind it, quote what they refuse. */
+    /** Errors from the API server and its webhooks may quote the rejected object. */
     public static OperatorException withoutSecrets(OperatorException e, KubeObject wanted, Secrets secrets) {
         var values = new ArrayList<Secret>();
         collect(wanted.tree(), secrets, values);

@@ -1,4 +1,4 @@
-/** Machines that MachineDeployments make: what a manifest wants of them, how far they are, and what keeps them. */
+/** MachineDeployments: desired state, rollout progress and diagnosis. */
 @NullMarked
 package dev.kubeone.steps.machines;
 

@@ -16,7 +16,7 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/** Unpacks the addons that a client sent along: a gzipped tar of plain files. */
+/** Unpacks the addons sent by a client as a gzipped tar archive of regular files. */
 final class AddonBundles {
     private static final List<String> MANIFESTS = List.of(".yaml", ".yml", ".json");
     private static final int MAX_FILE = 32_000_000;
@@ -24,7 +24,7 @@ final class AddonBundles {
 
     private AddonBundles() {}
 
-    /** Texts of all manifests by their paths. */
+    /** Returns the content of each manifest by path. */
     static Map<String, String> unpack(FileBundle bundle) {
         if (bundle == null || bundle.sha256().isEmpty()) {
             return Map.of();
@@ -37,13 +37,13 @@ final class AddonBundles {
                             FailureKind.MANIFEST,
                             "unpack the addons",
                             "",
-                            "the bundle is damaged",
+                            "the bundle is corrupt",
                             "start the run again"),
                     e);
         }
     }
 
-    /** All of it at once: a bound on entries alone would not hold for an archive that is nothing but a long name. */
+    /** Limits the whole archive, because a per-entry limit would not catch an oversized entry name. */
     private static byte[] unzipped(InputStream in) throws IOException {
         var archive = in.readNBytes(MAX_TOTAL + 1);
         if (archive.length > MAX_TOTAL) {

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What the manifest says for the templates of addons. */
+/** Resolves the template parameters of addons. */
 final class AddonParameters {
     private AddonParameters() {}
 
-    /** What is said of the addon of this name. */
+    /** Returns the manifest entry of an addon. */
     static Optional<Addons.Addon> named(Addons addons, String name) {
         return addons.addons().stream()
                 .filter(addon -> addon.name().equals(name))
@@ -23,10 +23,11 @@ final class AddonParameters {
     }
 
     /**
-     * Those of every addon, and over them its own: of the credentials file, then of the manifest.
+     * Merges the global parameters, the addon's parameters from the credentials file, and those from the manifest.
+     * Later sources take precedence.
      *
-     * @param secrets those that templates use, by their path
-     * @param called whether an addon of this name is meant
+     * @param secrets the secrets that templates use, by path
+     * @param called matches the addon's name
      */
     static Map<String, String> of(Addons addons, Map<String, String> secrets, Predicate<String> called) {
         if (addons == null) {
@@ -45,7 +46,7 @@ final class AddonParameters {
         return parameters;
     }
 
-    /** The secrets whose path begins so, by what follows. */
+    /** Returns the secrets under a path prefix, keyed by the rest of the path. */
     static Map<String, String> below(Map<String, String> secrets, String path) {
         var found = new TreeMap<String, String>();
         secrets.forEach((name, reference) -> {
@@ -56,7 +57,7 @@ final class AddonParameters {
         return found;
     }
 
-    /** Whatever templates know that is a reference to a secret. */
+    /** Returns all secret references available to templates. */
     static List<String> references(Addons addons, FileBundle files) {
         var given = addons == null
                 ? Stream.<String>of()
@@ -68,7 +69,9 @@ final class AddonParameters {
                 .toList();
     }
 
-    /** What stands in a plan for a value. The same secret sealed again is another text, which would be a difference. */
+    /**
+     * Returns the value used for planning. Sealing a secret again changes its text, which would appear as a difference.
+     */
     static String planned(String parameter) {
         return SecretRef.parse(parameter)
                 .filter(reference -> reference.source() == SecretRef.Source.SEALED)
@@ -76,7 +79,7 @@ final class AddonParameters {
                 .orElse(parameter);
     }
 
-    /** The value that is meant. */
+    /** Returns the value, resolving it if it is a secret reference. */
     static String open(String parameter, Secrets secrets) {
         return SecretRef.parse(parameter).isPresent()
                 ? secrets.resolve(parameter).reveal()

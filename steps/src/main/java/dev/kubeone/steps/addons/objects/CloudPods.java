@@ -7,13 +7,13 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.Set;
 
 /**
- * What every pod gets that signs in at a provider, whatever its manifest is: the certificates that the cluster trusts, the
- * volume that a secrets store fills, and a note of what it read, so that other credentials restart it.
+ * Adds settings to each pod that authenticates to a cloud provider: the CA bundle, the secrets store volume, and an
+ * annotation that restarts the pod when the credentials change.
  *
- * @param code of what the pods read
+ * @param code keyed digest of the values that the pods read
  */
 record CloudPods(KubeOneCluster manifest, String code) {
-    /** Of a pod's template. */
+    /** Set on the pod template. */
     static final String ANNOTATION = "kubeone.io/credentials";
 
     private static final Set<String> WORKLOADS = Set.of("DaemonSet", "Deployment", "StatefulSet");
@@ -21,7 +21,7 @@ record CloudPods(KubeOneCluster manifest, String code) {
     private static final String CERTIFICATES_FOLDER = "/etc/kubeone/certs";
     private static final String STORE = "secrets-store";
 
-    /** Whether the component has the object of its own: a secrets store makes Secrets itself. */
+    /** Whether to apply the object. Secrets are omitted if a secrets store creates them. */
     boolean brings(KubeObject object) {
         return !object.kind().equals("Secret")
                 || manifest.cloudProvider().secretProviderClassName().isEmpty();
@@ -59,7 +59,7 @@ record CloudPods(KubeOneCluster manifest, String code) {
         }
     }
 
-    /** It makes the Secrets that the pod names once the pod mounts it. */
+    /** The secrets store creates the pod's Secrets when the pod mounts this volume. */
     private void secretsStore(ObjectNode template) {
         volume(template, STORE)
                 .withObject("/csi")

@@ -17,16 +17,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an operator gave for the controllers of a provider, as far as a component reads it. Plans are made without it: they
- * hold nothing of a secret, not even a digest.
+ * The user-supplied values for a cloud provider's controllers. Planning does not use them, so plans contain no secrets
+ * or digests of secrets.
  *
- * @param credentials values by the names that the provider's own programs have for them
- * @param texts of the other inputs
+ * @param credentials values by the names that the provider's tools use
+ * @param texts the other inputs
  */
 record CloudValues(Map<String, String> credentials, Map<CloudInput, Secret> texts, Secrets secrets) {
     static final CloudValues NONE = new CloudValues(Map.of(), Map.of(), Secrets.WITHOUT_KEY);
 
-    /** With everything that the manifest lets its cluster have. */
+    /** Resolves all values that the manifest makes available to the cluster. */
     static CloudValues opened(KubeOneCluster manifest, FileBundle files, Secrets secrets) {
         var provider = manifest.cloudProvider();
         if (!provider.secretProviderClassName().isEmpty()) {
@@ -40,7 +40,7 @@ record CloudValues(Map<String, String> credentials, Map<CloudInput, Secret> text
         return new CloudValues(credentials, texts, secrets);
     }
 
-    /** What the templates of a component know, by name. */
+    /** Returns the template variables of a component. */
     Map<String, Object> of(Component component) {
         var known = new TreeMap<String, Object>();
         if (component.reads().contains(CloudInput.credentials)) {
@@ -52,14 +52,14 @@ record CloudValues(Map<String, String> credentials, Map<CloudInput, Secret> text
         return known;
     }
 
-    /** Another one for other values of what the component reads; "" in plans. */
+    /** Returns a keyed digest of the values that the component reads; "" during planning. */
     String code(Component component) {
         return secrets.code(new Secret(component.reads().stream()
                 .map(input -> input == CloudInput.credentials ? new TreeMap<>(credentials).toString() : text(input))
                 .collect(Collectors.joining("\n"))));
     }
 
-    /** What must not be quoted. */
+    /** Returns the values to redact. */
     List<Secret> hidden() {
         return Stream.concat(
                         credentials.entrySet().stream()
@@ -73,7 +73,7 @@ record CloudValues(Map<String, String> credentials, Map<CloudInput, Secret> text
         return texts.getOrDefault(input, new Secret("")).reveal();
     }
 
-    /** Without a value. */
+    /** Omits the values. */
     @Override
     public String toString() {
         return credentials.keySet().toString();

@@ -26,10 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Makes the objects that a cluster has because its manifest says so: the one list that plans, drift and those who apply
- * them are made from.
- */
+/** Renders the objects that the manifest requires. Planning, drift detection and apply steps all use this list. */
 public final class Components {
     private final TemplateEngine engine;
     private final AtomicReference<Made> last = new AtomicReference<>();
@@ -39,11 +36,11 @@ public final class Components {
     }
 
     /**
-     * The operator's addons, then the wanted components that no addon takes the place of. For secrets stands that there is
-     * one, or its reference: plans are made of these, and hold nothing of a secret, not even a digest.
+     * Returns the user's addons, followed by the enabled components that no addon replaces. Secrets appear as
+     * placeholders or references, so plans contain no secrets or digests of secrets.
      *
-     * @param files with the addons folder; without it only the catalog's components are complete
-     * @throws OperatorException of kind MANIFEST for the first file that cannot be rendered or is no manifest
+     * @param files includes the addons directory; without it, only the catalog components are complete
+     * @throws OperatorException of kind MANIFEST for the first file that cannot be rendered or parsed
      */
     public List<ObjectSet> of(KubeOneCluster manifest, FileBundle files) {
         var made = last.get();
@@ -55,7 +52,7 @@ public final class Components {
         return made.sets();
     }
 
-    /** The same as they are applied: with the secrets that templates use. */
+    /** Like {@link #of}, but with the secrets resolved for applying. */
     public List<ObjectSet> opened(KubeOneCluster manifest, FileBundle files, Given given) {
         var cloud = given.cloud() && signsIn(manifest);
         return AddonParameters.references(manifest.addons(), files).isEmpty()
@@ -71,10 +68,11 @@ public final class Components {
     }
 
     /**
-     * What templates have of their secrets where they are applied.
+     * The secrets available to templates at apply time.
      *
-     * @param authority gives the certificate of the cluster's authority; asked where a template wants it
-     * @param cloud whether with what was given for the provider, too: nothing else waits for secrets that cannot be opened
+     * @param authority supplies the cluster CA certificate; called only if a template uses it
+     * @param cloud whether to resolve the cloud provider credentials, so that unreadable ones do not block other
+     *     objects
      */
     public record Given(Secrets secrets, Supplier<String> authority, boolean cloud) {}
 
@@ -83,8 +81,8 @@ public final class Components {
     }
 
     /**
-     * Whether what was given for the provider can be opened here. A look goes on without it, and finds that pods differ: the
-     * step that applies them says why.
+     * Whether this worker can resolve the cloud provider credentials. If not, observation continues and reports that
+     * the pods differ, and the apply step reports the cause.
      */
     public static boolean opensCloud(KubeOneCluster manifest, FileBundle files, Secrets secrets) {
         try {
@@ -101,9 +99,9 @@ public final class Components {
     }
 
     /**
-     * Takes those secrets out of what is said of the objects.
+     * Returns a redactor that removes the template secrets from messages.
      *
-     * @param cloud whether they were made with what was given for the provider
+     * @param cloud whether the objects were rendered with the cloud provider credentials
      */
     public static Redactor redactor(KubeOneCluster manifest, FileBundle files, Secrets secrets, boolean cloud) {
         var values = cloud && signsIn(manifest) ? CloudValues.opened(manifest, files, secrets) : CloudValues.NONE;
@@ -119,7 +117,7 @@ public final class Components {
                 .anyMatch(component -> !component.reads().isEmpty());
     }
 
-    /** Templates find certificates of a file where those of the manifest itself are, as in KubeOne. */
+    /** Exposes a CA bundle file to templates in the same field as an inline bundle, as KubeOne does. */
     private static KubeOneCluster trusting(KubeOneCluster manifest, FileBundle files) {
         var authority = manifest.certificateAuthority();
         return files.named()
@@ -204,6 +202,6 @@ public final class Components {
                 e);
     }
 
-    /** What was made last: a plan asks many times for the same. */
+    /** The cached result, because planning requests the same objects many times. */
     private record Made(KubeOneCluster manifest, FileBundle files, List<ObjectSet> sets) {}
 }

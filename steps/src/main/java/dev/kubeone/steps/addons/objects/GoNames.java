@@ -7,11 +7,11 @@ import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Properties;
 
-/** The names that the manifest's fields have in KubeOne's own type: "apiEndpoint" is APIEndpoint there. */
+/** Maps manifest fields to their names in KubeOne's Go types, such as "apiEndpoint" to APIEndpoint. */
 final class GoNames extends PropertyNamingStrategies.NamingBase {
     private static final long serialVersionUID = 1;
 
-    /** Those that are not just the field's name with a capital. */
+    /** Names that differ from the capitalized field name. */
     private static final Properties OTHERS = others();
 
     @Override

@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.Map;
 import java.util.Objects;
 
-/** What KubeOne's own type answers beside its fields, or in another way than the manifest says it. */
+/** Adds the template values that KubeOne's Go type derives from the manifest. */
 final class KubeoneConfig {
     private KubeoneConfig() {}
 
-    /** @param config the manifest by KubeOne's names; it is completed */
+    /** @param config the manifest with KubeOne's field names; modified in place */
     static Map<String, Object> of(Map<String, Object> config, KubeOneCluster manifest) {
         below(config, "CloudProvider")
                 .put("CloudProviderName", manifest.cloudProvider().name());
@@ -25,7 +25,7 @@ final class KubeoneConfig {
         return config;
     }
 
-    @SuppressWarnings("unchecked") // an object of the manifest is one
+    @SuppressWarnings("unchecked") // manifest objects are maps
     private static Map<String, Object> below(Map<String, Object> object, String name) {
         return (Map<String, Object>) Objects.requireNonNull(object.get(name), name);
     }

@@ -8,28 +8,27 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Objects that are applied together: a component of the catalog, or an addon of the operator's.
+ * Objects that are applied together: a catalog component or a user addon.
  *
- * @param name in plans, in the record of what was applied, and in facts
- * @param own whether it comes from the operator's folder
- * @param files its objects by the path of the file that they are from
+ * @param name identifies the set in plans, facts and the applied record
+ * @param own whether it is a user addon
+ * @param files the objects by source file path
  */
 public record ObjectSet(String name, boolean own, Map<String, List<KubeObject>> files) {
     public ObjectSet {
         files = Collections.unmodifiableMap(new TreeMap<>(files));
     }
 
-    /** All of them, in the order of their files. */
+    /** Returns all objects in file order. */
     public List<KubeObject> objects() {
         return files.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Equal for equal content. */
     public String digest() {
         return Manifests.digest(objects());
     }
 
-    /** What plans name its objects by. */
+    /** Returns the keys that identify the objects in plans. */
     public List<String> keys() {
         return objects().stream().map(KubeObject::key).toList();
     }

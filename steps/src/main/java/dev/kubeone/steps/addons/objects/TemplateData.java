@@ -11,13 +11,13 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * What templates know, by the names that KubeOne's users have in theirs: {@code .Config} is the manifest with its defaults,
- * {@code .Params} are the addon's parameters, {@code .Credentials} and {@code .CustomCredentials} those of the credentials
- * file. A component of the catalog has {@code .Images}, and where it reads them the provider's {@code .Credentials} and
+ * The template variables, with the same names as in KubeOne. {@code .Config} is the defaulted manifest, {@code .Params}
+ * holds the addon's parameters, and {@code .Credentials} and {@code .CustomCredentials} are read from the credentials
+ * file. Catalog components also have {@code .Images} and, if they read them, the provider's {@code .Credentials} and
  * {@code .CSIConfig}.
  */
 final class TemplateData {
-    /** In {@code .Certificates}: that of the cluster's authority. */
+    /** The key of the cluster CA in {@code .Certificates}. */
     static final String AUTHORITY = "KubernetesCA";
 
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -33,9 +33,9 @@ final class TemplateData {
     private final TemplateFunctions functions;
 
     /**
-     * @param secrets references by the path that they have in the data
-     * @param parameter what stands in a template for a parameter's text, or for a reference
-     * @param authority certificate of the cluster's authority, or ""
+     * @param secrets references by their path in the template data
+     * @param parameter maps a parameter or reference to its value in the template
+     * @param authority the cluster CA certificate, or ""
      */
     TemplateData(
             KubeOneCluster manifest, Map<String, String> secrets, UnaryOperator<String> parameter, String authority) {
@@ -49,14 +49,14 @@ final class TemplateData {
                 manifest.certificateAuthority().bundle());
     }
 
-    /** What one render gets. */
+    /** The input of one rendering. */
     record Values(Map<String, Object> data, TemplateFunctions functions) {}
 
     Values ofAddon(String name) {
         return values(name::equals, Map.of(), Map.of());
     }
 
-    /** @param cloud what the component reads of what was given for the provider */
+    /** @param cloud the cloud provider values that the component reads */
     Values ofComponent(Component component, Map<String, Object> cloud) {
         return values(
                 component::isCalled,

@@ -5,25 +5,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Functions that KubeOne has beside those of sprig, written in terms of those: Helm's engine takes no other ones.
+ * Rewrites KubeOne's template functions in terms of Sprig functions, because Helm's engine does not accept custom ones.
  *
- * @param registry that all images come from, or ""
- * @param bundle certificates that the cluster trusts, or ""
+ * @param registry the registry override for all images, or ""
+ * @param bundle the CA bundle, or ""
  */
 record TemplateFunctions(String registry, String bundle) {
-    /** Where the step "publish the manifest's certificates" leaves them, and pods mount them. */
+    /** The ConfigMap in which the CA bundle is published for pods to mount. */
     private static final String CONFIG_MAP = "ca-bundle";
 
     private static final String FOLDER = "/etc/kubeone/certs";
 
     private static final Pattern ACTION = Pattern.compile("\\{\\{.*?}}", Pattern.DOTALL);
 
-    /** Texts first: a name in one is no function. Names with a dot before them are fields. */
+    /** Matches string literals first, because names in them are not functions. Names with a leading dot are fields. */
     private static final Pattern TOKEN = Pattern.compile(
             "\"(?:\\\\.|[^\"\\\\])*\"|`[^`]*`|/\\*.*?\\*/|[$.\\w]+\\.InternalImages\\.Get|\\.InternalImages\\.Get|[$.]*\\w[\\w.]*",
             Pattern.DOTALL);
 
-    /** The same template for Helm's engine. */
+    /** Translates a template for Helm's engine. */
     String in(String template) {
         return ACTION.matcher(template)
                 .replaceAll(action ->
@@ -44,7 +44,7 @@ record TemplateFunctions(String registry, String bundle) {
                 });
     }
 
-    /** Methods of KubeOne's types that take something. */
+    /** Translates methods of KubeOne's types that take arguments. */
     private String method(String name) {
         return name.endsWith(".InternalImages.Get")
                 ? "index " + name.replace(".InternalImages.Get", ".Images")

@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An addon of the operator's: each folder in the addons folder is one, and the files beside them are another. Deeper folders
- * are none: they hold what an addon is made from.
+ * A user-supplied addon. Each subdirectory of the addons directory is one addon, and the top-level files form another.
+ * Deeper directories hold addon sources and are ignored.
  *
- * @param files texts by their paths in the addons folder
- * @param templated whether they are templates
+ * @param files contents by path in the addons directory
+ * @param templated whether the files are templates
  */
 record UserAddon(String name, Map<String, String> files, boolean templated) {
-    /** Name of the files beside the folders, in the record of what was applied and in facts. */
+    /** The name of the top-level addon in facts and the applied record. */
     static final String ROOT = "user-addons";
 
-    /** The folders in the order of their names, then the files beside them; none that the manifest takes away. */
+    /** Returns the subdirectories by name, then the top-level files. Omits addons that the manifest deletes. */
     static List<UserAddon> of(Addons wanted, Map<String, String> texts) {
         if (wanted == null || !wanted.enable()) {
             return List.of();

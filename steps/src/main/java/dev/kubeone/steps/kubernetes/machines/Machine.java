@@ -8,13 +8,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A machine of a MachineDeployment.
  *
- * @param kubelet version that it is to have, without a leading v
- * @param deletedAt when somebody asked for its end, or null
- * @param finalizers what must be done before it is gone
- * @param error what its controller says of it: "InsufficientResources: quota exceeded", or ""
- * @param making what its controller says of it while it is being made, or ""
- * @param instance whether the provider has made it
- * @param node what it is in the cluster, or null while it has not joined
+ * @param kubelet the desired version, without a leading v
+ * @param deletedAt the deletion timestamp, or null
+ * @param error the controller's error, such as "InsufficientResources: quota exceeded", or ""
+ * @param making the controller's provisioning status, or ""
+ * @param instance whether the provider has created the instance
+ * @param node the node, or null if the machine has not joined
  */
 public record Machine(
         String name,
@@ -41,9 +40,9 @@ public record Machine(
     /**
      * The node of a machine.
      *
-     * @param kubelet version that runs, without a leading v
-     * @param problem why it is not Ready: "KubeletNotReady: cni plugin not initialized"; "" if it is
-     * @param since when it became, or ceased to be, Ready
+     * @param kubelet the running version, without a leading v
+     * @param problem why it is not Ready, such as "KubeletNotReady: cni plugin not initialized"; "" if it is Ready
+     * @param since the last transition of the Ready condition
      */
     public record MachineNode(String name, String kubelet, String problem, Instant since) {
         public boolean ready() {

@@ -6,10 +6,9 @@ import java.util.List;
 /**
  * A MachineDeployment and its machines.
  *
- * @param namespace of it and its machines
- * @param ours whether a manifest made it
- * @param autoscaled whether an autoscaler decides how many machines there are
- * @param machines all of them, old ones and those that are being deleted included
+ * @param ours whether it was created from a manifest
+ * @param autoscaled whether an autoscaler controls the replica count
+ * @param machines all machines, including outdated and terminating ones
  */
 public record MachineDeployment(
         String name,
@@ -20,7 +19,7 @@ public record MachineDeployment(
         Wanted wanted,
         Status status,
         List<Machine> machines) {
-    /** What marks those that a manifest made. */
+    /** The label of MachineDeployments that were created from a manifest. */
     public static final String OWNER_LABEL = "app.kubernetes.io/managed-by";
 
     public static final String OWNER = "kubeone";
@@ -31,12 +30,12 @@ public record MachineDeployment(
         machines = List.copyOf(machines);
     }
 
-    /** Whether an autoscaler reads the annotation, which begins with the group of the MachineDeployment. */
+    /** Whether this is an autoscaler annotation. Its prefix is the API group of the MachineDeployment. */
     public static boolean isAutoscalers(String annotation) {
         return annotation.contains(AUTOSCALER);
     }
 
-    /** The version that a machine's specification asks for, in the form of either controller, without a leading v. */
+    /** Returns the kubelet version from a machine spec of either controller, without a leading v. */
     public static String kubelet(JsonNode machine) {
         return machine.path("versions")
                 .path("kubelet")
@@ -45,18 +44,17 @@ public record MachineDeployment(
     }
 
     /**
-     * What it says.
+     * The desired state.
      *
      * @param kubelet version without a leading v
      */
     public record Wanted(long generation, int replicas, String kubelet, boolean paused) {}
 
     /**
-     * What its controller says.
+     * The status reported by the controller.
      *
-     * @param seen the generation that it is of
-     * @param replicas how many machines there are
-     * @param updated how many of them are as the MachineDeployment says
+     * @param seen the observed generation
+     * @param updated the number of machines that match the current template
      */
     public record Status(long seen, int replicas, int updated, int available) {}
 }

@@ -2,11 +2,11 @@ package dev.kubeone.steps.kubernetes.machines;
 
 import dev.kubeone.catalog.objects.KubeObject;
 
-/** Who makes the machines of a MachineDeployment. */
+/** The controller that provisions the machines of a MachineDeployment. */
 public enum MachineProvisioner {
     /** machine-controller, for {@code cluster.k8s.io}. */
     MACHINE_CONTROLLER("machine-controller", "kube-system", "machine-controller", "machine", "machinedeployment"),
-    /** The core controller of Cluster API, for {@code cluster.x-k8s.io}, where clusterctl puts it. */
+    /** The Cluster API core controller, for {@code cluster.x-k8s.io}, in the namespace that clusterctl uses. */
     CLUSTER_API(
             "Cluster API's controller",
             "capi-system",
@@ -30,32 +30,31 @@ public enum MachineProvisioner {
         this.machineDeployments = machineDeployments;
     }
 
-    /** Whose kind of MachineDeployment the object is. */
+    /** Returns the controller that is responsible for the object. */
     public static MachineProvisioner of(KubeObject machineDeployment) {
         return machineDeployment.apiVersion().startsWith(CLUSTER_API_GROUP + "/") ? CLUSTER_API : MACHINE_CONTROLLER;
     }
 
-    /** What people call it. */
+    /** Returns the display name. */
     public String title() {
         return title;
     }
 
-    /** Where it runs. */
     public String namespace() {
         return namespace;
     }
 
-    /** The Deployment that it runs as: "Deployment/machine-controller". */
+    /** Returns the controller's Deployment, such as "Deployment/machine-controller". */
     public String workload() {
         return "Deployment/" + deployment;
     }
 
-    /** How kubectl knows its machines; two kinds of the same name can be in one cluster. */
+    /** Returns the kubectl resource name for machines. A cluster can have two kinds with the same name. */
     public String machines() {
         return machines;
     }
 
-    /** How kubectl knows its MachineDeployments. */
+    /** Returns the kubectl resource name for MachineDeployments. */
     public String machineDeployments() {
         return machineDeployments;
     }

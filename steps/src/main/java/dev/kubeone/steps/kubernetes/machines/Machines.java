@@ -4,46 +4,46 @@ import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.plan.Difference;
 import java.util.List;
 
-/** MachineDeployments of kube-system, and what their controller makes of them. */
+/** Manages the MachineDeployments in kube-system and their machines. */
 public interface Machines {
 
-    /** In the order of their names; none where the cluster does not know the kind. */
+    /** Returns the MachineDeployments sorted by name, or none if the CRD is not installed. */
     List<MachineDeployment> deployments();
 
-    /** Whether the cluster knows MachineDeployments of Cluster API, which comes into a cluster by other means than ours. */
+    /** Whether the Cluster API MachineDeployment CRD is installed. kubeone does not install Cluster API. */
     boolean knowsClusterApi();
 
     /**
      * Server-side apply.
      *
-     * @return whether it was made or changed
+     * @return whether the object was created or changed
      */
     boolean apply(KubeObject deployment);
 
-    /** How the cluster's object differs from what {@link #apply} would make of it; changes nothing. */
+    /** Returns the differences that {@link #apply} would resolve. Changes nothing. */
     List<Difference> differences(KubeObject deployment);
 
     /**
-     * Deletes a MachineDeployment; its controller drains its machines and takes them away.
+     * Deletes a MachineDeployment. Its controller drains and deletes the machines.
      *
-     * @param drains whether pods are evicted first; else the machines' nodes are marked so that their controller leaves that out
-     * @return whether it was there
+     * @param drains whether to evict pods first; if false, the nodes are marked so that the controller skips the drain
+     * @return whether it existed
      */
     boolean delete(String name, boolean drains);
 
     /**
-     * Sets how many machines there are.
+     * Sets the replica count.
      *
-     * @return whether there is such a MachineDeployment
+     * @return whether the MachineDeployment exists
      */
     boolean scale(String name, int replicas);
 
-    /** Lets the controller make and replace no machines, or go on; the same is returned. */
+    /** Pauses or resumes a MachineDeployment and returns whether it exists. */
     boolean pause(String name, boolean paused);
 
-    /** Lets the controller replace every machine by a new one like it; the same is returned. */
+    /** Starts a rolling replacement of all machines and returns whether the MachineDeployment exists. */
     boolean replaceAll(String name);
 
-    /** Nodes that ask to join and wait for approval, by the names of their CertificateSigningRequests. */
+    /** Returns the names of pending CertificateSigningRequests from joining nodes. */
     List<String> requestsToJoin();
 }

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A PodDisruptionBudget.
  *
- * @param rule what it demands, in its own words: "minAvailable 2"
- * @param selector all of which a pod's labels must meet; null for a budget that is for no pod
- * @param allowed how many pods may be evicted now
- * @param healthy how many of its pods are healthy
- * @param wanted how many must stay healthy
- * @param expected how many pods it is for
- * @param exhaustedSince when it began to allow none, or null if it allows some or does not say
+ * @param rule the constraint, such as "minAvailable 2"
+ * @param selector requirements that a pod's labels must all meet; null selects no pods
+ * @param allowed the number of disruptions currently allowed
+ * @param healthy the number of healthy pods
+ * @param wanted the required number of healthy pods
+ * @param expected the number of selected pods
+ * @param exhaustedSince when it stopped allowing disruptions, or null if it allows some or the time is unknown
  */
 public record Budget(
         String namespace,
@@ -35,14 +35,14 @@ public record Budget(
         return namespace + "/" + name;
     }
 
-    /** Whether it is for this pod. */
+    /** Whether the budget selects this pod. */
     public boolean covers(NodePod pod) {
         return selector != null
                 && namespace.equals(pod.namespace())
                 && selector.stream().allMatch(requirement -> requirement.met(pod.labels()));
     }
 
-    /** One condition of a label selector; the operators are those of Kubernetes. */
+    /** A label selector requirement with a Kubernetes operator. */
     public record Requirement(String key, String operator, Set<String> values) {
         public Requirement {
             values = Set.copyOf(values);

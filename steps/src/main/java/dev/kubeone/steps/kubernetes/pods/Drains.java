@@ -3,7 +3,7 @@ package dev.kubeone.steps.kubernetes.pods;
 import java.util.List;
 import java.util.Optional;
 
-/** How pods leave a node. */
+/** The API operations used to drain a node. */
 public interface Drains {
 
     List<NodePod> podsOn(String node);
@@ -11,19 +11,19 @@ public interface Drains {
     /** All PodDisruptionBudgets. */
     List<Budget> budgets();
 
-    /** Why a pod of this budget is not healthy, in Kubernetes' own words: mostly that no node takes it. */
+    /** Returns the reason that Kubernetes reports for an unhealthy pod of this budget, usually a scheduling failure. */
     Optional<String> whyUnhealthy(Budget budget);
 
-    /** Asks a pod to leave, within its budgets. */
+    /** Requests an eviction, which respects the pod's budgets. */
     Eviction evict(NodePod pod);
 
     /**
-     * Deletes a pod past its budgets.
+     * Deletes a pod regardless of its budgets.
      *
-     * @param atOnce without waiting for it to end
+     * @param atOnce whether to skip the grace period
      */
     void delete(NodePod pod, boolean atOnce);
 
-    /** Tells those who look after these pods, by one event on each, that they keep a node from being emptied. */
+    /** Records a warning event on each pod, stating that it blocks the drain. */
     void warnOwners(String node, List<NodePod> pods, String why);
 }

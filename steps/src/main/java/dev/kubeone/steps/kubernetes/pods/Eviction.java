@@ -1,10 +1,10 @@
 package dev.kubeone.steps.kubernetes.pods;
 
 /**
- * What became of the wish to evict a pod.
+ * The result of an eviction request.
  *
- * @param granted whether the pod is on its way out or gone
- * @param why what the API server said against it, or ""
+ * @param granted whether the pod is terminating or deleted
+ * @param why the API server's reason for rejecting it, or ""
  */
 public record Eviction(boolean granted, String why) {
     public static final Eviction GRANTED = new Eviction(true, "");

@@ -1,16 +1,16 @@
 package dev.kubeone.steps.kubernetes.pods;
 
-/** Kubernetes Jobs that say whether a run may go on. */
+/** Kubernetes Jobs that must succeed before a run continues. */
 public interface GateJobs {
 
     /**
-     * Makes a Job from the template of a CronJob, or finds the one that was made by the same call before. Where that has
-     * failed, another is made.
+     * Creates a Job from a CronJob's template, or returns the Job that an identical call created. If that Job failed,
+     * creates a new one.
      *
-     * @param name what the Job's name begins with
+     * @param name the prefix of the Job's name
      */
     JobRun start(String namespace, String cronJob, String name);
 
-    /** How a Job stands. */
+    /** Returns the status of a Job. */
     JobRun find(String namespace, String name);
 }

@@ -1,10 +1,9 @@
 package dev.kubeone.steps.kubernetes.pods;
 
 /**
- * How a Kubernetes Job stands.
+ * The status of a Kubernetes Job.
  *
- * @param name of the Job
- * @param says in the cluster's own words: why it failed, or how many of its pods are at work
+ * @param says the failure reason or the number of active pods, as Kubernetes reports it
  */
 public record JobRun(String name, State state, String says) {
     public enum State {

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A pod on a node.
  *
- * @param owner kind and name of what starts it again: "Deployment web"; "" for nobody
+ * @param owner kind and name of the workload that recreates it, such as "Deployment web"; "" if there is none
  * @param ownerKind kind of its controller, or ""
- * @param mirror it shows a static pod of the kubelet's
- * @param emptyDir it holds data that are lost with it
- * @param finished it runs no more and, if it is being deleted, its kubelet is done with it
- * @param goneBy when it should have ended, or null if nobody has asked it to
+ * @param mirror whether it mirrors a static pod
+ * @param emptyDir whether it has data that is lost on eviction
+ * @param finished whether it has stopped and, if it is being deleted, the kubelet has finished cleanup
+ * @param goneBy the termination deadline, or null if it is not being deleted
  */
 public record NodePod(
         String namespace,

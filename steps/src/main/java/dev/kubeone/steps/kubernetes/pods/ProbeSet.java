@@ -3,13 +3,13 @@ package dev.kubeone.steps.kubernetes.pods;
 import java.util.Map;
 
 /**
- * Pods and a Service that exist for one look at a cluster.
+ * Temporary pods and a Service for one observation of a cluster.
  *
- * @param running uids of the pods that run, by node
- * @param failed why a pod does not run, by node
- * @param refusal what the API said against a pod or the Service, or ""
- * @param service name of the Service in kube-system that leads to DNS; "" where there is none
- * @param remove deletes all of it
+ * @param running UIDs of the running pods, by node
+ * @param failed why a pod is not running, by node
+ * @param refusal the API server's reason for rejecting a pod or the Service, or ""
+ * @param service name of the Service in kube-system that targets DNS, or ""
+ * @param remove deletes the pods and the Service
  */
 public record ProbeSet(
         Map<String, String> running, Map<String, String> failed, String refusal, String service, Runnable remove)

@@ -3,15 +3,15 @@ package dev.kubeone.steps.kubernetes.pods;
 import java.util.List;
 import java.util.Optional;
 
-/** Small pods, one a node, from whose network namespaces checks are run. */
+/** Manages small pods, one per node, whose network namespaces are used to run checks. */
 public interface Probes {
-    /** What their names in kube-system begin with; the node's follows. */
+    /** The name prefix of the pods in kube-system, followed by the node name. */
     String NAME = "kubeone-probe-";
 
     /**
-     * Starts the pod of a node if it is not there yet.
+     * Creates the node's pod if it does not exist.
      *
-     * @return its uid
+     * @return the pod's UID
      */
     String start(String node, String image);
 
@@ -21,8 +21,8 @@ public interface Probes {
     void delete(String node);
 
     /**
-     * Creates a new pod on each of these nodes and a new Service in front of DNS, and waits for the pods, half a minute at most.
-     * Several sets may exist at a time. The caller closes it.
+     * Creates a pod on each node and a Service that targets DNS, and waits up to 30 seconds for the pods. Several sets
+     * can exist at once. The caller must close the set.
      */
     ProbeSet startOn(List<String> nodes, String image);
 

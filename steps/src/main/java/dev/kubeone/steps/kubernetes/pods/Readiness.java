@@ -3,10 +3,10 @@ package dev.kubeone.steps.kubernetes.pods;
 import java.util.Optional;
 
 /**
- * How far the rollout of a Deployment, DaemonSet or StatefulSet is.
+ * The rollout status of a Deployment, DaemonSet or StatefulSet.
  *
- * @param progress grows when a pod is updated or becomes available
- * @param problem why it is not ready, with a pod and that pod's own reason where there is one; "" if it is ready
+ * @param progress increases when a pod is updated or becomes available
+ * @param problem why it is not ready, including a pod's reason if available; "" if it is ready
  */
 public record Readiness(int progress, String problem) {
     public static final Readiness READY = new Readiness(0, "");

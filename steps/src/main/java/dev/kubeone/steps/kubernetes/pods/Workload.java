@@ -5,11 +5,10 @@ import java.time.Instant;
 /**
  * A Deployment or StatefulSet.
  *
- * @param key "Deployment shop/web"
- * @param wanted how many replicas it shall have
- * @param available how many are available
- * @param made when it was created
- * @param refused what the API says against its pods, or "" where it takes them
+ * @param key for example "Deployment shop/web"
+ * @param wanted the desired number of replicas
+ * @param made the creation time
+ * @param refused the API server's reason for rejecting its pods, or ""
  */
 public record Workload(String key, int wanted, int available, Instant made, String refused) {
     public boolean whole() {

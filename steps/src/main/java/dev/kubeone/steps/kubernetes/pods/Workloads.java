@@ -4,27 +4,27 @@ import dev.kubeone.model.facts.Symptom;
 import java.util.List;
 import java.util.Optional;
 
-/** What runs in a cluster for its users. */
+/** Queries and restarts the workloads in a cluster. */
 public interface Workloads {
 
     /** All Deployments and StatefulSets. */
     List<Workload> all();
 
     /**
-     * Admission webhooks for core objects that refuse what they are not asked about, and whose service has no ready pod:
-     * "webhook NAME of ValidatingWebhookConfiguration NAME (service NAMESPACE/NAME)".
+     * Returns the fail-closed admission webhooks for core objects whose Service has no ready pod, as "webhook NAME of
+     * ValidatingWebhookConfiguration NAME (service NAMESPACE/NAME)".
      */
     List<String> webhooksWithoutServer();
 
     /**
-     * Such webhooks that check the pods that serve them, all of which are on one node: when it is drained they cannot come
-     * back. "webhook NAME of … (service NAMESPACE/NAME) on node NODE".
+     * Returns the fail-closed webhooks that intercept their own pods and run on a single node, so they cannot recover
+     * from a drain. The format is "webhook NAME of … (service NAMESPACE/NAME) on node NODE".
      */
     List<String> webhooksOnOneNode();
 
     /**
-     * What the API says against a pod like those of the control plane in kube-system, or "" where it takes it. Such pods show
-     * what kubelets run; kubeadm waits for them.
+     * Returns why the API server would reject a control plane mirror pod in kube-system, or "" if it would accept one.
+     * kubeadm waits for these pods.
      */
     String whyNoControlPlanePods();
 
@@ -44,14 +44,14 @@ public interface Workloads {
     Readiness readiness(String namespace, String workload);
 
     /**
-     * What of the cluster's own does not work, as far as reading tells: pods of kube-system, leaders, admission webhooks, APIs that
-     * nobody serves, namespaces that cannot be deleted, kubelets that the API servers do not reach. What only starts or ends is
-     * left out.
+     * Returns system problems that read-only checks can detect in kube-system pods, leader election, admission
+     * webhooks, API services, namespace deletion and API server access to kubelets. Ignores resources that are merely
+     * starting or terminating.
      *
-     * @param nodes names of those that are Ready
+     * @param nodes the names of the Ready nodes
      */
     List<Symptom> symptoms(List<String> nodes);
 
-    /** Replaces the pods of a Deployment ("Deployment/coredns"), as a change of it would; one that is not there is left out. */
+    /** Starts a rolling restart of a Deployment such as "Deployment/coredns". Does nothing if it does not exist. */
     void restart(String namespace, String workload);
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Every addon that the manifest names is a folder of the operator's, or a component of this version. */
+/** Checks that each addon in the manifest is a user-supplied directory or a built-in component of this version. */
 public final class AddonsExist implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Empties one node. Everything it must remember is in the cluster: pods that are gone, and a note on the node of who
- * closed it and when, so that another attempt goes on where one was cut off.
+ * Drains one node. All state is in the cluster, including node annotations for the step that cordoned it and the start
+ * time, so a retry resumes an interrupted drain.
  */
 public final class Drain {
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
@@ -42,10 +42,10 @@ public final class Drain {
     private final Set<String> deleted = new LinkedHashSet<>();
     private final Set<String> dropped = new HashSet<>();
     private final Map<String, NodePod> lost = new LinkedHashMap<>();
-    private boolean told;
+    private boolean notified;
     private int staying;
 
-    /** @param planned how pods are to be moved, unless somebody has forced the drain meanwhile */
+    /** @param planned the policy to use unless an operator has since forced the drain */
     public Drain(StepContext context, String node, DrainPolicy planned) {
         this.context = context;
         this.node = node;
@@ -57,7 +57,10 @@ public final class Drain {
         return new DrainPolicy(0, 0, 0, Then.force, who, planned.emptyDir(), planned.unmanaged());
     }
 
-    /** What of these pods the policy does not let go, one sentence for each reason; none where it forces them in the end. */
+    /**
+     * Returns one message for each reason why the policy forbids evicting these pods, or none if it eventually forces
+     * deletion.
+     */
     public static List<String> forbidden(List<NodePod> pods, DrainPolicy policy) {
         return policy.then() == Then.force
                 ? List.of()
@@ -67,9 +70,9 @@ public final class Drain {
     /** Returns when the node is empty. */
     public StepResult run() {
         var cordon = cordon();
-        var ladder = new Escalation(policy, cordon.since());
+        var escalation = new Escalation(policy, cordon.since());
         var limit = Duration.ofSeconds(context.input().step().policy().timeoutSeconds());
-        context.progress().await("node " + node + " to drain", limit, () -> look(ladder));
+        context.progress().await("node " + node + " to drain", limit, () -> poll(escalation));
         var changed = !evicted.isEmpty() || !deleted.isEmpty() || cordon.now();
         return new StepResult(changed, message(cordon), 0);
     }
@@ -84,32 +87,31 @@ public final class Drain {
         }
     }
 
-    /** Asks whoever may be asked now; what is still in the way. */
-    private Optional<String> look(Escalation ladder) {
+    /** Evicts the pods that are due and returns what still blocks the drain. */
+    private Optional<String> poll(Escalation escalation) {
         try (var api = context.api()) {
             var now = context.progress().time().now();
-            var clock = ladder.at(now);
+            var clock = escalation.at(now);
             var forced = policy.then() == Then.force && (forcedNow || clock == EscalationLevel.LAST);
-            // What is still there after it was deleted without time to end has a finalizer, which is its owner's
-            // affair.
+            // A pod that remains after deletion with no grace period has a finalizer, which its owner must handle.
             var there = api.drains().podsOn(node).stream()
                     .filter(pod -> !dropped.contains(pod.uid()))
                     .toList();
             var pods = PodsToMove.of(there, policy, forced);
-            // Time changes nothing about what the policy forbids.
-            var rung = pods.forbidden().isEmpty() || policy.then() == Then.force ? clock : EscalationLevel.LAST;
+            // Waiting does not help if the policy forbids eviction.
+            var level = pods.forbidden().isEmpty() || policy.then() == Then.force ? clock : EscalationLevel.LAST;
             staying = pods.staying();
             var budgets = refusals.isEmpty() ? List.<Budget>of() : api.drains().budgets();
-            // As kubectl: nobody is disturbed for a drain that the policy stops anyway.
+            // Like kubectl, evict nothing if the policy will stop the drain anyway.
             if (pods.forbidden().isEmpty()) {
-                ask(api, pods, budgets, rung, forced, now);
+                evictDue(api, pods, budgets, level, forced, now);
             }
-            return pods.none() ? Optional.empty() : Optional.of(obstacle(api, ladder, rung, pods, now));
+            return pods.none() ? Optional.empty() : Optional.of(obstacle(api, escalation, level, pods, now));
         }
     }
 
-    private void ask(
-            ClusterApi api, PodsToMove pods, List<Budget> budgets, EscalationLevel rung, boolean forced, Instant now) {
+    private void evictDue(
+            ClusterApi api, PodsToMove pods, List<Budget> budgets, EscalationLevel level, boolean forced, Instant now) {
         for (var pod : pods.toAsk()) {
             var before = refusals.get(pod.uid());
             if (forced) {
@@ -117,7 +119,7 @@ public final class Drain {
                 noteIfLost(pod);
                 deleted.add(pod.uid());
                 refusals.remove(pod.uid());
-            } else if (before == null || due(before, pod, budgets, rung, now)) {
+            } else if (before == null || due(before, pod, budgets, level, now)) {
                 evict(api, pod, before, now);
             }
         }
@@ -130,10 +132,10 @@ public final class Drain {
         }
     }
 
-    /** As soon as its budget has room, and now and then in case that it does not tell. */
-    private static boolean due(Refusal before, NodePod pod, List<Budget> budgets, EscalationLevel rung, Instant now) {
+    /** Retries as soon as the budget allows a disruption, and periodically in case its status does not show that. */
+    private static boolean due(Refusal before, NodePod pod, List<Budget> budgets, EscalationLevel level, Instant now) {
         var room = budgets.stream().anyMatch(budget -> budget.covers(pod) && budget.allowed() > 0);
-        var pause = room ? SHORTEST_PAUSE : Escalation.pause(rung);
+        var pause = room ? SHORTEST_PAUSE : Escalation.pause(level);
         return before.askedAt().plus(pause).isBefore(now);
     }
 
@@ -154,7 +156,8 @@ public final class Drain {
         }
     }
 
-    private String obstacle(ClusterApi api, Escalation ladder, EscalationLevel rung, PodsToMove pods, Instant now) {
+    private String obstacle(
+            ClusterApi api, Escalation escalation, EscalationLevel level, PodsToMove pods, Instant now) {
         var held = Stream.of(
                         pods.toAsk().stream().filter(pod -> refusals.containsKey(pod.uid())),
                         pods.forbidden().stream(),
@@ -167,24 +170,25 @@ public final class Drain {
         if (held.isEmpty()) {
             return text;
         }
-        if (rung.compareTo(EscalationLevel.NOTIFY) >= 0) {
-            tell(api, held, text);
+        if (level.compareTo(EscalationLevel.NOTIFY) >= 0) {
+            notifyOwners(api, held, text);
         }
-        if (rung == EscalationLevel.LAST) {
+        if (level == EscalationLevel.LAST) {
             giveUp(api, text);
         }
-        return text + ". Retrying until " + StepTime.text(ladder.endOf(rung)) + ", then " + ladder.after(rung);
+        return text + ". Retrying until " + StepTime.text(escalation.endOf(level)) + ", then "
+                + escalation.after(level);
     }
 
-    private void tell(ClusterApi api, List<NodePod> held, String text) {
-        if (!told) {
+    private void notifyOwners(ClusterApi api, List<NodePod> held, String text) {
+        if (!notified) {
             api.drains().warnOwners(node, held, text);
             context.progress().line("recorded warning events for the pod owners");
-            told = true;
+            notified = true;
         }
     }
 
-    /** The clocks start over when a person says retry. */
+    /** The timers restart when an operator retries the step. */
     private void giveUp(ClusterApi api, String text) {
         if (policy.then() == Then.force) {
             return;

@@ -22,8 +22,8 @@ record Escalation(DrainPolicy policy, Instant began) {
     }
 
     /** Returns the time at which a level expires. */
-    Instant endOf(EscalationLevel rung) {
-        return switch (rung) {
+    Instant endOf(EscalationLevel level) {
+        return switch (level) {
             case WAIT -> began.plusSeconds(policy.waitSeconds());
             case NOTIFY -> endOf(EscalationLevel.WAIT).plusSeconds(policy.notifySeconds());
             case RETRY, LAST -> endOf(EscalationLevel.NOTIFY).plusSeconds(policy.retrySeconds());
@@ -31,13 +31,13 @@ record Escalation(DrainPolicy policy, Instant began) {
     }
 
     /** Returns the delay before a rejected eviction is retried. */
-    static Duration pause(EscalationLevel rung) {
-        return rung == EscalationLevel.RETRY ? Duration.ofSeconds(15) : Duration.ofSeconds(3);
+    static Duration pause(EscalationLevel level) {
+        return level == EscalationLevel.RETRY ? Duration.ofSeconds(15) : Duration.ofSeconds(3);
     }
 
     /** Describes the action that follows when a level expires. */
-    String after(EscalationLevel rung) {
-        return switch (rung) {
+    String after(EscalationLevel level) {
+        return switch (level) {
             case WAIT -> "notifying the pod owners";
             case NOTIFY -> "retrying less often";
             case RETRY, LAST ->

@@ -15,25 +15,25 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Says what keeps a node from being empty: the budgets, the pods, whose they are, and since when. Pure. */
+/** Describes what blocks a drain: the budgets, the pods, their owners and the start time. Has no side effects. */
 final class Obstacles {
     private static final int NAMED = 4;
 
-    /** Beyond the time that a pod was given to end. */
+    /** Tolerance beyond a pod's termination grace period. */
     static final Duration OVERDUE = Duration.ofSeconds(30);
 
     private final List<Budget> budgets;
     private final Instant now;
     private final Function<Budget, Optional<String>> whyUnhealthy;
 
-    /** @param whyUnhealthy asked of budgets of which a pod is missing */
+    /** @param whyUnhealthy called for budgets with an unhealthy pod */
     Obstacles(List<Budget> budgets, Instant now, Function<Budget, Optional<String>> whyUnhealthy) {
         this.budgets = budgets;
         this.now = now;
         this.whyUnhealthy = whyUnhealthy;
     }
 
-    /** @param refusals what the API server said, by the uid of the pod it is about */
+    /** @param refusals the API server's responses by pod UID */
     String text(PodsToMove pods, Map<String, Refusal> refusals) {
         var parts = new ArrayList<String>();
         parts.addAll(forbidden(pods.forbidden()));
@@ -125,16 +125,16 @@ final class Obstacles {
         return Optional.of(named(pods) + " must terminate by " + StepTime.text(last));
     }
 
-    /** Whether a pod should have ended a while ago. */
+    /** Whether a pod has exceeded its grace period by more than {@link #OVERDUE}. */
     static boolean overdue(NodePod pod, Instant now) {
         return pod.ending().filter(end -> end.plus(OVERDUE).isBefore(now)).isPresent();
     }
 
     /**
-     * That a pod may not be evicted.
+     * A rejected eviction.
      *
-     * @param since since when we know
-     * @param askedAt when it was last asked
+     * @param since the time of the first rejection
+     * @param askedAt the time of the last attempt
      */
     record Refusal(String why, Instant since, Instant askedAt) {}
 }

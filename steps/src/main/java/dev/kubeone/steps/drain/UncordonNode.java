@@ -11,7 +11,7 @@ import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Opens a node for pods again, if it was this product that closed it. */
+/** Uncordons a node if kubeone cordoned it. */
 public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final DrainNode DRAIN = new DrainNode();
@@ -23,7 +23,7 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
         return "uncordon the node";
     }
 
-    /** Needed after a drain, and where an earlier run has left a node of its own closed. */
+    /** Needed after a drain, or if an earlier run left the node cordoned. */
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         if (DRAIN.needed(view, host).isPresent()) {
@@ -34,7 +34,7 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
         return cordonedByUs(host) ? planned(host, "an earlier run left it cordoned") : Optional.empty();
     }
 
-    /** The step for a host whatever its state. */
+    /** Plans the step regardless of the host's state. */
     public Optional<PlannedStep> planned(HostView host, String reason) {
         return Need.of(this, host, reason)
                 .inputs(new Inputs(host.nodeName()))

@@ -7,7 +7,7 @@ import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The chart of every Helm release is where a worker can get it: those beside the manifest came with it. */
+/** Checks that each local Helm chart was sent with the manifest. */
 public final class ChartsCanBeFetched implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {

@@ -40,10 +40,10 @@ public final class MachineCommands {
                     "list the MachineDeployments: kubeone-client machinedeployments list CLUSTER");
         }
         return new MachinesAnswer(
-                machines.deployments().stream().map(MachineCommands::told).toList());
+                machines.deployments().stream().map(MachineCommands::describe).toList());
     }
 
-    private static Deployment told(MachineDeployment deployment) {
+    private static Deployment describe(MachineDeployment deployment) {
         var wanted = deployment.wanted();
         return new Deployment(
                 deployment.name(),
@@ -51,10 +51,10 @@ public final class MachineCommands {
                 wanted.kubelet(),
                 wanted.paused(),
                 new MachineRollout(deployment, Hints.NONE).unfinished().orElse(""),
-                deployment.machines().stream().map(MachineCommands::told).toList());
+                deployment.machines().stream().map(MachineCommands::describe).toList());
     }
 
-    private static MachinesAnswer.Machine told(Machine machine) {
+    private static MachinesAnswer.Machine describe(Machine machine) {
         var joined = machine.joined();
         var ready = joined.filter(node -> node.ready()).isPresent();
         var state = ready ? "Ready" : MachineRollout.lacks(machine);

@@ -12,7 +12,7 @@ import dev.kubeone.steps.secrets.Secrets;
 import java.util.List;
 import java.util.Optional;
 
-/** Looks at a cluster's MachineDeployments, beside those that the manifest wants. */
+/** Observes a cluster's MachineDeployments and compares them with the manifest. */
 public final class MachineObserver {
     private final ClusterApi api;
     private final WantedMachines wanted;
@@ -24,7 +24,7 @@ public final class MachineObserver {
         this.secrets = secrets;
     }
 
-    /** @param compares whether the manifest's are compared, field by field, with those of the cluster */
+    /** @param compares whether to compare them with the manifest field by field */
     public List<MachineDeploymentFacts> observe(boolean compares) {
         return api.machines().deployments().stream()
                 .map(deployment -> facts(deployment, compares))
@@ -49,7 +49,7 @@ public final class MachineObserver {
             var opened = WantedMachines.opened(object, Optional.of(there), secrets);
             return new RedactedDifferences(object).of(api.machines().differences(opened));
         } catch (OperatorException e) {
-            // The step says the same when it is run; a look goes on, for what is wrong may be what the plan repairs.
+            // Continue the observation, because the plan may fix the cause. Otherwise the step reports the same error.
             var why = e.failure().kind() == FailureKind.CREDENTIALS
                     ? e
                     : WantedMachines.withoutSecrets(e, object, secrets);

@@ -5,7 +5,7 @@ import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import java.util.List;
 import java.util.Optional;
 
-/** How far the machines of a MachineDeployment are on their way to what it says. Pure. */
+/** Computes the rollout progress of a MachineDeployment. Has no side effects. */
 public final class MachineRollout {
     private final MachineDeployment deployment;
     private final Hints hints;
@@ -15,7 +15,10 @@ public final class MachineRollout {
         this.hints = hints;
     }
 
-    /** "3 of 5 machines at v1.34.4, waiting for machine X: …", or empty when nothing is left to come. */
+    /**
+     * Returns a status such as "3 of 5 machines at v1.34.4, waiting for machine X: …", or empty if the rollout is
+     * complete.
+     */
     public Optional<String> unfinished() {
         var why = why();
         return why.isEmpty() ? Optional.empty() : Optional.of(progress() + ", " + why);
@@ -65,7 +68,7 @@ public final class MachineRollout {
                 .orElse("waiting for " + old.size() + " older machines to be replaced");
     }
 
-    /** It is as it should be, and stays. */
+    /** Whether the machine is Ready, up to date and not being deleted. */
     private boolean whole(Machine machine) {
         return machine.leaving().isEmpty()
                 && machine.joined()

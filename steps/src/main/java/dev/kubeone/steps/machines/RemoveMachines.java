@@ -17,14 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Deletes a MachineDeployment and waits until the provider has none of its machines any more. */
+/** Deletes a MachineDeployment and waits until the provider has deleted all of its machines. */
 public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> {
     private static final Duration DRAINED = Duration.ofHours(2);
     private static final Duration AT_ONCE = Duration.ofMinutes(15);
 
-    /**
-     * @param drains whether pods are evicted first, within their budgets
-     */
+    /** @param drains whether to evict pods first, respecting their budgets */
     public record Inputs(String machineDeployment, boolean drains, long limitSeconds) {}
 
     @Override
@@ -42,7 +40,7 @@ public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> 
         return all(view).stream().findFirst();
     }
 
-    /** Only where it was asked for that what left the manifest leaves the cluster. */
+    /** Plans steps only if the user requested host removal. */
     @Override
     public List<PlannedStep> all(ClusterView view) {
         return !view.removesHosts()
@@ -52,7 +50,7 @@ public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> 
                         .toList();
     }
 
-    /** MachineDeployments that came from a manifest, and that this one does not have. */
+    /** Returns the managed MachineDeployments that are no longer in the manifest. */
     public static List<MachineDeploymentFacts> left(ClusterView view) {
         var wanted = WantedMachines.of(view.manifest());
         return view.facts().api().machineDeployments().stream()
@@ -61,7 +59,7 @@ public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> 
                 .toList();
     }
 
-    /** All of a cluster that goes as a whole: nobody waits for room elsewhere. */
+    /** Removes all MachineDeployments without draining, because the whole cluster is being removed. */
     public List<PlannedStep> forReset(ClusterView view) {
         return view.facts().api().machineDeployments().stream()
                 .map(facts ->
@@ -110,11 +108,11 @@ public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> 
                 ? "the MachineDeployment still exists"
                 : "remaining: "
                         + left.machines().stream()
-                                .map(machine -> told(machine, hints))
+                                .map(machine -> describe(machine, hints))
                                 .collect(Collectors.joining(", "));
     }
 
-    private static String told(Machine machine, Hints hints) {
+    private static String describe(Machine machine, Hints hints) {
         var error = machine.error().isEmpty() ? "" : " (" + machine.error() + ")";
         return machine.name() + error + hints.of(machine);
     }

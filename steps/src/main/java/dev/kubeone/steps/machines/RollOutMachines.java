@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Waits until every machine of a MachineDeployment is as that says: made, joined, Ready, at the version of its kubelet, and
- * no old one left. A machine that will not come by itself ends the waiting with the reason, and the run parks.
+ * Waits until all machines of a MachineDeployment are Ready at the desired kubelet version and no old ones remain. If a
+ * machine is stuck, the step fails with the reason and the run parks.
  */
 public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs> {
-    /** A hundred machines, one after another. What stands still is found much earlier. */
+    /** Enough to replace 100 machines sequentially. A stalled rollout is detected much earlier. */
     private static final Duration LONGEST = Duration.ofHours(24);
 
     public record Inputs(String machineDeployment) {}

@@ -9,14 +9,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the machine that will not come, or not go, by itself. Each reason has a clock of its own. Pure. */
+/**
+ * Finds machines that are stuck in provisioning or deletion, with a separate timeout for each cause. Has no side
+ * effects.
+ */
 public final class StuckMachines {
-    /** The controller takes an error back when its next attempt succeeds. */
+    /** The controller clears an error if its next attempt succeeds. */
     private static final Duration ERROR = Duration.ofSeconds(30);
 
     private static final Duration NOTICED = Duration.ofMinutes(2);
 
-    /** Shorter than the controller's own patience, after which it begins anew with another machine. */
+    /** Shorter than the controller's join timeout, after which it replaces the machine. */
     private static final Duration JOINED = Duration.ofMinutes(10);
 
     private static final Duration READY = Duration.ofMinutes(10);
@@ -27,7 +30,7 @@ public final class StuckMachines {
     private final Instant began;
     private final Instant now;
 
-    /** @param began when the waiting did; no clock starts earlier, so that a person's retry has its whole time */
+    /** @param began the start of the wait; no timer starts earlier, so a retry has the full timeout */
     public StuckMachines(MachineDeployment deployment, Hints hints, Instant began, Instant now) {
         this.deployment = deployment;
         this.hints = hints;
@@ -35,7 +38,7 @@ public final class StuckMachines {
         this.now = now;
     }
 
-    /** The first that is found, the machine's own word before anything that is concluded. */
+    /** Returns the first problem. Errors reported on a machine take precedence over inferred ones. */
     public Optional<StalledRollout> find() {
         var machines = deployment.machines();
         return Stream.of(

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The manifest's hosts are the cluster's nodes: all of them, and as control planes no others. */
+/** Checks that every host in the manifest is a node, and that every control plane node is in the manifest. */
 public final class HostsAreNodes implements Guard {
     private final boolean joins;
 
-    /** @param joins whether hosts that are no nodes yet are made ones by the same run */
+    /** @param joins whether the same run joins the hosts that are not nodes yet */
     public HostsAreNodes(boolean joins) {
         this.joins = joins;
     }
@@ -52,13 +52,13 @@ public final class HostsAreNodes implements Guard {
                 "run kubeone-client reconcile --fix labels to register it again, then upgrade");
     }
 
-    /** Workers that somebody else manages are upgraded by somebody else. */
+    /** Unmanaged worker nodes are not upgraded. */
     @Override
     public List<String> warnings(ClusterView view) {
         var hosts = view.hosts().stream().map(HostView::nodeName).collect(Collectors.toSet());
         return view.facts().api().nodes().stream()
                 .filter(node -> !node.controlPlane() && !hosts.contains(node.name()))
-                .filter(node -> !view.unlisted().listed(node)) // of a host that is quarantined
+                .filter(node -> !view.unlisted().listed(node)) // skips the nodes of quarantined hosts
                 .map(node -> "node " + node.name() + " is not in the manifest and remains at " + node.kubeletVersion())
                 .toList();
     }

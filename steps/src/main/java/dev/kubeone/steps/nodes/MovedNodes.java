@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A kubelet keeps the address that its node joined with (--node-ip), and the API server asks it there. A host that got another
- * one goes on saying that it is Ready, while nobody reaches its pods and logs.
+ * Warns about hosts whose address has changed. The kubelet keeps the address that it joined with (--node-ip), so the
+ * node still reports Ready although its pods and logs are unreachable.
  */
 public final class MovedNodes implements Guard {
     public static final String CURE =

@@ -10,9 +10,9 @@ import dev.kubeone.steps.plan.Problem;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What a host is called and where it is reached is good for a node; kubeadm and the kubelet find out much later. */
+/** Checks that a host's name and address are valid for a node. kubeadm and the kubelet would fail much later. */
 public final class NodeIdentity extends HostGuard {
-    /** Of a label's value, which every node's name becomes. */
+    /** The maximum length of a label value. Every node name is used as one. */
     private static final int LONGEST = 63;
 
     private static final Pattern NAME =
@@ -32,7 +32,7 @@ public final class NodeIdentity extends HostGuard {
                                 "add the host's address to the manifest as privateAddress"));
     }
 
-    /** A provider may translate it; etcd and the kubelet must listen on it. */
+    /** A provider may use NAT, but etcd and the kubelet must be able to bind to the address. */
     private static Optional<Problem> notOwn(HostView host) {
         return NETWORK.of(host)
                 .missingAddress()

@@ -7,7 +7,7 @@ import dev.kubeone.steps.feature.Phase;
 import dev.kubeone.steps.network.RenewPodRange;
 import java.util.List;
 
-/** That a host has its Node object, and what that says. */
+/** The Node object of each host and its metadata. */
 public final class NodeMetadata extends Feature {
     public NodeMetadata() {
         super(

@@ -9,7 +9,10 @@ import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import java.util.List;
 
-/** The API answers and every node is Ready: an upgrade takes nodes away one by one and needs the others. */
+/**
+ * Checks that the API is available and all nodes are Ready. An upgrade takes nodes out of service and relies on the
+ * others.
+ */
 public final class NodesReady implements Guard {
     private static final String NEXT = " → ";
 
@@ -17,7 +20,7 @@ public final class NodesReady implements Guard {
     public List<Blocker> blockers(ClusterView view) {
         var api = view.facts().api();
         if (!api.reachable()) {
-            // Where there is no cluster at all, another guard says so.
+            // Another guard reports a missing cluster.
             return api.problem().isEmpty()
                     ? List.of()
                     : List.of(blocker("", problem(api.problem()), next(api.problem())));
@@ -28,7 +31,7 @@ public final class NodesReady implements Guard {
                 .toList();
     }
 
-    /** Why a node is not Ready. What its host shows takes precedence over its conditions. */
+    /** Explains why a node is not Ready. Host observations take precedence over node conditions. */
     public static Problem why(HostView host) {
         var api = NETWORK.of(host).apiUnreachable();
         var cause = api.map(found -> "its kubelet cannot reach the API at " + found.url() + ": " + found.reason())
@@ -44,7 +47,7 @@ public final class NodesReady implements Guard {
         return refused(sentence) ? sentence.substring(0, sentence.indexOf(NEXT)) : sentence;
     }
 
-    /** An API that answers and refuses has said what to do. */
+    /** An authorization error already includes the next action. */
     private static String next(String sentence) {
         return refused(sentence)
                 ? sentence.substring(sentence.indexOf(NEXT) + NEXT.length())

@@ -7,7 +7,7 @@ import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import java.util.Optional;
 
-/** A host that belongs to another cluster is never touched. */
+/** Blocks the run if a host belongs to another cluster. */
 public final class NotInAnotherCluster extends HostGuard {
     private static final ClusterState ONLY_DATA =
             ClusterState.NONE.toBuilder().etcdData(true).build();

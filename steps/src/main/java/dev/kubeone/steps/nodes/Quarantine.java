@@ -11,23 +11,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Workers that an upgrade goes on without from its start: what would quarantine them in its middle does so before it. All
- * of them, or none where there are more than the failure budget allows: then guards name them, and nothing begins.
+ * The workers that an upgrade skips from the start, for the same reasons that would quarantine them during the run. If
+ * they exceed the failure budget, none is quarantined and guards block the run.
  *
- * @param view the cluster without them
- * @param hosts why each is quarantined, by display name
+ * @param view the cluster without these workers
+ * @param hosts the reason for each, by display name
  */
 public record Quarantine(ClusterView view, Map<String, Failure> hosts) {
     public Quarantine {
         hosts = Map.copyOf(hosts);
     }
 
-    /** Nobody is set aside. */
     public static Quarantine none(ClusterView view) {
         return new Quarantine(view, Map.of());
     }
 
-    /** What the operator should know of each. */
+    /** Returns one warning for each quarantined host. */
     public Stream<String> warnings() {
         return hosts.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -49,7 +48,7 @@ public record Quarantine(ClusterView view, Map<String, Failure> hosts) {
         return new Quarantine(view.only(others), dead);
     }
 
-    /** Whether a node is not Ready for another reason than an upgrade that did not end: to finish that is the cure. */
+    /** Whether a node is not Ready for a reason other than an unfinished upgrade, which the run would complete. */
     public static boolean notReady(ClusterView view, HostView host) {
         return host.node() != null && !host.node().ready() && !begun(view, host, host.node());
     }

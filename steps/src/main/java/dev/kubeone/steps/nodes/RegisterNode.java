@@ -10,7 +10,7 @@ import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
-/** The Node object of a member, where somebody deleted it. A host that was renamed meanwhile cannot register. */
+/** Recreates the deleted Node object of a member host. A host that has since been renamed cannot register. */
 public final class RegisterNode implements HostStep<RegisterNode.Inputs>, ScriptStep {
     public record Inputs(String node) {}
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Purpose: bring back the Node object of this host, which somebody deleted: a kubelet registers when it starts.
-# Inputs:  NODE   its name
-# Effect:  kubelet restarted; its pods go on
+# Purpose: recreate this host's deleted Node object. The kubelet registers the node at startup.
+# Inputs:  NODE   the node name
+# Effect:  the kubelet is restarted; its pods keep running
 
 registered() { kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=5s get node "$NODE"; }
 

@@ -9,7 +9,7 @@ import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
-/** Takes the Node object of a host that was reset out of the cluster that goes on without it. */
+/** Deletes the Node object of a host that is removed from the cluster. */
 public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
     public record Inputs(String node) {}
 
@@ -18,7 +18,7 @@ public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
         return "remove the node";
     }
 
-    /** Nodes that nobody could ask about are not known to be gone. */
+    /** If the API is unavailable, the node may still exist. */
     @Override
     public boolean wanted(ClusterView view, HostView host) {
         return view.facts().api().reachable();

@@ -7,11 +7,13 @@ import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A node keeps the name that it joined with: a kubelet that starts under another one is refused by the API. */
+/**
+ * Reports hosts that were renamed after joining. The API server rejects a kubelet that starts under a different name.
+ */
 public final class RenamedHosts implements Guard {
     private final boolean restarts;
 
-    /** @param restarts whether the run restarts kubelets, which stops nodes of other names for good */
+    /** @param restarts whether the run restarts kubelets, which would permanently break renamed nodes */
     public RenamedHosts(boolean restarts) {
         this.restarts = restarts;
     }

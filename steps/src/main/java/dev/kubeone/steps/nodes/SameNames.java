@@ -6,14 +6,17 @@ import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import java.util.Optional;
 
-/** Each host is the node that the manifest calls it: else every text names another node than the one that is changed. */
+/**
+ * Checks that each host's node name matches its hostname in the manifest. Otherwise messages would refer to the wrong
+ * node.
+ */
 public final class SameNames extends HostGuard {
     @Override
     protected Optional<Problem> check(ClusterView view, HostView host) {
         var wanted = host.config().hostname();
         var cluster = host.facts().cluster();
         var node = cluster.nodeName();
-        // A node of another cluster is told by a guard of its own.
+        // Another guard reports nodes of other clusters.
         var ours = cluster.owner().isEmpty()
                 || cluster.owner().equals(view.manifest().name());
         if (!host.member() || !ours || wanted.isEmpty() || node.isEmpty() || wanted.equalsIgnoreCase(node)) {

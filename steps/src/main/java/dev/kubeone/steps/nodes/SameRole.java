@@ -6,7 +6,7 @@ import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import java.util.Optional;
 
-/** A node stays what it is: kubeadm makes no control plane of a worker, and no worker of a control plane. */
+/** Checks that no node changes its role. kubeadm cannot convert between worker and control plane nodes. */
 public final class SameRole extends HostGuard {
     @Override
     protected Optional<Problem> check(ClusterView view, HostView host) {
@@ -22,7 +22,7 @@ public final class SameRole extends HostGuard {
                         + " role");
     }
 
-    /** One whose static pods somebody deleted still has its data or its credentials. */
+    /** A control plane node whose static pods were deleted still has etcd data or credentials. */
     private static boolean controlPlane(HostView host) {
         var cluster = host.facts().cluster();
         return cluster.staticPods().contains("kube-apiserver") || cluster.etcdData() || cluster.adminConf();

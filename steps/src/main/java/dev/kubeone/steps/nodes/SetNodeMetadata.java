@@ -22,12 +22,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Labels, annotations and taints of a node, as the manifest gives them. */
+/** Sets a node's labels, annotations and taints from the manifest. */
 public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
     public record Inputs(
             String node, Map<String, String> labels, Map<String, String> annotations, List<Taint> taints) {}
 
-    /** What kubeadm marks a control plane with. */
+    /** The labels that kubeadm sets on control plane nodes. */
     private static final List<String> KUBEADM_LABELS =
             List.of("node-role.kubernetes.io/control-plane", "node.kubernetes.io/exclude-from-external-load-balancers");
 
@@ -40,7 +40,7 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        // A Node that cannot be seen may be there.
+        // A Node that could not be observed may still exist.
         if (host.member() && host.node() == null && !host.nodeMissing(view)) {
             return Optional.empty();
         }
@@ -69,7 +69,7 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
     private static List<Difference> differences(HostView host) {
         var config = host.config();
         if (host.node() == null || !host.member()) {
-            // The taints of a new node come with its registration, and a control plane's role with its making.
+            // kubeadm sets the taints of a new node and the control plane role when the node joins.
             if (host.member()) {
                 return List.of(Difference.because("the node is registered again"));
             }
@@ -86,8 +86,9 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
     }
 
     /**
-     * Those of the manifest. A control plane that has lost its role, because somebody deleted its Node, gets back what
-     * kubeadm had given it; one that has only lost the other label keeps it off: that is how balancers are told to use it.
+     * Returns the manifest's labels. A control plane node that lost its role label because its Node was deleted regains
+     * kubeadm's labels. If only the exclusion label is missing, it is not restored, because users remove it to let load
+     * balancers use the node.
      */
     private static Map<String, String> labels(HostView host) {
         var all = new TreeMap<>(host.config().labels());
@@ -100,7 +101,10 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
         return all;
     }
 
-    /** Those of the manifest; what of the node is ours; and the host's pinned key: who takes it away later knows it still. */
+    /**
+     * Returns the manifest's annotations, the record of managed taints, and the pinned SSH host key, which is needed to
+     * remove the host later.
+     */
     private static Map<String, String> annotations(HostConfig config) {
         var all = new TreeMap<>(config.annotations());
         if (!config.sshHostPublicKey().isBlank()) {
@@ -145,7 +149,7 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
                 .map(taint -> taint.is().equals(Difference.ABSENT) ? Difference.missing(taint.path()) : taint);
     }
 
-    /** The value of each. */
+    /** Returns the taint values by key and effect. */
     private static Map<String, String> byIdentity(List<Taint> taints) {
         return taints.stream().collect(Collectors.toMap(ManagedTaints::identity, Taint::value, (one, other) -> one));
     }

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** No two hosts have the same node name or machine id; kubeadm and the kubelet take both for unique. */
+/** Checks that node names and machine IDs are unique, as kubeadm and the kubelet require. */
 public final class UniqueIdentities implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {

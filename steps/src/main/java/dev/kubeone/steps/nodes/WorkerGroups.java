@@ -8,7 +8,7 @@ import dev.kubeone.model.plan.Rollout;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The manifest's workers by the limits that they share. */
+/** Groups the manifest's workers by their rollout limits. */
 public final class WorkerGroups {
     private WorkerGroups() {}
 

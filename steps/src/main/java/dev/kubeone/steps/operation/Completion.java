@@ -10,19 +10,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How an operation knows that it is complete.
+ * Defines when an operation is complete.
  *
  * @param marker "" for {@link #CONVERGED}
  */
 public record Completion(String marker) {
-    /** When its sequence has no steps left. */
+    /** Complete when the sequence has no steps left. */
     public static final Completion CONVERGED = new Completion("");
 
     /**
-     * When a control plane has recorded the marker, which a final stage does. This is for actions that leave no difference
-     * to observe.
+     * Complete when a final stage has recorded the marker on a control plane host. Use this for actions that leave no
+     * observable difference.
      *
-     * @param marker identifies the request, without secrets. A request that repeats the last one's marker does nothing.
+     * @param marker identifies the request, without secrets. A request with the same marker as the previous one does
+     *     nothing.
      */
     public static Completion byMarker(String marker) {
         if (marker.isEmpty()) {

@@ -17,12 +17,12 @@ public interface Operation {
 
     Completion completion(ClusterView view);
 
-    /** The workers that the run leaves out from its start. The other methods get the view without them. */
+    /** Returns the workers that the run skips from the start. The other methods receive the view without them. */
     default Quarantine quarantine(ClusterView view) {
         return Quarantine.none(view);
     }
 
-    /** The kind that the plan is labelled with. */
+    /** Returns the kind that labels the plan. */
     default RunKind planKind(RunKind requested, ClusterView view) {
         return requested;
     }

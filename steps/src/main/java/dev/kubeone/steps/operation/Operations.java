@@ -11,9 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The operation of each kind of run, and every step by its name. */
+/** Looks up operations by run kind and steps by name. */
 public final class Operations {
-    /** Initialised on first use, so that {@link #of} can report a missing operation. */
+    /** Initialized on first use, so that {@link #of} can report a missing operation. */
     private static final class Steps {
         static final Map<String, Step<?>> BY_NAME =
                 known().collect(Collectors.toUnmodifiableMap(Step::name, Function.identity(), (one, same) -> one));
@@ -21,7 +21,7 @@ public final class Operations {
 
     private Operations() {}
 
-    /** Found by name, so that a new kind of run needs no line here. */
+    /** Finds the class by naming convention, so a new kind of run needs no registration. */
     public static Operation of(RunKind kind) {
         var name = Operation.class.getPackageName() + "." + kind.verb() + "." + kind.typePrefix() + "Operation";
         try {
@@ -40,12 +40,14 @@ public final class Operations {
                 .flatMap(kind -> of(kind).sequence().steps());
     }
 
-    /** Those, the step that records a marker, and steps that only plans of older versions have. */
+    /**
+     * Returns {@link #steps}, the step that records a marker, and steps that appear only in plans of older versions.
+     */
     public static Stream<Step<?>> known() {
         return Stream.concat(steps(), Stream.of(new RecordCompletion("", ""), new DeployMetricsServer()));
     }
 
-    /** @throws OperatorException of kind USAGE for a name of no step: the plan was made by another version */
+    /** @throws OperatorException of kind USAGE if the step is unknown because a different version created the plan */
     public static Step<?> step(String name) {
         var step = Steps.BY_NAME.get(name);
         if (step == null) {

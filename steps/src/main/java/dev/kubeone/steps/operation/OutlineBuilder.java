@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Writes an outline down in the order of reading: stages, in them lanes, in them steps. Steps that are not needed are
- * kept aside; empty lanes and stages vanish.
+ * Builds an outline of stages, lanes and steps. Steps that are not needed are recorded as up to date, and empty lanes
+ * and stages are dropped.
  */
 public final class OutlineBuilder {
     private ClusterView view;
@@ -32,21 +32,21 @@ public final class OutlineBuilder {
     private final List<Plan.Kept> kept = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
     private final Set<String> planned = new HashSet<>();
-    /** Of all steps so far: what an earlier part does already is not done again by a later one. */
+    /** The IDs of all steps so far, so that a later part does not repeat a step. */
     private final Set<String> ids = new HashSet<>();
 
     public OutlineBuilder(ClusterView view) {
         this.view = view;
     }
 
-    /** What comes next is planned from this picture and leads to a version that is passed through; "" for the last part. */
+    /** Sets the view for the following steps and the intermediate version that they target; "" for the final part. */
     public OutlineBuilder at(ClusterView picture, String version) {
         view = picture;
         passing = version;
         return this;
     }
 
-    /** Whether what comes next leads to a version that is passed through. */
+    /** Whether the following steps target an intermediate version. */
     public boolean passes() {
         return !passing.isEmpty();
     }
@@ -55,7 +55,7 @@ public final class OutlineBuilder {
         return new StageBuilder(title);
     }
 
-    /** How stages that end in batches are cut; stands in the plan. */
+    /** Sets how batched stages are split. The plan includes this setting. */
     public OutlineBuilder rollout(Rollout how) {
         rollout = how;
         return this;
@@ -65,12 +65,12 @@ public final class OutlineBuilder {
         return stages.isEmpty();
     }
 
-    /** The steps of all stages that have ended. */
+    /** Returns the steps of all completed stages. */
     public Stream<PlannedStep> steps() {
         return stages.stream().flatMap(stage -> stage.lanes().stream()).flatMap(lane -> lane.steps().stream());
     }
 
-    /** Whether an earlier part does this already. */
+    /** Whether an earlier part already contains this step. */
     public boolean does(PlannedStep step) {
         return ids.contains(step.id());
     }
@@ -79,12 +79,12 @@ public final class OutlineBuilder {
         return new Sequence.Outline(stages, kept, findings, rollout);
     }
 
-    /** Something that is not right and stays so. */
+    /** Records a problem that the plan does not fix. */
     public void found(Finding finding) {
         findings.add(finding);
     }
 
-    /** Something that is right already. */
+    /** Records a step that is up to date. */
     public void kept(String host, String title) {
         kept.add(new Plan.Kept(host, title));
     }
@@ -102,7 +102,7 @@ public final class OutlineBuilder {
             return new LaneBuilder(this, laneTitle);
         }
 
-        /** A lane for each host, all side by side, with the same steps. */
+        /** Adds one parallel lane per host, each with the same steps. */
         public StageBuilder eachHost(List<HostView> hosts, List<? extends HostStep<?>> steps) {
             hosts.forEach(host -> lane(host.name()).hostSteps(steps, host).end());
             return this;
@@ -112,7 +112,7 @@ public final class OutlineBuilder {
             return end(Part.NONE);
         }
 
-        /** Adds it as a part before which a run can be held. */
+        /** Adds the stage as a part before which the run can be paused. */
         public OutlineBuilder end(Part part) {
             if (!lanes.isEmpty()) {
                 stages.add(new Stage(title, lanes, part));
@@ -120,7 +120,7 @@ public final class OutlineBuilder {
             return OutlineBuilder.this;
         }
 
-        /** Adds its lanes batch by batch, the gates behind each. */
+        /** Adds the lanes in batches, each followed by the gates. */
         public OutlineBuilder endInBatches(List<PlannedStep> gates) {
             if (!lanes.isEmpty()) {
                 var passed = passing.isEmpty()
@@ -166,28 +166,28 @@ public final class OutlineBuilder {
         }
 
         /**
-         * What this lane gets next starts only when a step of a lane before it has ended. That lane has been ended, so
-         * steps can never wait for each other; if the step is not needed, nothing waits.
+         * Makes the lane's next step wait for a step in an earlier lane. That lane is already built, so cycles are
+         * impossible. Has no effect if that step is not needed.
          */
         public LaneBuilder after(HostStep<?> step, Optional<HostView> host) {
             host.map(at -> Need.id(at.name(), step)).filter(planned::contains).ifPresent(after::add);
             return this;
         }
 
-        /** A step that somebody has decided on already. */
+        /** Adds a step that is already planned. */
         public LaneBuilder planned(PlannedStep step) {
             add(step);
             return this;
         }
 
-        /** The same where there may be none. */
         public LaneBuilder planned(Optional<PlannedStep> step) {
             step.ifPresent(this::add);
             return this;
         }
 
         private void add(Optional<PlannedStep> needed, String host, String stepTitle) {
-            // What a part of the way leaves alone may be moved by a later one: only the last can say what is kept.
+            // A later part may still change what an intermediate part skips, so only the final part records up-to-date
+            // steps.
             needed.ifPresentOrElse(this::add, () -> {
                 if (passing.isEmpty()) {
                     kept.add(new Plan.Kept(host, stepTitle));

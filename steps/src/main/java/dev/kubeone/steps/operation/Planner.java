@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Makes the plan of a run. Pure: the same picture gives the same plan, down to its hash. */
+/** Creates the plan of a run. Deterministic: the same view yields the same plan and hash. */
 public final class Planner {
     private Planner() {}
 
@@ -22,12 +22,12 @@ public final class Planner {
         var quarantine = operation.quarantine(whole);
         var view = quarantine.view();
         var completion = operation.completion(view);
-        // The preconditions of a completed action need not hold any more.
+        // The preconditions of a completed action may no longer be met.
         var complete = completion.isRecorded(requested, view);
         var guards = complete ? List.<Guard>of() : operation.guards(view);
         var blockers =
                 guards.stream().flatMap(guard -> guard.blockers(view).stream()).toList();
-        // Steps read facts that a blocked host may not have given.
+        // Steps read facts that a blocked host may not have reported.
         var proceeds = blockers.isEmpty() && !complete;
         var outline = proceeds ? operation.sequence().outline(view) : Sequence.Outline.EMPTY;
         var found = outline.findings().stream()
@@ -56,7 +56,7 @@ public final class Planner {
                 .rollout(outline.rollout())
                 .quarantined(blockers.isEmpty() ? quarantine.hosts() : Map.of())
                 .build();
-        // Symptoms count restarts and name containers: with them no plan would be the same when it is approved.
+        // Symptoms contain restart counts and container names, which would change the hash before approval.
         var symptoms = new UnhealthyComponents().warnings(view);
         var lasting = warnings.stream().filter(text -> !symptoms.contains(text)).toList();
         return unsigned.signed(

@@ -9,16 +9,16 @@ import dev.kubeone.steps.step.Step;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A readable list of steps. */
+/** The ordered steps of an operation. */
 public interface Sequence {
 
     /** Every step that the sequence may plan. */
     Stream<Step<?>> steps();
 
-    /** The stages with what is needed of them, and what is already right. Pure. */
+    /** Returns the stages with the needed steps, and the steps that are up to date. Has no side effects. */
     Outline outline(ClusterView view);
 
-    /** Stages with at least one step each, what is left alone because it is right, and what although it is not; how workers are moved in batches. */
+    /** The non-empty stages, the up-to-date steps, the unfixed findings, and the batch settings for workers. */
     record Outline(List<Stage> stages, List<Plan.Kept> kept, List<Finding> findings, Rollout rollout) {
         public static final Outline EMPTY = new Outline(List.of(), List.of(), List.of(), Rollout.NONE);
 

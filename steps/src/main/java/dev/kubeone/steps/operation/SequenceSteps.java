@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Collects the steps of a sequence that belong to no feature, each where it is made: nobody writes them down twice. */
+/**
+ * Registers the steps of a sequence that belong to no feature as they are created, so that they are listed only once.
+ */
 public final class SequenceSteps {
     private final List<Step<?>> steps = new ArrayList<>();
 

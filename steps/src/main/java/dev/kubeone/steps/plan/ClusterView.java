@@ -26,21 +26,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The whole view that a plan is made from: manifest, files beside it, facts, and every host's view of them. */
+/** The input to planning: the manifest, its files, the observed facts, and a view of each host. */
 public final class ClusterView {
     private final DesiredCluster desired;
     private final ClusterFacts facts;
     private final List<HostView> controlPlanes;
     private final List<HostView> workers;
     private final OsCatalog catalog;
-    private final Predicate<String> asked;
+    private final Predicate<String> included;
 
-    /** @param asked which hosts of the manifest it is of, by their display names */
-    private ClusterView(DesiredCluster desired, ClusterFacts facts, OsCatalog catalog, Predicate<String> asked) {
+    /** @param included selects the hosts to include, by display name */
+    private ClusterView(DesiredCluster desired, ClusterFacts facts, OsCatalog catalog, Predicate<String> included) {
         this.desired = desired;
         this.facts = facts;
         this.catalog = catalog;
-        this.asked = asked;
+        this.included = included;
         this.controlPlanes = views(manifest().controlPlane().hosts(), Role.CONTROL_PLANE);
         this.workers = views(manifest().staticWorkers().hosts(), Role.WORKER);
     }
@@ -50,26 +50,26 @@ public final class ClusterView {
         return new ClusterView(desired, facts, catalog, any -> true);
     }
 
-    /** The same wish, only that another version is wanted. */
+    /** Returns a copy with a different target version. */
     public ClusterView to(String version) {
-        return new ClusterView(desired.to(version), facts, catalog, asked);
+        return new ClusterView(desired.to(version), facts, catalog, included);
     }
 
-    /** The same wish before other facts: those that will be seen when a part of a plan is behind. */
+    /** Returns a copy with different facts, such as those predicted after a part of the plan. */
     public ClusterView seeing(ClusterFacts seen) {
-        return new ClusterView(desired, seen, catalog, asked);
+        return new ClusterView(desired, seen, catalog, included);
     }
 
-    /** The same wish, of these hosts only; what stands in files and in the cluster is still that of the whole manifest. */
+    /** Returns a copy limited to these hosts. Files and cluster objects are still rendered from the whole manifest. */
     public ClusterView only(Collection<HostView> hosts) {
         var names = hosts.stream().map(HostView::name).collect(Collectors.toSet());
         return new ClusterView(desired, facts, catalog, names::contains);
     }
 
-    /** The same wish, where all that has drifted is brought back. */
+    /** Returns a copy that fixes all kinds of drift. */
     public ClusterView fixingAll() {
         var all = desired.options().withFix(EnumSet.allOf(DriftKind.class));
-        return new ClusterView(desired.with(all), facts, catalog, asked);
+        return new ClusterView(desired.with(all), facts, catalog, included);
     }
 
     /** Whether the plan lists every difference, not only the first ones. */
@@ -81,22 +81,22 @@ public final class ClusterView {
         return desired.manifest();
     }
 
-    /** All objects that the cluster has because its manifest says so, but those that hold credentials. */
+    /** Returns all objects that the manifest requires, except credential Secrets. */
     public List<ObjectSet> components() {
         return desired.components().of(manifest(), bundle());
     }
 
-    /** Files that the manifest names one by one. */
+    /** Returns the individual files that the manifest references. */
     public NamedFiles files() {
         return bundle().named();
     }
 
-    /** References to what a provider's controllers need to know, by the names of a step's inputs. */
+    /** Returns references to the cloud provider's credentials and configuration, by step input name. */
     public Map<String, String> credentials() {
         return CloudCredentials.references(manifest(), bundle());
     }
 
-    /** Everything that came with the manifest. */
+    /** Returns all files sent with the manifest. */
     public FileBundle bundle() {
         return desired.files();
     }
@@ -109,11 +109,11 @@ public final class ClusterView {
         return controlPlanes;
     }
 
-    /** Names of the manifest's control planes that this picture leaves out: they are none yet. */
+    /** Returns the control plane hosts that this view excludes because they have not joined yet. */
     public List<String> waitingControlPlanes() {
         return manifest().controlPlane().hosts().stream()
                 .map(HostConfig::displayName)
-                .filter(asked.negate())
+                .filter(included.negate())
                 .toList();
     }
 
@@ -143,7 +143,7 @@ public final class ClusterView {
         return Stream.concat(controlPlanes.stream(), workers.stream()).toList();
     }
 
-    /** Hosts that are to leave the cluster and were looked at: none unless that was asked for. */
+    /** Returns the observed hosts to remove. Empty unless host removal was requested. */
     public List<HostView> leaving() {
         if (!desired.options().removeHosts()) {
             return List.of();
@@ -154,24 +154,24 @@ public final class ClusterView {
                 .toList();
     }
 
-    /** Its Node is the one that it was found by, whatever the machine at that address is now. */
+    /** Uses the Node through which the host was found, regardless of which machine now has that address. */
     private HostView leaving(HostConfig host) {
         var node = Objects.requireNonNull(node(host.hostname()), "a host that is being removed must have a node");
         return view(host, node.controlPlane() ? Role.CONTROL_PLANE : Role.WORKER)
                 .with(node);
     }
 
-    /** Nodes that belong to no host of the manifest. */
+    /** Returns the nodes that match no host in the manifest. */
     public UnlistedNodes unlisted() {
         return new UnlistedNodes(manifest(), facts);
     }
 
-    /** Whether nodes that belong to no host of the manifest are to leave the cluster. */
+    /** Whether to remove nodes that match no host in the manifest. */
     public boolean removesHosts() {
         return desired.options().removeHosts();
     }
 
-    /** The host that {@code kubeadm init} runs on, or empty where a control plane exists already. */
+    /** Returns the host that runs {@code kubeadm init}, or empty if a control plane already exists. */
     public Optional<HostView> toInitialise() {
         if (controlPlanes.stream().anyMatch(HostView::member)) {
             return Optional.empty();
@@ -194,12 +194,15 @@ public final class ClusterView {
         return catalog;
     }
 
-    /** When a maintenance window opens before which nothing is brought back, epoch milliseconds; 0 if there is none. */
+    /**
+     * Returns the start of the next maintenance window in epoch milliseconds, or 0 if none applies. Drift is only
+     * reported until then.
+     */
     public long reportUntilMs() {
         return desired.options().reportUntilMs();
     }
 
-    /** Whether a reconcile brings back what has drifted in this respect. Packages come from repositories that are right. */
+    /** Whether a reconcile fixes this kind of drift. Fixing packages or containerd also fixes their repositories. */
     public boolean fixes(DriftKind kind) {
         var fix = desired.options().fix();
         return fix.contains(kind)
@@ -214,7 +217,7 @@ public final class ClusterView {
 
     private List<HostView> views(List<HostConfig> hosts, Role role) {
         return hosts.stream()
-                .filter(host -> asked.test(host.displayName()))
+                .filter(host -> included.test(host.displayName()))
                 .map(host -> view(host, role))
                 .toList();
     }

@@ -3,19 +3,19 @@ package dev.kubeone.steps.plan;
 import dev.kubeone.model.plan.Blocker;
 import java.util.List;
 
-/** A precondition of a run. It is pure, and reports everything that it finds. */
+/** A precondition of a run. A guard has no side effects and reports every problem that it finds. */
 public interface Guard {
     /** Shown in blockers and read by scripts, so it never changes: {@code EnoughResources}. */
     default String name() {
         return getClass().getSimpleName();
     }
 
-    /** Why the plan must not run; empty if it may. */
+    /** Returns the reasons why the plan must not run, if any. */
     default List<Blocker> blockers(ClusterView view) {
         return List.of();
     }
 
-    /** What the operator should know, but does not block the run. */
+    /** Returns problems that do not block the run. */
     default List<String> warnings(ClusterView view) {
         return List.of();
     }

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One host as planning sees it: what is wanted of it beside what it is.
+ * The desired and observed state of one host, for planning.
  *
- * @param family its family of operating systems; null where it is not supported, which a guard reports
- * @param defaultNodeName the name of its Node if the manifest has no {@code hostname} for it
- * @param node its Node object, or null
+ * @param family the OS family; null if unsupported, which a guard reports
+ * @param defaultNodeName the node name if the manifest sets no {@code hostname}
+ * @param node the Node object, or null
  */
 public record HostView(
         HostConfig config,
@@ -46,7 +46,7 @@ public record HostView(
         return family != null;
     }
 
-    /** The name of its Node: the one it registered with, once it has. */
+    /** Returns the node name. After registration, this is the registered name. */
     public String nodeName() {
         if (!facts.cluster().nodeName().isEmpty()) {
             return facts.cluster().nodeName();
@@ -58,19 +58,19 @@ public record HostView(
         return role == Role.CONTROL_PLANE;
     }
 
-    /** Whether the host is a finished member of this cluster. */
+    /** Whether the host has finished joining this cluster. */
     public boolean member() {
         return facts.cluster().kubeletConf() && (facts.cluster().complete() || node != null);
     }
 
-    /** Whether the host is a member and the API, which answers, has no Node for it: somebody deleted it. */
+    /** Whether the host is a member but its Node was deleted. False if the API is unavailable. */
     public boolean nodeMissing(ClusterView view) {
         return member() && node == null && view.facts().api().reachable();
     }
 
     /**
-     * The Node that a host had before it was reinstalled. At the host's own address: under any other it is another
-     * machine's.
+     * Returns the Node that the host had before it was reinstalled. A Node with a different address belongs to another
+     * machine.
      */
     public Optional<String> nodeOfBefore() {
         return Optional.ofNullable(node)
@@ -78,7 +78,7 @@ public record HostView(
                 .map(NodeFacts::name);
     }
 
-    /** Whether its node is Ready; the API has answered then. */
+    /** Whether the node is Ready, which implies that the API responded. */
     public boolean ready() {
         return node != null && node.ready();
     }
@@ -110,7 +110,7 @@ public record HostView(
                 : Optional.of(String.join(", ", known));
     }
 
-    /** Whether the host has another name than the one that its node joined with. */
+    /** Whether the host was renamed after its node joined. */
     public boolean renamed() {
         return member() && !facts.cluster().registersAs().isEmpty();
     }

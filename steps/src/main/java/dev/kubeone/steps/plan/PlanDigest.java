@@ -11,7 +11,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The digest of a plan: equal for plans that do the same. */
+/** Computes the digest of a plan. Plans with the same actions have the same digest. */
 public final class PlanDigest {
     private static final JsonMapper CANONICAL = JsonMapper.builder()
             .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
@@ -20,13 +20,13 @@ public final class PlanDigest {
 
     private PlanDigest() {}
 
-    /** Twelve hex digits: enough to tell plans apart, short enough to read aloud. */
+    /** Returns 12 hex digits, which is enough to distinguish plans and easy to read. */
     public static String of(Plan plan) {
         try {
             ObjectNode content = CANONICAL.valueToTree(plan);
-            content.remove("findings"); // what is left as it is changes nothing of what is done
+            content.remove("findings"); // findings do not affect the actions
             if (plan.quarantined().isEmpty()) {
-                content.remove("quarantined"); // as plans of older versions
+                content.remove("quarantined"); // matches plans of older versions
             }
             var unsigned = CANONICAL.writeValueAsString(content).getBytes(StandardCharsets.UTF_8);
             var digest = MessageDigest.getInstance("SHA-256").digest(unsigned);

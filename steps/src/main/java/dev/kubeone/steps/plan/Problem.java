@@ -3,10 +3,10 @@ package dev.kubeone.steps.plan;
 import java.util.Optional;
 
 /**
- * What every rule reports. Guards turn it into a blocker or a warning, and a reconcile into a finding.
+ * A problem that a rule reports. Guards convert it to a blocker or a warning, and a reconcile converts it to a finding.
  *
- * @param why what was found, with figures
- * @param next what the operator can do about it
+ * @param why the observation, with values
+ * @param next the suggested action
  */
 public record Problem(String why, String next) {
     /** The remedy for a probe that failed or timed out. */

@@ -1,6 +1,6 @@
 package dev.kubeone.steps.plan;
 
-/** What a host is in the cluster. */
+/** The role of a host in the cluster. */
 public enum Role {
     CONTROL_PLANE("control-plane"),
     WORKER("worker");
@@ -11,7 +11,7 @@ public enum Role {
         this.word = word;
     }
 
-    /** The field's word for it. */
+    /** Returns the name used in step inputs. */
     public String word() {
         return word;
     }

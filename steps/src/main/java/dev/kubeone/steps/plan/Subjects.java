@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What hosts are by their manifest, so that steps on them can be compared with their like. Pure. */
+/** Maps hosts to subjects with their manifest role, so that steps on hosts with the same role can be compared. */
 public final class Subjects {
     private final Map<String, Subject> byHost = new HashMap<>();
 
@@ -20,7 +20,7 @@ public final class Subjects {
         return hosts.stream().map(HostConfig::displayName).toList();
     }
 
-    /** The host in its role; a host that the manifest does not name has none. */
+    /** Returns the host's subject. A host that is not in the manifest has no role. */
     public Subject of(String host) {
         return byHost.getOrDefault(host, Subject.ofHost(host));
     }

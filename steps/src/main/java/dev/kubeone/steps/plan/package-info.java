@@ -1,4 +1,4 @@
-/** What planning works with: views of the cluster, guards and problems. */
+/** Types used in planning: cluster views, guards and problems. */
 @NullMarked
 package dev.kubeone.steps.plan;
 

@@ -5,11 +5,11 @@ import dev.kubeone.catalog.objects.Manifests;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Small objects of kube-system. */
+/** Builds ConfigMaps in kube-system. */
 public final class ConfigMaps {
     private ConfigMaps() {}
 
-    /** A config map with one text. */
+    /** Returns a ConfigMap with a single entry. */
     public static KubeObject inKubeSystem(String name, String key, String text) {
         return Manifests.object(new TreeMap<>(Map.of(
                 "apiVersion",

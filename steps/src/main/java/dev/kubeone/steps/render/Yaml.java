@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads YAML, and writes maps as its documents, in the order they were filled; empty values are left out. */
+/** Reads YAML, and writes maps as YAML documents in insertion order. Empty values are omitted. */
 public final class Yaml {
     private static final YAMLMapper MAPPER = YAMLMapper.builder()
             .disable(YAMLGenerator.Feature.SPLIT_LINES)
@@ -32,7 +32,7 @@ public final class Yaml {
         return text.toString();
     }
 
-    /** @throws IllegalArgumentException if it is no YAML */
+    /** @throws IllegalArgumentException if the text is not valid YAML */
     public static JsonNode read(String text) {
         try {
             return MAPPER.readTree(text);
@@ -45,7 +45,7 @@ public final class Yaml {
         return new Fields();
     }
 
-    /** {@code name, value} pairs as kubeadm's v1beta4 wants arguments, in the order of their names. */
+    /** Returns {@code name, value} pairs in kubeadm's v1beta4 argument format, sorted by name. */
     public static List<Map<String, String>> arguments(Map<String, String> arguments) {
         var list = new ArrayList<Map<String, String>>();
         for (var entry : new java.util.TreeMap<>(arguments).entrySet()) {
@@ -61,7 +61,7 @@ public final class Yaml {
     public static final class Fields {
         private final Map<String, Object> map = new LinkedHashMap<>();
 
-        /** Leaves out null, empty texts, empty lists and empty maps. */
+        /** Omits null and empty strings, lists and maps. */
         public Fields put(String key, @Nullable Object value) {
             var empty = value == null
                     || "".equals(value)

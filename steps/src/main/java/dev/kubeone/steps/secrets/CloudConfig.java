@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The configuration of a provider's controllers, in which {@code {{ .Credentials.NAME }}} stands for one of its credentials. */
+/** Substitutes credentials for the {@code {{ .Credentials.NAME }}} placeholders in a cloud provider configuration. */
 public final class CloudConfig {
     private static final Pattern NAME = Pattern.compile("\\{\\{-?\\s*\\.Credentials\\.(\\w+)\\s*-?}}");
 
     private CloudConfig() {}
 
     /**
-     * The text with the credentials in their places.
+     * Returns the text with its placeholders replaced.
      *
-     * @param credentials by the names of the provider's own programs; those that KubeOne gives its controllers are known, too
-     * @throws OperatorException of kind CREDENTIALS that names the one that is missing
+     * @param credentials by the names that the provider's tools use; KubeOne's controller names are also accepted
+     * @throws OperatorException of kind CREDENTIALS if a referenced credential is missing
      */
     public static Secret of(Secret text, Map<String, String> credentials) {
         return new Secret(NAME.matcher(text.reveal())

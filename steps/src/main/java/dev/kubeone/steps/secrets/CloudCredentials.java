@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a provider's own controllers need to know, as secrets of kube-system: opened in the worker when they are written
- * or compared, and in no plan, fact or message but sealed.
+ * Builds the kube-system Secrets for the cloud provider's controllers. The worker resolves the values only to write or
+ * compare them; they never appear unsealed in plans, facts or messages.
  */
 public final class CloudCredentials {
-    /** Its name in the record of what was applied. */
+    /** The key in the applied record. */
     public static final String ADDON = "cloud-credentials";
 
-    /** Inputs of a step, and names of what is in a request. */
+    /** Used as step input names and as keys in a request. */
     public static final String CREDENTIALS = "CREDENTIALS";
 
     public static final String CLOUD_CONFIG = "CLOUD_CONFIG";
@@ -39,8 +39,8 @@ public final class CloudCredentials {
     private CloudCredentials() {}
 
     /**
-     * References by the names of a step's inputs; empty where the manifest lets nobody use them. Only those that the
-     * cluster needs leave the operator's machine for it.
+     * Returns secret references by step input name, or none if the manifest does not use them. Only credentials that
+     * the cluster needs are sent from the user's machine.
      */
     public static Map<String, String> references(KubeOneCluster manifest, FileBundle files) {
         var references = new TreeMap<String, String>();
@@ -58,7 +58,7 @@ public final class CloudCredentials {
         return references;
     }
 
-    /** The secrets as objects. */
+    /** Returns the Secrets with their values resolved. */
     public static List<KubeObject> objects(Map<String, String> references, Secrets secrets) {
         var objects = new ArrayList<KubeObject>();
         if (references.containsKey(CREDENTIALS)) {
@@ -73,7 +73,7 @@ public final class CloudCredentials {
         return List.copyOf(objects);
     }
 
-    /** An exception of the API may quote what it was sent. */
+    /** API errors may quote the request. */
     public static OperatorException withoutValues(OperatorException e) {
         var failure = e.failure();
         return new OperatorException(new Failure(
@@ -84,7 +84,7 @@ public final class CloudCredentials {
                 "check that it is available and that its admission plugins allow writing Secrets, then retry"));
     }
 
-    /** The credentials behind a reference, by name; none behind "". */
+    /** Resolves a reference to credentials by name. An empty reference yields none. */
     public static Map<String, String> values(String reference, Secrets secrets) {
         if (reference.isEmpty()) {
             return Map.of();
@@ -92,7 +92,7 @@ public final class CloudCredentials {
         try {
             return JSON.readValue(secrets.resolve(reference).reveal(), new TypeReference<TreeMap<String, String>>() {});
         } catch (JsonProcessingException unreadable) {
-            // Its message would quote the text.
+            // The exception message would quote the secret.
             throw new OperatorException(
                     FailureKind.CREDENTIALS,
                     "read the cloud provider credentials",
@@ -119,7 +119,7 @@ public final class CloudCredentials {
                 data)));
     }
 
-    /** How the cluster's secrets differ, without saying in what. */
+    /** Reports that the Secrets differ without revealing any values. */
     public static List<Difference> without(List<Difference> differences) {
         return differences.isEmpty()
                 ? List.of()

@@ -17,24 +17,24 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What machine-controller signs in with at the provider, and machines at registries, as Secrets of kube-system. Plans have
- * references only.
+ * Builds the kube-system Secrets with machine-controller's provider credentials and the machines' registry credentials.
+ * Plans contain only references.
  */
 public final class MachineCredentials {
-    /** Its name in the record of what was applied. */
+    /** The key in the applied record. */
     public static final String ADDON = "machine-credentials";
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private MachineCredentials() {}
 
-    /** The provider's, by the names that machine-controller reads; empty where nothing makes machines. */
+    /** Returns a reference to the provider credentials for machine-controller, or empty if it is not deployed. */
     public static Optional<String> ofProvider(KubeOneCluster manifest, FileBundle files) {
         return Optional.ofNullable(files.credentials().get(FileBundle.MACHINE_CONTROLLER))
                 .filter(reference -> makesMachines(manifest));
     }
 
-    /** Those of registries, as JSON with references in it. */
+    /** Returns the registry credentials as JSON with secret references. */
     public static Optional<String> ofRegistries(KubeOneCluster manifest) {
         var all = new TreeMap<String, Object>();
         manifest.containerRuntime().containerd().registries().forEach((name, registry) -> {
@@ -45,7 +45,7 @@ public final class MachineCredentials {
         return all.isEmpty() || !makesMachines(manifest) ? Optional.empty() : Optional.of(SecretsInValues.json(all));
     }
 
-    /** By the names that containerd has for them. */
+    /** Uses containerd's field names. */
     private static Map<String, String> fields(ContainerdRegistry.Auth auth) {
         var fields = new TreeMap<>(Map.of(
                 "username", auth.username(),
@@ -61,7 +61,7 @@ public final class MachineCredentials {
         return controller != null && Boolean.TRUE.equals(controller.deploy());
     }
 
-    /** The Secrets as objects, with their values. */
+    /** Returns the Secrets with their values resolved. */
     public static List<KubeObject> objects(Optional<String> provider, Optional<String> registries, Secrets secrets) {
         var objects = new ArrayList<KubeObject>();
         provider.ifPresent(reference -> objects.add(CloudCredentials.object(
@@ -72,7 +72,7 @@ public final class MachineCredentials {
         return List.copyOf(objects);
     }
 
-    /** Values that are no texts stay JSON. */
+    /** Non-string values remain JSON. */
     private static Map<String, String> texts(String json) {
         try {
             var texts = new TreeMap<String, String>();
@@ -80,7 +80,7 @@ public final class MachineCredentials {
                     .forEach((name, value) -> texts.put(name, value.isTextual() ? value.asText() : value.toString()));
             return texts;
         } catch (JsonProcessingException unreadable) {
-            // Its message would quote the text.
+            // The exception message would quote the secret.
             throw new OperatorException(
                     FailureKind.CREDENTIALS,
                     "read the machine-controller credentials",

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Credentials of registries on their way from the manifest to a host: as references in a plan's inputs, as an
- * Authorization header in the host's memory.
+ * Passes registry credentials from the manifest to a host: as references in the plan's inputs, and as an Authorization
+ * header in the host's memory.
  */
 public final class RegistryCredentials {
     private static final String USERNAME = "__USERNAME";
@@ -30,7 +30,7 @@ public final class RegistryCredentials {
         return inputs;
     }
 
-    /** Headers by the name that stands for them in the files. */
+    /** Returns the headers by their placeholder name in the files. */
     public static Map<String, Secret> headers(Map<String, String> references, Secrets secrets) {
         var headers = new TreeMap<String, Secret>();
         references.keySet().stream()

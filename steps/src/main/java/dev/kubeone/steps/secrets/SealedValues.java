@@ -2,7 +2,7 @@ package dev.kubeone.steps.secrets;
 
 import dev.kubeone.hosts.Secret;
 
-/** Opens what clients have sealed for this worker, and signs with the same key. */
+/** Decrypts values that clients sealed for this worker, and computes digests with the same key. */
 public interface SealedValues {
     /**
      * @param reference {@code sealed:…}
@@ -10,6 +10,6 @@ public interface SealedValues {
      */
     Secret open(String reference);
 
-    /** A code that changes with the text and tells nothing of it: only workers with the same key can make it. */
+    /** Returns a keyed digest that reveals nothing about the text. Only workers with the same key can compute it. */
     String code(String text);
 }

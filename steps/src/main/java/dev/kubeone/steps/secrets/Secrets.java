@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Turns references into values. */
+/** Resolves secret references to values. */
 public final class Secrets {
-    /** Resolves what the worker has, and opens nothing that is sealed. */
+    /** Resolves environment variables and files, but not sealed values. */
     public static final Secrets WITHOUT_KEY = new Secrets(Optional.empty());
 
     private final Optional<SealedValues> key;
@@ -25,10 +25,10 @@ public final class Secrets {
     }
 
     /**
-     * The value behind {@code env:NAME} or {@code file:PATH} of this worker, or in {@code sealed:…}; "" stands for
-     * itself.
+     * Resolves an {@code env:NAME}, {@code file:PATH} or {@code sealed:…} reference on this worker. An empty reference
+     * yields an empty value.
      *
-     * @throws OperatorException of kind CREDENTIALS that names the reference, never a value
+     * @throws OperatorException of kind CREDENTIALS, which includes the reference but never a value
      */
     public Secret resolve(String reference) {
         if (reference.isEmpty()) {
@@ -50,7 +50,7 @@ public final class Secrets {
         throw missing("a secret in the manifest", "it is not a reference of the form env:NAME or file:PATH");
     }
 
-    /** A code that changes with the text and tells nothing of it; "" on a worker without a key. */
+    /** Returns a keyed digest that reveals nothing about the text, or "" if the worker has no key. */
     public String code(Secret text) {
         return key.map(keys -> keys.code(text.reveal())).orElse("");
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Free-form values that stand in a manifest, with references where it had secrets. */
+/** Handles free-form manifest values that contain secret references. */
 public final class SecretsInValues {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
@@ -22,7 +22,7 @@ public final class SecretsInValues {
 
     private SecretsInValues() {}
 
-    /** The same values always give the same text. */
+    /** Serializes the values deterministically. */
     public static String json(Map<String, Object> values) {
         try {
             return JSON.writeValueAsString(values);
@@ -31,7 +31,7 @@ public final class SecretsInValues {
         }
     }
 
-    /** The text with the secrets in their places; one that {@link #json} did not make stays as it is. */
+    /** Resolves the references in the output of {@link #json}. Other text is returned unchanged. */
     public static String opened(String text, Secrets secrets) {
         return opened(text, secrets::resolve);
     }

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What is not right and is for a person to decide, with what would be safe. */
+/** Finds problems that require an operator's decision, and suggests a safe action for each. */
 public final class ClusterFindings {
-    /** Taints that the node controller sets by what a kubelet says of its host. */
+    /** Taints that the node controller sets from the conditions that the kubelet reports. */
     private static final Pattern PRESSURE = Pattern.compile("node\\.kubernetes\\.io/(disk|memory|pid)-pressure");
 
     private final ClusterView view;
@@ -97,7 +97,7 @@ public final class ClusterFindings {
 
     private void node(HostView host) {
         if (host.node() == null) {
-            // One that can register again is a step of a feature's, or drift that it finds.
+            // A feature's step registers the node again, or reports it as drift, unless the host was renamed.
             if (host.renamed()) {
                 found(
                         "node",
@@ -124,7 +124,7 @@ public final class ClusterFindings {
     }
 
     private void etcd(HostView host) {
-        // The pod by which the API knows a member goes with a Node that somebody deleted.
+        // Deleting a Node also deletes the mirror pod that represents its etcd member.
         if (host.node() != null && !view.facts().api().etcdMembers().contains(host.nodeName())) {
             var whole = view.controlPlanes().size();
             found(

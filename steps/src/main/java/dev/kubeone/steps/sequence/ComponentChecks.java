@@ -13,7 +13,7 @@ import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 import java.util.Optional;
 
-/** The gates that follow deployed components. They come last, because pods may need the nodes that a run adds. */
+/** The gates that follow deployed components. They run last, because pods may need the nodes that the run adds. */
 public final class ComponentChecks {
     private static final String ADDONS = ApplyAddons.beforeReleases().name();
 
@@ -25,7 +25,7 @@ public final class ComponentChecks {
         policy = own.add(new CheckNetworkPolicy());
     }
 
-    /** For an install, which may finish what an earlier one deployed. */
+    /** Checks all components, because an install may resume an earlier one. */
     public Optional<PlannedStep> all(ClusterView view) {
         return readiness.needed(view);
     }

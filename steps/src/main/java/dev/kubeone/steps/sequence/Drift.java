@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What nodes and the cluster lack of what the manifest wants: brought back where that is asked for, a finding otherwise.
- * One host after the other, control planes first, so that nothing is ever down twice.
+ * Plans the repair of drift on nodes and in the cluster. Drift that the run does not fix is reported as a finding.
+ * Hosts are repaired one at a time, control plane first, so that at most one is disrupted.
  */
 public final class Drift {
-    /** In the order in which they are carried out on a host. */
+    /** The phases in execution order. */
     private static final List<Phase> ON_HOSTS =
             List.of(Phase.PREPARE, Phase.RESTORE, Phase.CONTROL_PLANE, Phase.MEMBER);
 
@@ -30,8 +30,8 @@ public final class Drift {
     private final boolean moved;
 
     /**
-     * @param view the picture before this part of the plan
-     * @param moved whether an earlier part has moved control planes, and planned gates behind each
+     * @param view the view before this part of the plan
+     * @param moved whether an earlier part upgraded the control plane nodes and planned a gate after each
      */
     public Drift(CheckControlPlane gate, ClusterView view, OutlineBuilder outline, boolean moved) {
         this.gate = gate;
@@ -48,7 +48,7 @@ public final class Drift {
         }
     }
 
-    /** What is brought back on hosts. */
+    /** Plans the repairs on hosts. */
     public void hosts() {
         allControlPlanes(Phase.TRUST, "Renew expired or untrusted certificates");
         allControlPlanes(Phase.BEFORE_CONTROL_PLANES, "Decrypt Secrets in etcd");
@@ -89,8 +89,9 @@ public final class Drift {
     }
 
     /**
-     * What every one has done before the next phase: they write Secrets encrypted only when all can read them so. Members that no
-     * longer trust each other come back together, so that their only gate stands behind the last.
+     * Completes a phase on all control plane nodes before the next. For example, Secrets are encrypted only after all
+     * nodes can decrypt them. Members that no longer trust each other recover together, so they share one gate after
+     * the last node.
      */
     private void allControlPlanes(Phase phase, String title) {
         var stage = outline.stage(title);
@@ -115,7 +116,7 @@ public final class Drift {
         oneByOne.planned(last).end().end();
     }
 
-    /** What is brought back in the cluster. */
+    /** Plans the repairs of cluster objects. */
     public void cluster() {
         if (!view.facts().api().reachable()) {
             return;
@@ -133,7 +134,7 @@ public final class Drift {
         }
     }
 
-    /** The step if it is to be carried out; else it becomes a finding. */
+    /** Returns the step if the run fixes this kind of drift; otherwise records a finding. */
     private Optional<PlannedStep> fix(DriftKind kind, Optional<PlannedStep> needed, String host, String title) {
         if (needed.isEmpty()) {
             outline.kept(host, title);

@@ -1,14 +1,13 @@
 package dev.kubeone.steps.sequence;
 
 /**
- * What a cluster remembers of a finding.
+ * The record of a finding that is stored in the cluster.
  *
- * @param since when it was first found, milliseconds since 1970
- * @param notified whether somebody has taken a notice of it
+ * @param since when it was first found, in epoch milliseconds
+ * @param notified whether a notification was delivered
  */
 public record FindingRecord(long since, boolean notified) {
 
-    /** The same after somebody has taken a notice of it. */
     public FindingRecord asNotified() {
         return new FindingRecord(since, true);
     }

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Since when something is found; the cluster itself remembers, so that every worker knows: in one entry beside the digests
- * of addons, as JSON.
+ * Tracks when each finding first appeared. The records are stored in the cluster, as one JSON entry next to the addon
+ * digests, so that all workers share them.
  */
 public final class FindingTimes {
-    /** No addon has such a name. */
+    /** Does not collide with any addon name. */
     private static final String KEY = "findings.json";
 
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -25,17 +25,17 @@ public final class FindingTimes {
 
     private FindingTimes() {}
 
-    /** Milliseconds since 1970, or 0 if it was not found before. */
+    /** Returns epoch milliseconds, or 0 for a new finding. */
     static long since(ClusterView view, String id) {
         var records = read(view.facts().api().applied(), List.of(id));
         return records.containsKey(id) ? records.get(id).since() : 0;
     }
 
     /**
-     * What is remembered, by the findings' ids. A record that cannot be read is none: since when is then not known.
+     * Returns the stored records by finding ID. Unreadable records are ignored, so their start time is unknown.
      *
-     * @param data all that the cluster keeps
-     * @param ids of findings now; what older versions wrote cannot be turned back into every id
+     * @param data all entries of the applied record
+     * @param ids the current finding IDs, needed because the keys of older versions are lossy
      */
     public static Map<String, FindingRecord> read(Map<String, String> data, Collection<String> ids) {
         if (!data.containsKey(KEY)) {
@@ -48,7 +48,7 @@ public final class FindingTimes {
         }
     }
 
-    /** The entries that remember them; none where there is nothing to remember. */
+    /** Returns the entries that store the records, or none if there are no records. */
     public static Map<String, String> data(Map<String, FindingRecord> records) {
         try {
             return records.isEmpty() ? Map.of() : Map.of(KEY, JSON.writeValueAsString(new TreeMap<>(records)));
@@ -57,7 +57,7 @@ public final class FindingTimes {
         }
     }
 
-    /** Whether an entry is of findings. */
+    /** Whether an entry stores findings. */
     public static boolean isKey(String name) {
         return name.equals(KEY) || LegacyFindings.isKey(name);
     }

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Takes hosts that are not in the manifest any more out of a running cluster: drained as the manifest says, then reset,
- * the Node object last so that a run that was broken off finds them again. Control planes go one at a time, and only
- * while every etcd member runs, so that those that stay are always a majority.
+ * Removes hosts that are no longer in the manifest from a running cluster. Each host is drained and reset. Its Node is
+ * deleted last, so that an interrupted run can find the host again. Control plane nodes are removed one at a time and
+ * only while all etcd members are running, which preserves quorum.
  */
 public final class LeavingHosts {
     private static final DrainNode DRAIN = new DrainNode();
@@ -34,7 +34,7 @@ public final class LeavingHosts {
         return Stream.of(DRAIN, RESET, REMOVE_NODE);
     }
 
-    /** How many etcd members there are while the cluster has control planes that the manifest does not name. */
+    /** Returns the number of etcd members, including those on control plane nodes that are not in the manifest. */
     static int members(ClusterView view) {
         var gone = view.leaving().stream().filter(LeavingHosts::hasLeftEtcd).count();
         var unlisted =
@@ -42,7 +42,7 @@ public final class LeavingHosts {
         return view.controlPlanes().size() + (int) (unlisted - gone);
     }
 
-    /** A control plane that an earlier run has reset, and whose Node object it has not removed. */
+    /** Whether an earlier run reset this control plane host without deleting its Node. */
     private static boolean hasLeftEtcd(HostView host) {
         return host.controlPlane()
                 && host.facts().reachable()
@@ -76,7 +76,7 @@ public final class LeavingHosts {
                 .planned(REMOVE_NODE.needed(view, host));
     }
 
-    /** Why a node that is not in the manifest stays, as the end of a sentence; empty if it leaves. */
+    /** Returns why an unlisted node is kept, as a sentence suffix, or empty if it is removed. */
     Optional<Problem> whyStays(NodeFacts node) {
         if (!view.removesHosts()) {
             return Problem.of(

@@ -4,11 +4,11 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Findings as clusters of older versions remember them: {@code found.w-1..PrepareOs: 1730000000000?}, an entry each. */
+/** Reads findings in the format of older versions, one entry each: {@code found.w-1..PrepareOs: 1730000000000?}. */
 final class LegacyFindings {
     private static final String PREFIX = "found.";
 
-    /** In no name of a host or a node. */
+    /** Does not occur in host or node names. */
     private static final String SLASH = "..";
 
     private static final String NOT_NOTIFIED = "?";
@@ -29,7 +29,7 @@ final class LegacyFindings {
         return records;
     }
 
-    /** Keys have fewer letters than ids: of which one it was made is told by making it again. */
+    /** Keys use a smaller character set than IDs, so the ID is found by encoding each candidate. */
     private static String id(String key, Collection<String> ids) {
         return ids.stream()
                 .filter(id -> key(id).equals(key))

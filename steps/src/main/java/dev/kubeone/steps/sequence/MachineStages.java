@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Machines that the cluster makes itself. Of those that are there one MachineDeployment rolls after the other; those that
- * are new disturb nobody and are made beside them.
+ * Plans the stages for provisioned machines. Existing MachineDeployments roll out one at a time. New ones cause no
+ * disruption and are created in parallel.
  */
 public final class MachineStages {
     private final ClusterView view;
@@ -38,7 +38,7 @@ public final class MachineStages {
         others();
     }
 
-    /** By what they are about, in the manifest's order. */
+    /** Groups the steps by subject, in manifest order. */
     private Map<Subject, List<PlannedStep>> steps() {
         for (var step : Features.onMachines()) {
             if (step.wanted(view) && step.all(view).isEmpty()) {
@@ -73,7 +73,7 @@ public final class MachineStages {
         return view.facts().api().machineDeployment(pool.name()).isPresent();
     }
 
-    /** What left the manifest, and what never was in one. */
+    /** Reports MachineDeployments that were removed from the manifest or are unmanaged. */
     private void others() {
         if (!view.removesHosts()) {
             RemoveMachines.left(view)
@@ -86,7 +86,7 @@ public final class MachineStages {
         foreign();
     }
 
-    /** Machines that nobody moves keep a version until no API server speaks to it any more. */
+    /** Unmanaged machines are not upgraded and eventually exceed the supported version skew. */
     private void foreign() {
         var wanted = WantedMachines.of(view.manifest());
         view.facts().api().machineDeployments().stream()

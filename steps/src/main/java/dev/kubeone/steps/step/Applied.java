@@ -4,21 +4,21 @@ import dev.kubeone.model.plan.Difference;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Compares what is applied to the cluster with what should be. */
+/** Compares the objects applied to the cluster with the desired ones. */
 public final class Applied {
     private Applied() {}
 
     /**
-     * How the two differ.
+     * Returns the differences.
      *
-     * @param what as the operator reads it
-     * @param applied digest of what was applied, "" for nothing
-     * @param digest of what should be
-     * @param drift how the cluster's objects differ from what should be
+     * @param what the display name
+     * @param applied digest of the applied objects, or "" if there are none
+     * @param digest digest of the desired objects
+     * @param drift the differences of the live objects
      */
     public static List<Difference> differences(String what, String applied, String digest, List<Difference> drift) {
         if (applied.isEmpty()) {
-            // What somebody else applied is taken over.
+            // Pre-existing objects are adopted.
             return Stream.concat(
                             Stream.of(Difference.because(what + " is not applied yet")),
                             drift.stream().filter(each -> !each.is().equals(Difference.ABSENT)))

@@ -15,15 +15,15 @@ public interface ClusterStep<I extends Record> extends Step<I> {
     /** The title that plans show: a verb phrase. */
     String title();
 
-    /** What must be done on the cluster and why, or empty where it is already right. Pure. */
+    /** Returns the planned step with its reason, or empty if the cluster is up to date. Has no side effects. */
     Optional<PlannedStep> needed(ClusterView view);
 
-    /** The same where one step of its name may be needed for each of several things. */
+    /** Like {@link #needed}, for steps that may be planned once for each of several subjects. */
     default List<PlannedStep> all(ClusterView view) {
         return needed(view).stream().toList();
     }
 
-    /** Whether the cluster is to have what the step makes; else a plan does not say that it is there already. */
+    /** Whether the step applies to this cluster. If not, the plan does not list it as up to date. */
     default boolean wanted(ClusterView view) {
         return true;
     }

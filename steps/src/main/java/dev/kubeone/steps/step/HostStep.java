@@ -15,10 +15,10 @@ public interface HostStep<I extends Record> extends Step<I> {
     /** The title that plans show: a verb phrase. */
     String title();
 
-    /** What must be done on the host and why, or empty where it is already right. Pure. */
+    /** Returns the planned step with its reason, or empty if the host is up to date. Has no side effects. */
     Optional<PlannedStep> needed(ClusterView view, HostView host);
 
-    /** Whether the host is to have what the step makes; else a plan does not say that it is right already. */
+    /** Whether the step applies to this host. If not, the plan does not list it as up to date. */
     default boolean wanted(ClusterView view, HostView host) {
         return true;
     }

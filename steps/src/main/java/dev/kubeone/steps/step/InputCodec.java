@@ -12,19 +12,18 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A step's inputs as a record in the code, and as texts by the names of variables in plans and for scripts.
+ * Converts a step's inputs between a record and the string variables used in plans and scripts.
  *
- * <p>{@code kubernetesVersion} is KUBERNETES_VERSION. Texts, numbers, yes or no and enums stand as they are; a list of
- * texts is its words; an Optional that is empty has no variable; a record is flattened into its own components; an
- * {@link InputFamily} has a variable for each of its values; any other map, list or record is JSON.
+ * <p>{@code kubernetesVersion} becomes KUBERNETES_VERSION. Strings, numbers, booleans and enums are written as is. A
+ * list of strings is separated by spaces, an empty Optional is omitted, a nested record is flattened, and an {@link
+ * InputFamily} has one variable per value. Any other map, list or record is written as JSON.
  *
- * <p>A component that was added later is an Optional, else plans that are stored cannot run any more. What a plan of
- * another version has besides is ignored.
+ * <p>A new component must be an Optional, or stored plans can no longer run. Unknown variables are ignored.
  */
 public final class InputCodec {
     private InputCodec() {}
 
-    /** All of them, in sorted order. */
+    /** Returns the variables sorted by name. */
     public static Map<String, String> write(Record inputs) {
         var texts = new TreeMap<String, String>();
         for (var component : inputs.getClass().getRecordComponents()) {
@@ -46,22 +45,22 @@ public final class InputCodec {
     }
 
     /**
-     * The record of these texts.
+     * Builds the record from its variables.
      *
-     * @param step whose inputs they are, for what is said of a missing one
-     * @throws IllegalStateException if one is missing or no value of its type: the plan is of another version, or wrong
+     * @param step the step's name for error messages
+     * @throws IllegalStateException if a variable is missing or invalid, for example in a plan from another version
      */
     public static <I extends Record> I read(Class<I> type, Map<String, String> texts, String step) {
         return read(type, texts, UnaryOperator.identity(), step);
     }
 
-    /** @param resolve gives the text that a value stands for */
+    /** @param resolve resolves references in values */
     static <I extends Record> I read(
             Class<I> type, Map<String, String> texts, UnaryOperator<String> resolve, String step) {
         return new Reading(texts, resolve, step, names(type)).record(type);
     }
 
-    /** The variables of a record; those of a family end in an underscore, their prefix alone. */
+    /** Returns the variable names of a record. A family is listed as its prefix, which ends in an underscore. */
     public static List<String> names(Class<? extends Record> type) {
         return variables(type)
                 .map(variable -> variable.family() ? variable.name() + "_" : variable.name())

@@ -11,10 +11,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One component of a record of inputs as a variable.
+ * The variable for one component of an input record.
  *
- * @param name the variable's: KUBERNETES_VERSION for the component {@code kubernetesVersion}
- * @param type the component's
+ * @param name for example KUBERNETES_VERSION for the component {@code kubernetesVersion}
+ * @param type the component's type
  */
 record InputVariable(String name, Type type) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -36,7 +36,7 @@ record InputVariable(String name, Type type) {
         return raw() == Optional.class;
     }
 
-    @SuppressWarnings("unchecked") // asked first
+    @SuppressWarnings("unchecked") // callers check nested() first
     Class<? extends Record> record() {
         return (Class<? extends Record>) type;
     }
@@ -90,7 +90,7 @@ record InputVariable(String name, Type type) {
                 && list.getActualTypeArguments()[0] == String.class;
     }
 
-    /** The type of its value where there is one. */
+    /** Returns the value type, unwrapping an Optional. */
     private Type present() {
         return optional() ? ((ParameterizedType) type).getActualTypeArguments()[0] : type;
     }

@@ -8,11 +8,11 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** Compares files on a host with what they should hold. */
+/** Compares files on a host with their desired content. */
 public final class ManagedFiles {
     private ManagedFiles() {}
 
-    /** How the file is not right, or empty if it is. Empty content means that there should be no file. */
+    /** Returns the difference, or empty if the file is up to date. Empty content means that the file must not exist. */
     public static Optional<Difference> differing(HostView host, String path, String content) {
         var seen = host.facts().files().get(path);
         if (content.isEmpty()) {
@@ -21,7 +21,7 @@ public final class ManagedFiles {
         return withDigest(host, path, digest(content));
     }
 
-    /** How the file is not the one with this SHA-256, or empty if it is. */
+    /** Returns the difference, or empty if the file has this SHA-256 digest. */
     public static Optional<Difference> withDigest(HostView host, String path, String digest) {
         var seen = host.facts().files().get(path);
         if (seen == null) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Builds a planned step, readably: {@code Need.of(this, host, differences).inputs(new Inputs(…)).planned()}.
+ * Builds a planned step: {@code Need.of(this, host, differences).inputs(new Inputs(…)).planned()}.
  *
  * @param <I> the step's inputs
  */
@@ -35,7 +35,7 @@ public final class Need<I extends Record> {
         this.differences = List.copyOf(differences);
     }
 
-    /** @param differences all that the step is needed for, at least one */
+    /** @param differences the reasons for the step; at least one */
     public static <I extends Record> Need<I> of(HostStep<I> step, HostView host, List<Difference> differences) {
         var subject = host.controlPlane() ? Subject.controlPlane(host.name()) : Subject.worker(host.name());
         return new Need<>(step, step.title(), host.name(), subject, differences);
@@ -45,12 +45,12 @@ public final class Need<I extends Record> {
         return of(step, host, List.of(differences));
     }
 
-    /** A step that is needed for a reason that is no value. */
+    /** For a reason that is not a difference between values. */
     public static <I extends Record> Need<I> of(HostStep<I> step, HostView host, String because) {
         return of(step, host, Difference.because(because));
     }
 
-    /** @param differences all that the step is needed for, at least one */
+    /** @param differences the reasons for the step; at least one */
     public static <I extends Record> Need<I> of(ClusterStep<I> step, List<Difference> differences) {
         return new Need<>(step, step.title(), PlannedStep.CLUSTER, Subject.WHOLE_CLUSTER, differences);
     }
@@ -59,18 +59,18 @@ public final class Need<I extends Record> {
         return of(step, List.of(differences));
     }
 
-    /** A step that is needed for a reason that is no value. */
+    /** For a reason that is not a difference between values. */
     public static <I extends Record> Need<I> of(ClusterStep<I> step, String because) {
         return of(step, Difference.because(because));
     }
 
-    /** Says what the step is about, where that is not its host or the whole cluster. */
+    /** Overrides the subject, which defaults to the host or the cluster. */
     public Need<I> about(Subject other) {
         subject = other;
         return this;
     }
 
-    /** Says what this step does where others of its name do something else. */
+    /** Overrides the title for this instance of the step. */
     public Need<I> title(String other) {
         title = other;
         return this;
@@ -87,36 +87,35 @@ public final class Need<I extends Record> {
         return this;
     }
 
-    /** Says that a cancel interrupts the step: it waits for others, and what it has done so far is undone. */
+    /** Lets a cancellation interrupt the step. Use this for steps that wait and whose changes are undone. */
     public Need<I> interruptible() {
         policy = new StepPolicy(policy.timeoutSeconds(), policy.attempts(), policy.skippable(), true);
         return this;
     }
 
-    /** Says that a service on the host may stop answering while the step runs. */
+    /** Marks that the step may interrupt a service on the host. */
     public Need<I> mayInterrupt() {
         return mayInterrupt(true);
     }
 
-    /** The same where that depends. */
     public Need<I> mayInterrupt(boolean whether) {
         mayInterrupt = whether;
         return this;
     }
 
-    /** Says that a person may force the step while it is parked. */
+    /** Lets an operator force the step while it is parked. */
     public Need<I> mayBeForced() {
         inputs.put(PlannedStep.FORCE, "");
         return this;
     }
 
-    /** Tells this step from others of its name on the same host in the same plan; part of its id. */
+    /** Adds an ID suffix that distinguishes steps with the same name on the same host. */
     public Need<I> after(String what) {
         after = what.isEmpty() ? "" : "/" + what.replace(' ', '-');
         return this;
     }
 
-    /** The id of a host's only step of its name in a plan. */
+    /** Returns the ID of a host step that has no suffix. */
     public static String id(String host, HostStep<?> step) {
         return host + "/" + step.name();
     }

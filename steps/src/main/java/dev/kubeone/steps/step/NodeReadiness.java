@@ -2,7 +2,7 @@ package dev.kubeone.steps.step;
 
 import java.time.Duration;
 
-/** Waits until a node is Ready again after something of it was restarted. */
+/** Waits until a node is Ready after one of its components was restarted. */
 public final class NodeReadiness {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What version a node has, and what is still missing of the wanted one. */
+/** Compares the component versions of a node with the target version. */
 public final class NodeVersion {
     private NodeVersion() {}
 
-    /** Whether nothing of the host has to be moved any more. */
+    /** Whether the host is fully upgraded. */
     public static boolean upgraded(ClusterView view, HostView host) {
         return !controlPlaneDiffers(view, host) && !kubeletDiffers(view, host);
     }
@@ -27,7 +27,7 @@ public final class NodeVersion {
         return !kubelet(view, host).isEmpty();
     }
 
-    /** What of the host's control plane is not at the version; nothing if all is, and on workers. */
+    /** Returns the control plane components that are not at the target version; none on workers. */
     public static List<Difference> controlPlane(ClusterView view, HostView host) {
         if (!host.controlPlane()) {
             return List.of();
@@ -43,7 +43,10 @@ public final class NodeVersion {
                         .toList();
     }
 
-    /** What of kubelet and kubectl is not at the version: as installed, and as the node reports that it runs. */
+    /**
+     * Compares the installed kubelet and kubectl, and the kubelet version that the node reports, with the target
+     * version.
+     */
     public static List<Difference> kubelet(ClusterView view, HostView host) {
         var software = host.facts().software();
         var found = new ArrayList<Difference>();
@@ -55,7 +58,7 @@ public final class NodeVersion {
         return found;
     }
 
-    /** Which of the three programs of Kubernetes are not installed at the version. */
+    /** Compares the installed kubelet, kubeadm and kubectl with the version. */
     public static List<Difference> programs(Software software, String version) {
         return Stream.of(
                         program("kubelet", software.kubelet(), version),
@@ -65,7 +68,7 @@ public final class NodeVersion {
                 .toList();
     }
 
-    /** How a program is not at its version, or empty if it is. */
+    /** Returns the difference, or empty if the binary has the desired version. */
     public static Optional<Difference> program(String name, String is, String should) {
         if (is.equals(should)) {
             return Optional.empty();

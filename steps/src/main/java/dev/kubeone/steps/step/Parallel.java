@@ -8,15 +8,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 
-/** Asks several questions at a time, where nearly all of each is waiting for the answer. */
+/** Runs I/O-bound queries in parallel. */
 public final class Parallel {
     private Parallel() {}
 
     /**
-     * The answers, in the order of the questions.
+     * Returns the results in input order.
      *
-     * @param most questions at a time
-     * @throws RuntimeException of the first question that failed, after all have ended
+     * @param most the maximum concurrency
+     * @throws RuntimeException from the first failed query, after all have finished
      */
     public static <T, R> List<R> map(int most, Collection<T> questions, Function<T, R> ask)
             throws InterruptedException {

@@ -8,37 +8,36 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows that a step is alive and what it does. Every call may throw to end the attempt: when the run was cancelled, or
- * when another attempt has taken over.
+ * Reports a step's progress and heartbeats. Any call may throw to abort the attempt if the run was canceled or another
+ * attempt has taken over.
  */
 public interface Progress {
 
-    /** @param line a redacted line of output, or null for a sign of life only */
+    /** @param line a redacted line of output, or null for a heartbeat only */
     void line(@Nullable String line);
 
-    /** Where an operator reads what was said. */
+    /** Describes where an operator can read the output. */
     default String log() {
         return "the run's log";
     }
 
-    /** The time that is waited by. */
+    /** Returns the time source for waits. */
     default StepTime time() {
         return StepTime.REAL;
     }
 
     /**
-     * Waits until nothing stands in the way any more.
+     * Polls until a condition is met.
      *
-     * @param what what is awaited, as the operator reads it: "node cp-1 to become Ready"
-     * @param limit longest time
-     * @param obstacle looks at the world: what stands in the way, or empty; failures of retryable kinds count as
-     *     obstacles too
-     * @throws OperatorException of kind RUNTIME that names the last obstacle, when the time is over
+     * @param what the condition for display, such as "node cp-1 to become Ready"
+     * @param limit the timeout
+     * @param obstacle returns why the condition is not met, or empty; retryable failures count as not met
+     * @throws OperatorException of kind RUNTIME with the last reason, on timeout
      */
     default void await(String what, Duration limit, Supplier<Optional<String>> obstacle) {
         var deadline = time().nanos() + limit.toNanos();
-        var said = "";
-        for (var last = look(obstacle); last.isPresent(); last = look(obstacle)) {
+        var reported = "";
+        for (var last = probe(obstacle); last.isPresent(); last = probe(obstacle)) {
             if (time().nanos() > deadline) {
                 throw new OperatorException(
                         FailureKind.RUNTIME,
@@ -48,13 +47,13 @@ public interface Progress {
                         "fix the cause, then retry");
             }
             var text = "waiting for " + what + ": " + last.get();
-            line(text.equals(said) ? null : text);
-            said = text;
+            line(text.equals(reported) ? null : text);
+            reported = text;
             pause(time());
         }
     }
 
-    private static Optional<String> look(Supplier<Optional<String>> obstacle) {
+    private static Optional<String> probe(Supplier<Optional<String>> obstacle) {
         try {
             return obstacle.get();
         } catch (OperatorException e) {

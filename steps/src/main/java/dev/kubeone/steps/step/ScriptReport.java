@@ -11,16 +11,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what a script says about itself: see {@code changed} and {@code fail} in prelude.sh. */
+/** Collects the status lines of a script. See {@code changed} and {@code fail} in prelude.sh. */
 public final class ScriptReport {
     private static final String CHANGED = "kubeone: changed ";
     private static final Pattern FAILED = Pattern.compile("kubeone: failed (?:\\[([a-z-]+)] )?(.*)");
     private static final String NEXT = "kubeone: next ";
 
-    /** How jobs of an older version, which may still run, say in one line why they failed and what to do. */
+    /** Separates the cause from the next action in the one-line format of older jobs, which may still be running. */
     private static final String OLDER = " → ";
 
-    /** With which package managers end, whatever the cause; that stands before them. */
+    /** Generic final lines from package managers. The cause precedes them. */
     private static final Pattern WITHOUT_CAUSE =
             Pattern.compile("Errors were encountered while processing:|E: Sub-process .* returned an error code .*");
 
@@ -32,7 +32,7 @@ public final class ScriptReport {
     private String why = "";
     private String next = "";
 
-    /** @param line null for a sign of life only */
+    /** @param line null for a heartbeat only */
     void line(@Nullable String line) {
         if (line == null) {
             return;
@@ -67,9 +67,9 @@ public final class ScriptReport {
     }
 
     /**
-     * Why a short command failed.
+     * Returns the failure of a short command.
      *
-     * @param what it was to do
+     * @param what the action that failed
      */
     public static Failure failure(String what, String host, CommandResult result) {
         var report = new ScriptReport();
@@ -80,8 +80,8 @@ public final class ScriptReport {
     }
 
     /**
-     * @param tail the last lines, for a script that ended without saying why
-     * @param log where all of them are
+     * @param tail the last lines of output, used if the script reported no cause
+     * @param log the location of the full output
      */
     OperatorException failure(PlannedStep step, int exitCode, List<String> tail, String log) {
         return failure(step.title(), step.host(), exitCode, tail, "read " + log + ", fix the cause, then retry");

@@ -4,27 +4,30 @@ import dev.kubeone.steps.scripts.Script;
 import java.util.Set;
 
 /**
- * A step whose work on its host is a script. What the script reads is compared with what it gets, for every step and every
- * variant, before any host runs it.
+ * A step that runs a script on its host. For every step and variant, the variables that the script reads are checked
+ * against its inputs before it runs on any host.
  */
 public interface ScriptStep {
 
-    /** @param variant an OS family or a way to install; steps with one script for all ignore it */
+    /** @param variant an OS family or installation method; ignored by steps with a single script */
     default Script script(String variant) {
         return Script.of(getClass());
     }
 
-    /** The record that the script gets as its environment: the step's inputs, unless some of it is known at run time only. */
+    /**
+     * Returns the record type of the script's environment. Defaults to the step's inputs; override it if some values
+     * are known only at run time.
+     */
     default Class<? extends Record> environment() {
         return ((Step<?>) this).inputType();
     }
 
-    /** The names of the secrets that the script gets besides, some of them perhaps only. */
+    /** Returns the names of the secrets that the script may also receive. */
     default Set<String> secrets() {
         return Set.of();
     }
 
-    /** Whether the script changes nothing, so that a cancel need not wait for its end. */
+    /** Whether the script is read-only, so that a cancellation does not need to wait for it. */
     default boolean onlyLooks() {
         return false;
     }

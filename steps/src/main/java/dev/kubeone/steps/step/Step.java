@@ -5,13 +5,13 @@ import dev.kubeone.model.plan.StepKind;
 import java.lang.reflect.ParameterizedType;
 
 /**
- * One retryable unit of work.
+ * A retryable unit of work.
  *
- * <p>Obligations: running it twice is the same as running it once; everything it needs is in its inputs; a host or cluster
- * that is already right is left alone and the result says so.
+ * <p>A step must be idempotent and take everything it needs from its inputs. If the host or cluster is up to date, it
+ * must change nothing and report that in its result.
  *
- * @param <I> its inputs: a nested record {@code Inputs}, whose components are the variables of its script, see
- *     {@link InputCodec}
+ * @param <I> the inputs: a nested record {@code Inputs} whose components are the script's variables; see {@link
+ *     InputCodec}
  */
 public interface Step<I extends Record> {
 
@@ -29,22 +29,22 @@ public interface Step<I extends Record> {
         return (Class<I>) ((ParameterizedType) getClass().getGenericInterfaces()[0]).getActualTypeArguments()[0];
     }
 
-    /** Whether it makes something, or changes nothing and holds what comes after it. */
+    /** Whether the step makes changes, or is a gate that blocks later steps. */
     default StepKind kind() {
         return StepKind.WORK;
     }
 
     /**
-     * Touches the world.
+     * Runs the step.
      *
-     * @throws dev.kubeone.model.failure.OperatorException with a kind that says whether trying again may help
+     * @throws dev.kubeone.model.failure.OperatorException whose kind indicates whether a retry may help
      */
     StepResult run(StepContext context, I inputs);
 
     /**
-     * The same with the inputs of the context's planned step.
+     * Runs the step with the inputs from the context.
      *
-     * @throws IllegalStateException if it was planned without one of them
+     * @throws IllegalStateException if an input is missing from the plan
      */
     default StepResult run(StepContext context) {
         return run(context, context.inputs(inputType()));

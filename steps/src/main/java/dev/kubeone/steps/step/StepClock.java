@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** The time that steps wait by, as a clock. */
+/** Adapts {@link StepTime} to a {@link Clock}. */
 public final class StepClock extends Clock {
     private final StepTime time;
 

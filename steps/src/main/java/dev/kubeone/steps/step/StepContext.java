@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** What a running step may use. */
+/** The inputs and services available to a running step. */
 public final class StepContext {
     private final StepInput input;
     private final StepServices services;
@@ -35,9 +35,9 @@ public final class StepContext {
     }
 
     /**
-     * The inputs of the planned step, files that came with the manifest in place of the references to them.
+     * Returns the planned inputs, with file references replaced by the file contents.
      *
-     * @throws IllegalStateException if the step was planned without one of them
+     * @throws IllegalStateException if an input is missing from the plan
      */
     public <I extends Record> I inputs(Class<I> type) {
         return InputCodec.read(
@@ -47,7 +47,7 @@ public final class StepContext {
                 input.step().id());
     }
 
-    /** Who decided during the run that the step is forced, or "". */
+    /** Returns who forced the step during the run, or "". */
     public String forcedBy() {
         return input.step().inputs().getOrDefault(PlannedStep.FORCE, "");
     }
@@ -56,22 +56,20 @@ public final class StepContext {
         return progress;
     }
 
-    /** Where snapshots of etcd are kept. */
     public SnapshotStore snapshots() {
         return services.snapshots();
     }
 
-    /** Resolves references to secrets. Ask only when the value is needed at once. */
+    /** Resolves secret references. Resolve a value only immediately before use. */
     public Secrets secrets() {
         return services.secrets();
     }
 
-    /** Makes the objects of all that runs beside Kubernetes. */
+    /** Renders components and addons. */
     public Components components() {
         return services.components();
     }
 
-    /** Asks URLs. */
     public WebProbe web() {
         return services.web();
     }
@@ -85,22 +83,22 @@ public final class StepContext {
         return services.hosts().session(HostAddresses.of(host));
     }
 
-    /** The cluster's API through one of its control planes. Close it. */
+    /** Connects to the API through a control plane host. The caller must close the connection. */
     public ClusterApi api() {
         return services.apis().connect(input.controlPlanes());
     }
 
-    /** The cluster's API through one of these control planes. Close it. */
+    /** Connects to the API through one of these hosts. The caller must close the connection. */
     public ClusterApi api(List<HostConfig> through) {
         return services.apis().connect(through);
     }
 
-    /** Runs a script as the host's job of this step. */
+    /** Runs a script as this step's job on the host. */
     public StepResult runJob(Script script, Record environment) {
         return runJob(script, environment, Map::of);
     }
 
-    /** The same with secrets, which are asked for only if it really starts. */
+    /** Runs a script with secrets, which are resolved only if the job actually starts. */
     public StepResult runJob(Script script, Record environment, Supplier<Map<String, Secret>> secrets) {
         var step = input.step();
         var job = new Job(
@@ -125,7 +123,7 @@ public final class StepContext {
         return new StepResult(report.changed(), message, result.took().toMillis());
     }
 
-    /** The id of the step's job on the host: the same for every attempt of this step in this run. */
+    /** Returns the job ID on the host, which is stable across attempts of this step in this run. */
     private String jobId() {
         return (input.runId() + "-" + input.step().id()).replaceAll("[^A-Za-z0-9.-]", "-");
     }

@@ -7,9 +7,9 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The time that steps wait by: the machine's, or in a rehearsal one that is skipped. */
+/** The time source for steps: the system clock, or a virtual clock in a rehearsal. */
 public interface StepTime {
-    /** The machine's own. */
+    /** The system clock. */
     StepTime REAL = new StepTime() {
         @Override
         public Instant now() {
@@ -29,19 +29,19 @@ public interface StepTime {
 
     Instant now();
 
-    /** A moment as progress tells it: 16:56:33Z. */
+    /** Formats a time for progress messages, such as 16:56:33Z. */
     static String text(Instant moment) {
         return DateTimeFormatter.ISO_TIME.format(
                 moment.truncatedTo(ChronoUnit.SECONDS).atOffset(ZoneOffset.UTC));
     }
 
-    /** For lengths of time only; never goes back. */
+    /** Returns a monotonic time for measuring durations. */
     long nanos();
 
-    /** Lets so much time pass; returns early when the thread is interrupted, whose flag stays set. */
+    /** Sleeps for the duration. Returns early if the thread is interrupted, leaving its interrupt flag set. */
     void pause(Duration length);
 
-    /** The interval between two looks: short enough to cost a run nothing, long enough to cost a cluster nothing. */
+    /** Returns the polling interval, which balances run time against load on the cluster. */
     default Duration betweenLooks() {
         return Duration.ofMillis(250);
     }

@@ -7,15 +7,14 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Asks URLs with GET. */
+/** Sends HTTP GET requests. */
 @FunctionalInterface
 public interface WebProbe {
     /**
-     * The status of the answer; what else it says is not read.
+     * Returns the response status code and ignores the body.
      *
-     * @param service what the URL leads to, if only the cluster can resolve it
-     * @param api the cluster's API
-     * @throws IOException that says in a few words why nothing answered
+     * @param service the target Service, if the URL resolves only inside the cluster
+     * @throws IOException with a short reason if there is no response
      */
     int status(URI url, Optional<ServiceUrl> service, Supplier<ClusterApi> api) throws IOException;
 }

@@ -1,4 +1,4 @@
-/** What a step is: how it is planned, what it may use when it runs, and how its activity is found. */
+/** The step contract: planning, inputs and the runtime context. */
 @NullMarked
 package dev.kubeone.steps.step;
 

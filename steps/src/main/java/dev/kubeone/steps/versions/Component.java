@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A part of Kubernetes that runs somewhere, with its version. */
+/** A running Kubernetes component with its location and version. */
 record Component(String name, String where, KubernetesVersion version) {
     static final String API_SERVER = "kube-apiserver";
     static final String KUBELET = "kubelet";
     static final List<String> STATIC = List.of(API_SERVER, "kube-controller-manager", "kube-scheduler");
 
-    /** Everything that was seen in the cluster; what was not seen is left out. */
+    /** Returns all components whose version was observed. */
     static List<Component> of(ClusterView view) {
         var kubelets = view.facts().api().nodes().stream()
                 .flatMap(node -> component(KUBELET, node.name(), node.kubeletVersion()).stream());

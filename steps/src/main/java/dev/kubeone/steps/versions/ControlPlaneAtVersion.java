@@ -6,7 +6,7 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 
-/** A cluster is reconciled at its version; moving it to another is an upgrade. */
+/** Checks that the control plane runs the manifest's version. Changing the version requires an upgrade. */
 public final class ControlPlaneAtVersion implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
@@ -22,7 +22,7 @@ public final class ControlPlaneAtVersion implements Guard {
                 .toList();
     }
 
-    /** A manifest on a host that somebody edited is drift, not another version. */
+    /** A manually edited static pod manifest is drift, not a version change. */
     private static boolean atVersion(HostView host, String version) {
         return host.facts().components().allAt(version)
                 || host.facts().record().version().equals(version);

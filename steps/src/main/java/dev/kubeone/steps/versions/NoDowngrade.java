@@ -6,7 +6,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** Nothing that runs is newer than what is wanted: Kubernetes cannot go back. */
+/** Checks that no component is newer than the target version, because Kubernetes cannot be downgraded. */
 public final class NoDowngrade implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Nobody uses an API version that the wanted release no longer has: neither clients, as the API servers' metric {@code
- * apiserver_requested_deprecated_apis} says, nor the addons of the manifest.
+ * Checks that neither clients nor addons use an API version that the target release removes. Client usage is read from
+ * the API server metric {@code apiserver_requested_deprecated_apis}.
  */
 public final class RemovedApisInUse implements Guard {
 
@@ -46,7 +46,7 @@ public final class RemovedApisInUse implements Guard {
         var used = uses(view).entrySet().stream()
                 .filter(use -> !RemovedApis.gone(use.getKey().removedIn(), view.version()))
                 .map(use -> sentence(use.getKey()) + " (seen by " + String.join(", ", use.getValue()) + ")");
-        // Without the reason: it names addresses and times, and warnings are part of the plan's digest.
+        // Omit the reason, because it contains addresses and times, and warnings are part of the plan's digest.
         var unknown = view.facts().api().safety().etcd().stream()
                 .filter(state -> state.whyUnknown(Probe.API_METRICS).isPresent())
                 .map(state -> "could not check for clients of removed APIs: the API server on " + state.host()
@@ -67,7 +67,7 @@ public final class RemovedApisInUse implements Guard {
                                         : "migrate it to " + use.instead())));
     }
 
-    /** The hosts by what was asked of them. */
+    /** Groups the hosts by the deprecated API that was requested from them. */
     private static Map<Use, List<String>> uses(ClusterView view) {
         return view.facts().api().safety().deprecatedApis().stream()
                 .collect(Collectors.groupingBy(

@@ -7,14 +7,14 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 
-/** An install finishes a cluster at its version; it does not move it to another. */
+/** Checks that existing nodes run the manifest's version. An install never changes the version. */
 public final class SameVersion implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         return view.hosts().stream()
                 .filter(host -> host.facts().reachable() && host.member())
                 .filter(host -> !version(host).equals(view.version())
-                        // A kubelet that was replaced by hand on a node of this version is drift, and fixed.
+                        // A manually replaced kubelet on a node of this version is drift, which the run fixes.
                         && !host.facts().record().version().equals(view.version()))
                 .map(host -> blocker(host, view.version()))
                 .toList();
@@ -33,7 +33,7 @@ public final class SameVersion implements Guard {
                         cure(version, wanted));
     }
 
-    /** As the host says, or else its Node object; "" if neither does. */
+    /** Returns the version from the host, falling back to its Node; "" if unknown. */
     private static String version(HostView host) {
         var installed = host.facts().software().kubelet();
         return installed.isEmpty() && host.node() != null ? host.node().kubeletVersion() : installed;

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What may run beside what, by Kubernetes' version skew policy: API servers within one minor of each other; controller
- * manager and scheduler not newer than the API server that they ask and at most one minor older than any; kubelets not newer than any API
- * server and at most three minors older. Checked as it is, and as it will be at each version on the way.
+ * Enforces the Kubernetes version skew policy for the current state and each version on the upgrade path. API servers
+ * must be within one minor release of each other. The controller manager and scheduler must not be newer than their API
+ * server, or more than one minor release older than any. Kubelets must not be newer than any API server, or more than
+ * three minor releases older.
  */
 public final class SkewPolicy implements Guard {
     private static final int MOST_BETWEEN_API_SERVERS = 1;
@@ -49,7 +50,7 @@ public final class SkewPolicy implements Guard {
         return blockers;
     }
 
-    /** kubeadm's controller managers and schedulers ask the API server of their own host; a kubelet may meet any. */
+    /** With kubeadm, the controller manager and scheduler use the local API server. A kubelet may use any. */
     private static Optional<Component> asks(Component component, List<Component> apiServers) {
         return apiServers.stream()
                 .filter(server -> !component.name().equals(Component.KUBELET)
@@ -79,7 +80,7 @@ public final class SkewPolicy implements Guard {
         }
     }
 
-    /** kubeadm goes from one minor release to the next: of each on the way a version must be known. */
+    /** kubeadm upgrades one minor release at a time, so each intermediate release needs a known version. */
     private void way(UpgradePath path, ClusterView view, Component oldest, List<Blocker> blockers) {
         path.unknown().stream()
                 .map(minor -> blocker(
@@ -91,7 +92,7 @@ public final class SkewPolicy implements Guard {
                 .forEach(blockers::add);
     }
 
-    /** At each version on the way. Kubelets of the manifest's hosts move with it, those of other nodes stay. */
+    /** Checks each hop. Kubelets on the manifest's hosts are upgraded along the path; other kubelets are not. */
     private void onTheWay(UpgradePath path, ClusterView view, Component newest, List<Blocker> blockers) {
         var ours = view.hosts().stream().map(HostView::nodeName).toList();
         Component.of(view).stream()
@@ -106,7 +107,7 @@ public final class SkewPolicy implements Guard {
                         .ifPresent(blockers::add));
     }
 
-    /** The first version on the way that is too new for a kubelet. */
+    /** Returns the first version on the path that is too new for a kubelet. */
     private static Optional<KubernetesVersion> leftBehind(UpgradePath path, Component kubelet, boolean moves) {
         var at = kubelet.version();
         for (var hop : path.hops()) {
@@ -119,7 +120,7 @@ public final class SkewPolicy implements Guard {
         return Optional.empty();
     }
 
-    /** What an operator should know who wrote only the last of the versions. */
+    /** Lists the intermediate versions, which the manifest may not mention. */
     @Override
     public List<String> warnings(ClusterView view) {
         var path = UpgradePath.of(view);

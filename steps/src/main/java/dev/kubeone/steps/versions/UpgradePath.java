@@ -11,17 +11,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The versions that the control plane goes through on its way to the wanted one, and at which of them kubelets move.
+ * The versions through which the control plane is upgraded, and those at which kubelets are upgraded too.
  *
- * <p>kubeadm upgrades from one minor release to the next and skips none
- * (kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade). Kubelets may be three minor releases older than
- * the API servers (kubernetes.io/releases/version-skew-policy), and kubeadm takes the same from them
+ * <p>kubeadm cannot skip a minor release (kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade).
+ * Kubelets can skip releases and may be three minor releases older than the API servers
+ * (kubernetes.io/releases/version-skew-policy). kubeadm allows the same skew
  * (kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm, "kubeadm's skew against the
- * kubelet"); a kubelet may skip releases. So kubelets move at the end, and before that only where the next release would
- * leave one of them too far behind.
+ * kubelet"). Kubelets are therefore upgraded at the last hop, and earlier only if the next hop would exceed that skew.
  *
- * @param hops in order; the last is the wanted version
- * @param unknown minor releases on the way of which no version is known; a path with any cannot be gone
+ * @param hops in order; the last is the target version
+ * @param unknown intermediate minor releases with no known version; any such release blocks the upgrade
  */
 public record UpgradePath(List<Hop> hops, List<Integer> unknown) {
     /** How many minor releases older than an API server a kubelet may be. */
@@ -34,7 +33,7 @@ public record UpgradePath(List<Hop> hops, List<Integer> unknown) {
         unknown = List.copyOf(unknown);
     }
 
-    /** One version of the control plane; whether kubelets follow to it. */
+    /** One control plane version, and whether kubelets are upgraded to it. */
     public record Hop(String version, boolean movesKubelets) {}
 
     public boolean throughOthers() {
@@ -68,7 +67,7 @@ public record UpgradePath(List<Hop> hops, List<Integer> unknown) {
         return hops;
     }
 
-    /** Where the way begins: an upgrade to a release that did not end on some host is gone again. */
+    /** Returns the starting minor release. An upgrade that is unfinished on any host is repeated. */
     private static Optional<Integer> oldestMinor(ClusterView view) {
         return view.controlPlanes().stream()
                 .flatMap(host -> {
@@ -91,7 +90,10 @@ public record UpgradePath(List<Hop> hops, List<Integer> unknown) {
                 .min(Comparator.naturalOrder());
     }
 
-    /** The version of a release on the way: as the manifest says, else the newest known, but never older than one that runs. */
+    /**
+     * Returns the version for an intermediate release: from the manifest, or else the latest known, but never older
+     * than a running one.
+     */
     private static Optional<KubernetesVersion> passing(ClusterView view, int minor) {
         var named = view.manifest().upgrade().through().stream()
                 .flatMap(version -> KubernetesVersion.parse(version).stream())

@@ -15,12 +15,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A URL of the manifest answers as it should, several times in a row. */
+/** A gate that waits until a URL from the manifest returns the expected status several times in a row. */
 public final class CheckHttp implements ClusterStep<CheckHttp.Inputs> {
     /**
-     * @param expect the status of a good answer
-     * @param domain what names of the cluster's services end in
-     * @param passes how many good answers in a row
+     * @param expect the expected status code
+     * @param domain the cluster's Service domain
+     * @param passes the required number of consecutive successes
      */
     public record Inputs(
             String name, String url, int expect, String domain, int passes, long intervalSeconds, long limitSeconds) {}
@@ -35,13 +35,13 @@ public final class CheckHttp implements ClusterStep<CheckHttp.Inputs> {
         return "check over HTTP";
     }
 
-    /** Not by what is seen: only behind a batch, or before the first. */
+    /** Never planned from facts. The gate runs only before the first batch and after each batch. */
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {
         return Optional.empty();
     }
 
-    /** @param at where in the plan, one word: "batch" */
+    /** @param at the position in the plan as one word, such as "batch" */
     public Stream<PlannedStep> planned(ClusterView view, String at) {
         var gates = view.manifest().upgrade().gates();
         return gates.http().stream().flatMap(check -> planned(view, gates, check, at).stream());

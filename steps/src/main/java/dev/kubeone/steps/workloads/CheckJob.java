@@ -15,14 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-/** A Kubernetes Job of the manifest succeeds. One that has failed is recreated when a person says retry. */
+/** A gate that waits until a Kubernetes Job from the manifest succeeds. Retrying the step recreates a failed Job. */
 public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
-    /** Kubernetes allows 63 for names that become labels; a number comes behind. */
+    /** Names used as labels are limited to 63 characters, and a number is appended. */
     private static final int NAME_LENGTH = 55;
 
-    /**
-     * @param cronJob whose Job is made
-     */
+    /** @param cronJob the CronJob that provides the Job template */
     public record Inputs(String name, String namespace, String cronJob, long limitSeconds) {}
 
     @Override
@@ -35,13 +33,13 @@ public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
         return "run a Job";
     }
 
-    /** Not by what is seen: only behind a batch, or before the first. */
+    /** Never planned from facts. The gate runs only before the first batch and after each batch. */
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {
         return Optional.empty();
     }
 
-    /** @param at where in the plan, one word: "batch" */
+    /** @param at the position in the plan as one word, such as "batch" */
     public Stream<PlannedStep> planned(ClusterView view, String at) {
         var gates = view.manifest().upgrade().gates();
         return gates.jobs().stream().flatMap(job -> planned(gates, job, at).stream());
@@ -59,7 +57,7 @@ public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
         var gate = new Gate(inputs.name(), inputs.limitSeconds());
-        // Known as soon as the API has answered once; until then there is nothing to look at.
+        // The Job's name, set after the first successful API call.
         var started = new AtomicReference<String>();
         gate.await(context, "inspect the Job: kubectl -n " + inputs.namespace() + " get jobs,pods", () -> {
             try (var api = context.api()) {
@@ -92,7 +90,7 @@ public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
         };
     }
 
-    /** The same for every attempt of this step in this run: a worker that comes back finds its Job again. */
+    /** The name is stable across attempts of this step in this run, so a restarted worker finds the same Job. */
     private static String name(StepContext context, Inputs inputs) {
         var place = context.input().step().id().replaceFirst("^[^/]+/CheckJob/?", "");
         var whole = context.input().runId() + "-" + (place.isEmpty() ? inputs.name() : place);

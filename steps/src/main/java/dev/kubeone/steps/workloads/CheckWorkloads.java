@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What was available before the run is available again. It is looked at several times in a row: a pod that starts and
- * dies is none. When the time is over the run parks; it never goes on by itself.
+ * A gate that waits until the workloads that were available before the run are available again. It requires consecutive
+ * successful checks to catch crashing pods. On timeout, the run parks until an operator decides.
  */
 public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> {
     private static final int PASSES = 3;
@@ -26,9 +26,7 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
     private static final int LIMIT_SECONDS = 600;
     private static final int NAMED = 5;
 
-    /**
-     * @param except those that were not available before the run, separated by commas
-     */
+    /** @param except comma-separated workloads that were unavailable before the run */
     public record Inputs(String except, int passes, long limitSeconds) {}
 
     @Override
@@ -46,7 +44,10 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
         return planned(view, "");
     }
 
-    /** @param after what has just been done, unique in the plan: "w-1", "batch 2"; "" for the only check of a plan */
+    /**
+     * @param after the preceding work, unique in the plan, such as "w-1" or "batch 2"; "" if the plan has only one
+     *     check
+     */
     public Optional<PlannedStep> planned(ClusterView view, String after) {
         var except = view.facts().api().safety().unavailable();
         return Need.of(this, after.isEmpty() ? "workloads can be unavailable on Ready nodes" : "after " + after)
@@ -80,7 +81,7 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
                 0);
     }
 
-    /** Those that were there before the run and whole. */
+    /** Returns the workloads that existed and were available before the run. */
     private static List<Workload> watched(List<Workload> all, Set<String> except, Instant began) {
         return all.stream()
                 .filter(workload -> !except.contains(workload.key()))
@@ -88,7 +89,7 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
                 .toList();
     }
 
-    /** Counts looks in a row that found everything well. */
+    /** Counts consecutive successful checks. */
     private static final class Passes {
         private final int wanted;
         private final StepTime time;
@@ -102,7 +103,7 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
             this.time = time;
         }
 
-        /** Looks that follow one another at once would see the same. */
+        /** Back-to-back checks would return the same result. */
         boolean resting() {
             return lookedAt != 0 && time.nanos() - lookedAt < PAUSE.toNanos();
         }

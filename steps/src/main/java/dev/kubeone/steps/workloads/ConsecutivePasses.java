@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Counts looks in a row that found nothing in the way, with a rest between two. */
+/** Counts consecutive successful checks, with an interval between them. */
 final class ConsecutivePasses {
     private final int wanted;
     private final Duration rest;
@@ -25,7 +25,10 @@ final class ConsecutivePasses {
         this.time = time;
     }
 
-    /** Looks unless it rests. What is in the way, and since when; empty once enough looks in a row found nothing. */
+    /**
+     * Runs the check if the interval has elapsed. Returns the failure and its start time, or empty after enough
+     * consecutive successes.
+     */
     Optional<String> look(Supplier<Optional<String>> obstacle) {
         if (looked && time.nanos() - lookedAt < rest.toNanos()) {
             return Optional.of(last);

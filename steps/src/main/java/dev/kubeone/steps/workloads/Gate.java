@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Waits for a gate of the manifest. When its time is over the run parks; it never goes on by itself.
+ * Waits for a gate from the manifest. On timeout, the run parks until an operator decides.
  *
- * @param name as the manifest calls it
+ * @param name the gate's name in the manifest
  */
 record Gate(String name, long limitSeconds) {
 
@@ -26,7 +26,7 @@ record Gate(String name, long limitSeconds) {
         }
     }
 
-    /** Nothing but a person's decision opens it now. */
+    /** Returns a failure that requires an operator's decision. */
     OperatorException shut(String why, String next) {
         return new OperatorException(
                 FailureKind.WAITING_FOR_DECISION,

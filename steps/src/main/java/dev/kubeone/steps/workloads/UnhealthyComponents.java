@@ -4,7 +4,10 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** A cluster can be as its manifest wants it while its DNS does not run or an API is dead: that is said, and stops nothing. */
+/**
+ * Warns about unhealthy system components, such as DNS or an API service, which can fail even if the cluster matches
+ * its manifest.
+ */
 public final class UnhealthyComponents implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {

@@ -4,7 +4,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** Workloads that are unavailable already: the run's checks do not watch them. */
+/** Warns about workloads that are already unavailable. The run's gates ignore them. */
 public final class UnhealthyWorkloads implements Guard {
     private static final int NAMED = 5;
 

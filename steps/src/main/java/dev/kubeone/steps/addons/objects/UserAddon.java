@@ -34,12 +34,12 @@ record UserAddon(String name, Map<String, String> files, boolean templated) {
         });
         var addons = new ArrayList<UserAddon>();
         folders.forEach((name, files) -> {
-            var said = AddonParameters.named(wanted, name);
-            if (said.filter(Addons.Addon::delete).isEmpty()) {
+            var entry = AddonParameters.named(wanted, name);
+            if (entry.filter(Addons.Addon::delete).isEmpty()) {
                 addons.add(new UserAddon(
                         name,
                         files,
-                        said.filter(Addons.Addon::disableTemplating).isEmpty()));
+                        entry.filter(Addons.Addon::disableTemplating).isEmpty()));
             }
         });
         if (!root.isEmpty()) {

@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Makes a cluster as its manifest says: all that is missing, in one plan. Nodes move to the version first, for no host may
- * join with a kubelet newer than an API server; then hosts join; then what has drifted is brought back; then hosts leave.
+ * Converges a cluster to its manifest in one plan. It upgrades nodes first, because a joining kubelet must not be newer
+ * than an API server. It then joins hosts, repairs drift and removes hosts.
  */
 public final class ApplySequence implements Sequence {
     private final InstallSequence install = new InstallSequence();
@@ -43,7 +43,7 @@ public final class ApplySequence implements Sequence {
         var nodes = view.only(
                 view.hosts().stream().filter(host -> !waiting.contains(host)).toList());
         var picture = upgrades ? view.seeing(upgrade.move(nodes, outline).facts()) : view;
-        // A host that nobody asked to join is a finding.
+        // If the run does not join hosts, a host that is not a node is reported as a finding.
         var present = joins ? picture : picture.only(nodes.hosts());
         install.complete(present, outline.at(present, ""), upgrades);
         if (joins) {

@@ -6,11 +6,11 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 
 /**
- * What a cluster needs to be as its manifest says, besides what has drifted.
+ * The changes that a cluster needs, apart from drift repair.
  *
- * @param creates there is no cluster yet
- * @param upgrades nodes run another version than the manifest wants
- * @param joins hosts of the manifest are no nodes yet
+ * @param creates the cluster does not exist yet
+ * @param upgrades some nodes run a different version than the manifest specifies
+ * @param joins some hosts in the manifest are not nodes yet
  */
 public record Needs(boolean creates, boolean upgrades, boolean joins) {
     public static Needs of(ClusterView view) {
@@ -21,7 +21,7 @@ public record Needs(boolean creates, boolean upgrades, boolean joins) {
                 view.hosts().stream().anyMatch(host -> host.facts().reachable() && !host.member()));
     }
 
-    /** The kind of run that does the most of it: what an {@code apply} is called in plans. */
+    /** Returns the dominant kind of run, which labels the plan of an {@code apply}. */
     public RunKind kind() {
         if (creates) {
             return RunKind.INSTALL;
@@ -36,7 +36,7 @@ public record Needs(boolean creates, boolean upgrades, boolean joins) {
         return host.facts().reachable() && host.member();
     }
 
-    /** What somebody edited or moved on a host whose files are on record at the version is drift, not another version. */
+    /** If the host's files are recorded at this version, manual changes are drift and do not require an upgrade. */
     private static boolean moves(HostView host, String version) {
         var facts = host.facts();
         return !facts.components().unfinished().isEmpty()

@@ -18,7 +18,9 @@ import dev.kubeone.steps.step.Step;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Makes hosts a cluster, or finishes doing so: what they get stands in the features, here stands in which order. */
+/**
+ * Creates a cluster or completes its installation. The features define the steps, and this class defines their order.
+ */
 public final class InstallSequence implements Sequence {
     private final SequenceSteps own = new SequenceSteps();
     private final JoiningHosts joining = new JoiningHosts(own);
@@ -37,7 +39,7 @@ public final class InstallSequence implements Sequence {
     public Outline outline(ClusterView view) {
         var outline = new OutlineBuilder(view);
         complete(view.fixingAll(), outline, false);
-        // Whatever changed is looked at as a whole; a cluster that nothing is done to is not.
+        // Check the whole cluster after any change. Skip the checks if nothing changes.
         if (!outline.nothingYet() || !view.hosts().stream().allMatch(InstallSequence::ready)) {
             outline.stage("Check the cluster")
                     .lane("cluster")
@@ -49,7 +51,7 @@ public final class InstallSequence implements Sequence {
                     .end();
             checks.policies(outline, view.hosts());
         }
-        // Steps may be the cure of what is found; a cluster that none is planned for is not right for that.
+        // Planned steps may resolve findings. Without steps, the cluster may still have problems to report.
         if (outline.nothingYet()) {
             ClusterFindings.of(view).forEach(outline::found);
         }
@@ -57,9 +59,9 @@ public final class InstallSequence implements Sequence {
     }
 
     /**
-     * Nodes get what they lack, then the other hosts become nodes: what joins is configured by what is there.
+     * Configures the existing nodes, then joins the other hosts, which inherit the cluster's configuration.
      *
-     * @param moved whether an earlier part of the plan has moved control planes, and planned gates behind each
+     * @param moved whether an earlier part of the plan upgraded the control plane nodes and planned a gate after each
      */
     public void complete(ClusterView view, OutlineBuilder outline, boolean moved) {
         var waiting = waiting(view);
@@ -89,7 +91,7 @@ public final class InstallSequence implements Sequence {
                 .toList();
     }
 
-    /** The gate behind hosts that have joined a cluster. */
+    /** Adds the gates that check newly joined hosts. */
     public void checkJoined(OutlineBuilder outline, List<HostView> hosts) {
         outline.stage("Check the joined hosts")
                 .lane("cluster")

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Hosts on their way to being nodes, a lane for each. Nobody waits for the slowest: the first control plane starts as soon
- * as its own host is ready, and what needs it starts as soon as both are.
+ * Plans one lane for each joining host, so that a slow host does not delay the others. The first control plane node
+ * starts when its host is prepared, and each other host joins when both are ready.
  */
 final class JoiningHosts {
     private final KubeadmInit init;
@@ -29,7 +29,7 @@ final class JoiningHosts {
         joinWorker = own.add(new JoinWorker());
     }
 
-    /** @param hosts those that are to become nodes */
+    /** @param hosts the hosts to join */
     void lanes(ClusterView view, OutlineBuilder.StageBuilder stage, Collection<HostView> hosts) {
         var first = view.toInitialise();
         first.ifPresent(host -> lane(stage, host, List.of(init)).end());
@@ -45,14 +45,14 @@ final class JoiningHosts {
         }
     }
 
-    /** The cluster's own lane starts as soon as there is a cluster. */
+    /** The cluster lane starts as soon as the cluster is initialized. */
     OutlineBuilder.LaneBuilder afterInit(ClusterView view, OutlineBuilder.LaneBuilder lane) {
         return lane.after(init, view.toInitialise());
     }
 
     /**
-     * etcd takes one new member at a time. Joining control planes side by side was measured and is slower: whoever
-     * waits for its turn has an API server that starts in vain meanwhile and is held back by the kubelet for it.
+     * etcd accepts one new member at a time. Joining in parallel was measured to be slower: the API server of a waiting
+     * node fails to start, and the kubelet then delays its restart.
      */
     private void controlPlanes(ClusterView view, OutlineBuilder.StageBuilder stage, Collection<HostView> hosts) {
         var first = view.toInitialise();

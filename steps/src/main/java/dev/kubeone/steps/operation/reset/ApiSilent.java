@@ -5,7 +5,7 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 
-/** Says what a reset goes without where a cluster is there and its API does not answer. */
+/** Warns about the cleanup that a reset skips if the cluster's API is unavailable. */
 public final class ApiSilent implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {

@@ -9,9 +9,9 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import java.util.Optional;
 
-/** When a node is drained in a reset, and how: pods get their time to end, but nothing waits for room elsewhere. */
+/** Plans the drain for a reset. Pods terminate gracefully, but the drain does not wait for capacity on other nodes. */
 public final class DrainForReset {
-    /** For pods that do have another node; in a cluster that goes as a whole, most budgets can never be met. */
+    /** Allows time for pods that can move. Most budgets cannot be met while the whole cluster is being removed. */
     private static final int BUDGETS_COUNT_SECONDS = 30;
 
     private static final DrainPolicy POLICY =
@@ -20,7 +20,7 @@ public final class DrainForReset {
 
     private DrainForReset() {}
 
-    /** Needed on a host that answers and has a node in an API that answers. */
+    /** Needed if the host and the API are reachable and the host has a node. */
     public static Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var possible = view.facts().api().reachable() && host.facts().reachable() && host.node() != null;
         return possible

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which control planes take their etcd member out of the cluster as they go, one after another. A member leaves only
- * while those that stay are a majority of what is left: etcd refuses otherwise, and the last one has nobody to tell.
- * From the first that may not leave on, hosts are just reset.
+ * Determines which control plane hosts remove their etcd member during a sequential reset. etcd allows a removal only
+ * if the remaining members keep quorum, and the last member cannot be removed. From the first host that cannot leave,
+ * hosts are reset without removing their member.
  */
 public final class EtcdShrinking {
     private final Set<String> leaving = new HashSet<>();
 
-    /** @param order in which control planes are reset */
+    /** @param order the order in which the control plane hosts are reset */
     public EtcdShrinking(ClusterView view, List<HostView> order) {
         if (!view.facts().api().reachable()) {
             return;

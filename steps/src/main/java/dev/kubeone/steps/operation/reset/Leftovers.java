@@ -9,14 +9,14 @@ import dev.kubeone.steps.plan.HostView;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What of a cluster is left on a host. */
+/** Finds the cluster state that remains on a host. */
 final class Leftovers {
     private static final List<String> OURS =
             List.of(HostFiles.MODULES, HostFiles.SYSCTL, HostFiles.JOURNALD, HostFiles.PROXY_ENV, HostFiles.LEDGER);
 
     private Leftovers() {}
 
-    /** Why a reset has something to do on the host; nothing if it is clean. A host that is not seen may hold anything. */
+    /** Returns the reasons to reset the host, or none if it is clean. An unreachable host always needs a reset. */
     static List<Difference> of(ClusterView view, HostView host) {
         var facts = host.facts();
         if (!facts.reachable()) {
@@ -38,7 +38,7 @@ final class Leftovers {
         return left;
     }
 
-    /** containerd is known for ours by its repository. The package, and a hold of it, may be somebody else's. */
+    /** The repository file identifies a managed containerd. The package and its hold may be user-managed. */
     private static List<Difference> binaries(HostView host) {
         var software = host.facts().software();
         if (!software.kubelet().isEmpty()

@@ -21,20 +21,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Takes everything of the cluster off a host, the ledger last.
+ * Removes all cluster state from a host, and finally the ledger.
  *
- * <p>Where the ledger is gone already the script runs once more, finds nothing, and the ledger of that goes too: twice
- * is the same as once.
+ * <p>The step is idempotent. If the ledger is already gone, the script runs again, finds nothing, and the new ledger is
+ * removed too.
  */
 public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
     private static final Command HELLO = new Command("hello", "exit 0", Map.of(), Duration.ofSeconds(10));
     private static final Duration JOB_ENDS = Duration.ofSeconds(30);
 
     /**
-     * @param etcdMember remove or leave
-     * @param apiGoesOn whether other control planes serve the cluster afterwards
-     * @param binaries remove or keep
-     * @param silent whether the host did not answer when it was planned
+     * @param etcdMember "remove" or "leave"
+     * @param apiGoesOn whether other control plane nodes continue to serve the cluster
+     * @param binaries "remove" or "keep"
+     * @param silent whether the host was unreachable during planning
      */
     public record Inputs(
             String cluster,
@@ -55,12 +55,12 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
         return needed(view, host, false);
     }
 
-    /** @param leavesEtcd whether the host's etcd member leaves the others before */
+    /** @param leavesEtcd whether to remove the host's etcd member first */
     public Optional<PlannedStep> needed(ClusterView view, HostView host, boolean leavesEtcd) {
         return planned(view, host, leavesEtcd, false);
     }
 
-    /** The step for a host that leaves a cluster which goes on. */
+    /** Plans the step for a host that is removed from a running cluster. */
     public Optional<PlannedStep> leaving(ClusterView view, HostView host) {
         return planned(view, host, host.controlPlane(), host.controlPlane());
     }
@@ -105,7 +105,7 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
         return result;
     }
 
-    /** A host that was silent when the plan was made is asked once more, not waited for: the run goes on without it. */
+    /** A host that was unreachable during planning is tried once. If it is still unreachable, the run skips it. */
     private void requireAnswer(StepContext context) {
         try {
             context.session().run(HELLO);

@@ -1,23 +1,23 @@
 #!/usr/bin/env bash
-# Purpose: take everything of a cluster off this host, whatever state it is in. Continued by network.sh and files.sh.
+# Purpose: remove all cluster state from this host, in any condition. Continued by network.sh and files.sh.
 # Inputs:  CLUSTER       the cluster that the host must belong to, if it belongs to any
-#          ETCD_MEMBER   remove: this host's etcd member leaves the others first; leave: there is nobody to tell
-#          NODE_KNOWN    true: the cluster's API names the host as its node; else only our mark makes the host the cluster's
-#          API_GOES_ON   true: clients use the other API servers meanwhile, so this one drains them first
-#          POD_SUBNETS   of the cluster, separated by spaces
-#          BINARIES      remove: packages, programs and repositories go as well; keep
-# Family:  remove_packages <package…>   removes those that are installed, and what belongs to their repositories
+#          ETCD_MEMBER   remove: remove this host's etcd member first; leave: skip the removal
+#          NODE_KNOWN    true: the API lists the host as a node; otherwise only the marker file proves ownership
+#          API_GOES_ON   true: other API servers remain, so this one shuts down gracefully first
+#          POD_SUBNETS   the cluster's pod subnets, separated by spaces
+#          BINARIES      remove: also remove packages, binaries and repositories; or keep
+# Family:  remove_packages <package…>   removes the installed packages and their repository files
 #          CERTIFICATE_FOLDER, CERTIFICATE_SUFFIX, CERTIFICATE_UPDATE, PACKAGE_PROXY_FILE,
-#          KUBERNETES_REPOSITORY_FILE, CONTAINERD_REPOSITORY_FILE; all empty on a host of no family
-# Effect:  no process, container, mount, interface, rule, unit or file of the cluster is left; what the operating system
-#          lost to it (a firewall, SELinux' enforcing mode, swap, others' files) is put back
+#          KUBERNETES_REPOSITORY_FILE, CONTAINERD_REPOSITORY_FILE; all empty on an unsupported OS
+# Effect:  no process, container, mount, interface, rule, unit or file of the cluster remains; the original firewall,
+#          SELinux mode, swap and pre-existing files are restored
 
 if [[ -s $KUBEONE_STATE/cluster && $(<"$KUBEONE_STATE/cluster") != "$CLUSTER" ]]; then
   fail "the host belongs to cluster $(<"$KUBEONE_STATE/cluster")" "remove it from this manifest"
 fi
 
-# ---- whose host it is: what does not carry our mark is not ours to destroy. The mark goes last, so a host without it
-# was reset already, or was never the cluster's.
+# ---- Ownership: never destroy an unmarked cluster. The marker is removed last, so a host without it was already reset or never
+# belonged to the cluster.
 marked=false
 if [[ -s $KUBEONE_STATE/cluster || $NODE_KNOWN == true ]]; then marked=true; fi
 if [[ $marked == false ]] && { [[ -e /etc/kubernetes/admin.conf || -e /etc/kubernetes/kubelet.conf ]] ||
@@ -27,7 +27,7 @@ fi
 
 spare_others_in_etcd
 
-# ---- files of others in /etc/kubernetes: kubeadm empties its folder of keys, and all of it goes here at the end
+# ---- Save unmanaged files in /etc/kubernetes: kubeadm empties the pki directory, and the rest is deleted later.
 spared=$KUBEONE_STATE/others
 keep_others() {
   local path name
@@ -56,7 +56,7 @@ give_others_back() {
 keep_others
 keep_static_pods "$spared/manifests"
 
-# ---- jobs of ours that an abandoned run left behind: they must not work against this one
+# ---- Stop jobs left by an abandoned run, so that they do not interfere.
 self=$(sed -n 's|^[0-9]*:[^:]*:.*/\(kubeone-[^/]*\.service\).*|\1|p' /proc/self/cgroup | head -1)
 while read -r unit; do
   if [[ -n $self && $unit != "$self" ]]; then
@@ -65,7 +65,7 @@ while read -r unit; do
   fi
 done < <(systemctl list-units --no-legend --plain --state=active,activating 'kubeone-*.service' | awk '{print $1}')
 
-# ---- whoever else keeps containers here, Docker for one, keeps containerd
+# ---- Keep containerd if another client, such as Docker, uses it.
 others=
 if has_control_plane && systemctl cat containerd >/dev/null 2>&1; then
   # kubeadm lists containers through it.
@@ -75,14 +75,14 @@ if has ctr && systemctl is-active --quiet containerd; then
   others=$(ctr namespaces list -q 2>/dev/null | grep -vxE 'k8s\.io|default' || true)
   if [[ -n $(ctr -n default containers list -q 2>/dev/null || true) ]]; then others+="${others:+$'\n'}default"; fi
 fi
-# Docker's daemon may be off just now.
+# The Docker daemon may be stopped.
 if [[ -z $others ]] && has dockerd; then others=docker; fi
 if [[ -z $others && $marked == false && ! -e $CONTAINERD_REPOSITORY_FILE ]]; then
   others="an unknown client"
 fi
 
-# ---- the API server goes as after SIGTERM: not ready first, so that a balancer leaves it, then without open requests.
-# The etcd member goes before it: kubeadm finds that by the API server's pod.
+# ---- Stop the API server gracefully, so that load balancers remove it and open requests finish. Remove the etcd member first,
+# because kubeadm finds it through the API server's pod.
 member=$ETCD_MEMBER
 no_api_server() { ! pgrep -x kube-apiserver >/dev/null; }
 if [[ ${API_GOES_ON:-false} == true && -e /etc/kubernetes/manifests/kube-apiserver.yaml ]] && has kubeadm &&
@@ -95,7 +95,7 @@ if [[ ${API_GOES_ON:-false} == true && -e /etc/kubernetes/manifests/kube-apiserv
   fi
 fi
 
-# ---- kubeadm's own reset: the etcd member, static pods, containers
+# ---- kubeadm reset: the etcd member, static pods and containers
 if has kubeadm && { [[ -e /etc/kubernetes/admin.conf || -e /etc/kubernetes/kubelet.conf ]] ||
   has_control_plane || holds /var/lib/kubelet || holds /var/lib/etcd; }; then
   arguments=(--force --cleanup-tmp-dir --cri-socket unix:///run/containerd/containerd.sock)
@@ -111,7 +111,7 @@ if systemctl cat kubelet >/dev/null 2>&1; then
   systemctl reset-failed kubelet 2>/dev/null || true
 fi
 
-# ---- containers: through containerd where it answers, then by their control groups
+# ---- Stop containers through containerd if it responds, then through their cgroups.
 if has ctr && systemctl is-active --quiet containerd; then
   for task in $(timeout 20 ctr -n k8s.io tasks list -q 2>/dev/null || true); do
     timeout 20 ctr -n k8s.io tasks kill --all --signal KILL "$task" >/dev/null 2>&1 || true

@@ -10,7 +10,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** Removes a cluster. Unreachable or half-installed hosts and a dead API do not block it. */
+/** Removes a cluster. Unreachable or partially installed hosts and an unavailable API do not block it. */
 public final class ResetOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {

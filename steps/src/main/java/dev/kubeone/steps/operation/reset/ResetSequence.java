@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Takes a cluster away: machines that it made itself, workers side by side, then control planes one by one, the leader last of all. Hosts that do not
- * answer come at the end; they are named, tried once more and left out.
+ * Removes a cluster: first provisioned machines, then workers in parallel, then control plane nodes one at a time with
+ * the leader last. Unreachable hosts are retried at the end and skipped if they still do not respond.
  */
 public final class ResetSequence implements Sequence {
     private static final RemoveNode REMOVE_NODE = new RemoveNode();
@@ -40,7 +40,7 @@ public final class ResetSequence implements Sequence {
         return outline.outline();
     }
 
-    /** While there are still nodes that their controller runs on. */
+    /** Runs first, while the machine controller still has nodes to run on. */
     private static void machines(ClusterView view, OutlineBuilder outline) {
         var stage = outline.stage("Remove machines");
         for (var step : REMOVE_MACHINES.forReset(view)) {
@@ -82,7 +82,7 @@ public final class ResetSequence implements Sequence {
         return hosts.stream().filter(host -> host.facts().reachable()).toList();
     }
 
-    /** Leases and the API's credentials stay with the leader to the end. */
+    /** The leader keeps the leases and API credentials until the end. */
     private static List<HostView> leaderLast(ClusterView view) {
         var order = new ArrayList<>(answering(view.controlPlanesLeaderFirst()));
         Collections.reverse(order);

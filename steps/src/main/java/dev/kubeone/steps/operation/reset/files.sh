@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Purpose: last part of ResetHost: removes containerd's data, files and packages, and restores the host's settings.
-# Inputs:  BINARIES and the family's, see ResetHost.sh
-# Effect:  the host is as it was before the cluster
+# Inputs:  BINARIES and the OS family variables; see ResetHost.sh
+# Effect:  the host is restored to its state before the installation
 # shellcheck disable=SC2154 # ResetHost.sh sets others
 
-# ---- containerd: its store if nobody else uses it; of its configuration what we wrote
+# ---- containerd: remove its data if it has no other clients, and the configuration that kubeone wrote
 if systemctl cat containerd >/dev/null 2>&1; then
   if [[ -z $others ]]; then
     if systemctl is-active --quiet containerd || systemctl is-enabled --quiet containerd; then
@@ -25,15 +25,15 @@ if ours /etc/containerd/config.toml; then remove_file /etc/containerd/config.tom
 for folder in /etc/containerd/certs.d/*/; do
   if ours "$folder/hosts.toml"; then
     remove_file "${folder}hosts.toml"
-    rmdir --ignore-fail-on-non-empty "$folder" # certificates of others may lie there
+    rmdir --ignore-fail-on-non-empty "$folder" # may contain user-managed certificates
   fi
 done
 rmdir /etc/containerd/certs.d /etc/containerd 2>/dev/null || true
 
-# ---- certificates that the host trusts for the manifest's sake
+# ---- CA certificates from the manifest
 if [[ -n $CERTIFICATE_FOLDER ]]; then
   trusted=("$CERTIFICATE_FOLDER"/kubeone-*."$CERTIFICATE_SUFFIX")
-  # The bundle goes with the files below: whoever was cut off between the two comes here again.
+  # The bundle is removed with the files below, so a retry after an interruption repeats this block.
   if [[ -e ${trusted[0]} || -e /etc/kubeone/ca-bundle.pem ]]; then
     rm -f "${trusted[@]}"
     if has "${CERTIFICATE_UPDATE[0]}" && ! "${CERTIFICATE_UPDATE[@]}" >/dev/null 2>&1; then
@@ -61,7 +61,7 @@ if [[ -f /etc/fstab ]] && grep -q '^# off by kubeone: ' /etc/fstab; then
 fi
 rm -f /etc/fstab.kubeone-old
 
-# ---- what was the operator's
+# ---- restore the original host settings
 while read -r sort value; do shut "$sort" "$value"; done < <(remembered firewall)
 rm -f "$KUBEONE_STATE/firewall"
 if [[ -n $(remembered ufw) ]]; then
@@ -82,13 +82,13 @@ while read -r unit; do
   changed "$unit re-enabled"
 done < <(remembered unit)
 
-# ---- packages, programs, repositories
+# ---- packages, binaries, repositories
 packages=(kubelet kubeadm kubectl kubernetes-cni cri-tools)
-# Docker's package needs that of containerd.
+# The Docker package depends on the containerd package.
 if [[ -z $others ]]; then packages+=(containerd.io); fi
 
 if [[ $BINARIES == remove ]]; then
-  # The unit names the folder that the programs were put into.
+  # The unit file contains the directory of the binaries.
   unit=/etc/systemd/system/kubelet.service
   if [[ -f $unit ]]; then
     folder=$(sed -n 's|^ExecStart=\(/[^ ]*\)/kubelet.*|\1|p' "$unit")
@@ -101,7 +101,7 @@ if [[ $BINARIES == remove ]]; then
   if declare -F remove_packages >/dev/null; then remove_packages "${packages[@]}"; fi
   remove_file "$KUBERNETES_REPOSITORY_FILE" || true
   remove_file "$CONTAINERD_REPOSITORY_FILE" || true
-  # Plugins of the packages, of their archive and of pod networks go; those that somebody else has put there stay.
+  # Remove the plugins from packages, the plugin archive and pod networks. Keep user-managed plugins.
   for path in /opt/cni/bin/*; do
     case ${path##*/} in
       bandwidth | bridge | calico* | cilium* | dhcp | dummy | firewall | flannel | host-device | host-local | install-conf | ipvlan | loopback | \
@@ -114,9 +114,9 @@ if [[ $BINARIES == remove ]]; then
   rmdir /opt/containerd 2>/dev/null || true
 fi
 
-# ---- files of others: only now, for a package takes its configuration along
+# ---- Restore pre-existing files last, because removing a package deletes its configuration.
 while read -r path; do
-  # A relative link leads nowhere from there.
+  # A relative symlink dangles in the backup directory.
   if [[ -e $KUBEONE_STATE/aside$path || -L $KUBEONE_STATE/aside$path ]]; then
     install -d -m 755 "${path%/*}"
     mv -f "$KUBEONE_STATE/aside$path" "$path"

@@ -6,10 +6,10 @@
 # has <program>
 has() { command -v "$1" >/dev/null; }
 
-# holds <folder>: whether anything is in it
+# holds <directory>: whether it is not empty
 holds() { [[ -d $1 && -n $(find "$1/" -mindepth 1 -print -quit) ]]; }
 
-# empty <folder>: a disk or a folder elsewhere that containerd or the kubelet was given may hold files of others, which stay
+# empty <directory>: keeps unmanaged files, which a disk or directory assigned to containerd or the kubelet may contain
 empty() {
   local entry stay=() gone=false
   while IFS= read -r -d '' entry; do
@@ -31,9 +31,8 @@ empty() {
   if ((${#stay[@]})); then echo "kubeone: kept unmanaged files in $1: ${stay[*]}"; fi
 }
 
-# wipe <path…>: what is there. A disk of its own is emptied and stays mounted; a link stays, and what it leads to is emptied.
-# Never into anything that is mounted below: what could not be unmounted, a network volume for one, is not deleted, and the
-# step fails.
+# wipe <path…>: deletes each path. A mount point or symlinked directory is emptied instead. Never descends into nested mounts: a
+# volume that could not be unmounted is not deleted, and the step fails.
 wipe() {
   local path
   for path in "$@"; do
@@ -53,7 +52,7 @@ unmount_below() {
   local point folder
   folder=$(realpath -m "$1")
   while read -r point; do
-    printf -v point '%b' "$point" # a space is \040 there
+    printf -v point '%b' "$point" # /proc/mounts escapes spaces as \040
     umount "$point" 2>/dev/null || umount -l "$point" || true
     changed "$point unmounted"
   done < <(awk -v below="$folder/" 'index($2, below) == 1 {print $2}' /proc/mounts | sort -r)

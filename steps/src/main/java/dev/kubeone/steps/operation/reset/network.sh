@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
 # Purpose: second part of ResetHost: removes the cluster's interfaces, packet filter rules and routes.
 # Inputs:  POD_SUBNETS   see ResetHost.sh
-# Effect:  rules and routes that the cluster did not create stay
+# Effect:  rules and routes that the cluster did not create are kept
 
-# The table of ipvs has no names: it is the cluster's where the interface of its services is.
+# IPVS entries have no names. The table belongs to the cluster if the kube-ipvs0 interface exists.
 if ip link show kube-ipvs0 >/dev/null 2>&1 && has ipvsadm; then
   ipvsadm --clear
   changed "ipvs services"
 fi
-# Of the pods' addresses: routes to the other nodes, and what hides them behind the host's. Kept beside the daemon that
-# made them, they would lead the pods of a next cluster astray. Never a route of the host itself, should the ranges meet.
+# Stale routes and masquerading rules for pod subnets would misroute the pods of a later cluster. Never remove the host's own
+# routes, even if the ranges overlap.
 pod_routes() {
   local subnet family
   for subnet in $POD_SUBNETS; do
@@ -20,7 +20,7 @@ pod_routes() {
 pod_prefixes=$({ pod_routes | awk '{print $2}' && tr ' ' '\n' <<<"$POD_SUBNETS"; } | grep / | sort -u | sed 's/[.]/\\./g' | paste -sd '|')
 remove_pod_interfaces
 
-# What iptables-save prints without the lines of a cluster is what is restored, so others' rules stay.
+# Restore the iptables-save output without the cluster's rules, which preserves all other rules.
 cluster_rules='KUBE-|NodeLocal DNS Cache|CNI-|cali-|CILIUM_|OLD_CILIUM_|FLANNEL-|WEAVE|ANTREA-'
 if [[ -n $pod_prefixes ]]; then cluster_rules+="|^-A POSTROUTING -s ($pod_prefixes) .*-j MASQUERADE"; fi
 for program in iptables-nft iptables-legacy ip6tables-nft ip6tables-legacy iptables ip6tables; do

@@ -20,18 +20,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What will be seen when one part of the way of an upgrade is behind: the next part is planned from it. Pure. */
+/** Predicts the facts after one hop of an upgrade, for planning the next hop. Has no side effects. */
 final class FactsAfter {
     private final ClusterView at;
     private final UpgradePath.Hop hop;
 
-    /** @param at the picture that the part was planned from */
+    /** @param at the view from which the hop was planned */
     FactsAfter(ClusterView at, UpgradePath.Hop hop) {
         this.at = at;
         this.hop = hop;
     }
 
-    /** What the next part, or what comes behind the upgrade, is planned from. */
+    /** Returns the view for planning the next hop or the steps after the upgrade. */
     ClusterView picture() {
         return at.seeing(facts());
     }
@@ -71,7 +71,9 @@ final class FactsAfter {
                 now.enabledUnits());
     }
 
-    /** Each minor release has a repository of its own; an upgrade brings the files that the API server's flags name. */
+    /**
+     * Each minor release has a separate repository. An upgrade also writes the files that API server flags reference.
+     */
     private Map<String, String> files(HostView view) {
         var files = new HashMap<>(view.facts().files());
         var list = new Repositories(at.manifest(), view).kubernetesList();

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Purpose: see that the release binaries of a version can be had; nothing is installed.
+# Purpose: check that the release binaries of a version are available; nothing is installed.
 # Inputs:  KUBERNETES_VERSION   without a leading v
 #          PACKAGES             which of kubelet, kubeadm, kubectl, separated by spaces; "" for none
-#          BINARIES_URL, ARCHITECTURE   base of the releases, and which of them
+#          BINARIES_URL, ARCHITECTURE   the base URL of the releases, and the CPU architecture
 # Effect:  none
 
 for program in $PACKAGES; do

@@ -17,17 +17,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Packages and images of a version that an upgrade over several releases will come to: found, and the images fetched,
- * before anything moves. Otherwise a version that is not to be had would be noticed halfway.
+ * Finds the packages and pulls the images of one version before a multi-release upgrade starts. Otherwise an
+ * unavailable version would be detected midway.
  */
 public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptStep {
     private static final List<String> CONTROL_PLANE =
             List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy");
     private static final List<String> WORKER = List.of("kube-proxy");
 
-    /**
-     * @param images one a line
-     */
+    /** @param images one per line */
     public record Inputs(KubernetesPrograms programs, String kubernetesRepository, String images) {}
 
     @Override
@@ -35,13 +33,13 @@ public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptSt
         return "find packages and images";
     }
 
-    /** For the wanted version, where the host is not at it. */
+    /** Plans the step for the target version, unless the host already runs it. */
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         return NodeVersion.upgraded(view, host) ? Optional.empty() : planned(view, host, "kubeadm kubelet kubectl");
     }
 
-    /** For a version that only the control plane passes through. */
+    /** Plans the step for an intermediate version that only the control plane uses. */
     public Optional<PlannedStep> passing(ClusterView view, HostView host) {
         return planned(view, host, host.controlPlane() ? "kubeadm" : "");
     }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Purpose: fetch the images of a version that an upgrade will come to.
-# Inputs:  IMAGES   one a line
-# Effect:  images in containerd; those that are there are left alone
+# Purpose: pull the images of a version on the upgrade path.
+# Inputs:  IMAGES   one per line
+# Effect:  the images are in containerd; existing ones are not pulled again
 
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT

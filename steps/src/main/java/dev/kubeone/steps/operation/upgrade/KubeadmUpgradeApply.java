@@ -18,13 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The first control plane, and what the whole cluster shares: kubeadm's own configuration is brought up to the manifest,
- * then {@code kubeadm upgrade apply}.
+ * Upgrades the first control plane node and the cluster-wide configuration. Uploads the kubeadm configuration from the
+ * manifest, then runs {@code kubeadm upgrade apply}.
  */
 public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.Inputs>, ScriptStep {
-    /**
-     * @param controlPlanes how many
-     */
+    /** @param controlPlanes the number of control plane nodes */
     public record Inputs(
             String kubernetesVersion,
             String kubeadmConfig,

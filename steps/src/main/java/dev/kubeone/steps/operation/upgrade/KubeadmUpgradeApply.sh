@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Purpose: bring kubeadm's configuration in the cluster up to the manifest, and upgrade the first control plane.
+# Purpose: update the cluster's kubeadm configuration from the manifest, and upgrade the first control plane node.
 # Inputs:  KUBERNETES_VERSION   without a leading v
-#          KUBEADM_CONFIG       what the cluster should be like, at the version that runs now
-#          CONTROL_PLANES       how many there are
-#          CHANGED_BY_OTHERS    what people set on CoreDNS and kube-proxy, which kubeadm replaces whole: lines of name and JSON
-#          AUDIT_POLICY, … API_SERVER_FILE_<n>   files of the API server, where wanted: see write_api_server_files
+#          KUBEADM_CONFIG       the desired configuration, at the running version
+#          CONTROL_PLANES       the number of control plane nodes
+#          CHANGED_BY_OTHERS    user changes to CoreDNS and kube-proxy, which kubeadm replaces: lines of name and JSON
+#          AUDIT_POLICY, … API_SERVER_FILE_<n>   optional API server files; see write_api_server_files
 #          ENCRYPTION, and as a secret ENCRYPTION_CONFIGURATION: see encryption/encryption.sh
-# Effect:  this host's control plane, the cluster's shared settings, CoreDNS and kube-proxy are at the version
+# Effect:  this host's control plane, the cluster's shared settings, CoreDNS and kube-proxy are upgraded
 
 if control_plane_done; then
   echo "kubeone: the control plane is already at $KUBERNETES_VERSION"
@@ -23,7 +23,7 @@ kubeadm init phase upload-config all --config "$config"
 keep_changes
 
 await_control_planes
-# With other members at hand, the API server goes first: it learns of them, and then bears the loss of its own.
+# Upgrade the API server first, so that it can use the other etcd members while the local one restarts.
 if depends_on_own_member && [[ $CONTROL_PLANES -gt 1 ]]; then
   upgrade apply "v$KUBERNETES_VERSION" --yes --etcd-upgrade=false --skip-phases=addon
 fi

@@ -17,7 +17,9 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.Set;
 
-/** Every node after the first control plane: its part of the control plane if it has one, and the kubelet's configuration. */
+/**
+ * Upgrades the kubelet configuration and any control plane components on each node except the first control plane node.
+ */
 public final class KubeadmUpgradeNode implements HostStep<KubeadmUpgradeNode.Inputs>, ScriptStep {
     public record Inputs(
             String kubernetesVersion, String role, ControlPlaneFiles.Inputs files, Encryption.Inputs encryption) {}

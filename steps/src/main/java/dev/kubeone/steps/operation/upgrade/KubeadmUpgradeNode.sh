@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Purpose: upgrade what of the cluster's configuration and control plane is on this host.
+# Purpose: upgrade this host's kubelet configuration and control plane components.
 # Inputs:  KUBERNETES_VERSION   without a leading v
 #          ROLE                 control-plane or worker
-#          AUDIT_POLICY, … API_SERVER_FILE_<n>   files of the API server, where wanted: see write_api_server_files
-#          CHANGED_BY_OTHERS    as KubeadmUpgradeApply has it; control planes only
+#          AUDIT_POLICY, … API_SERVER_FILE_<n>   optional API server files; see write_api_server_files
+#          CHANGED_BY_OTHERS    see KubeadmUpgradeApply.sh; control plane nodes only
 #          ENCRYPTION, and as a secret ENCRYPTION_CONFIGURATION: see encryption/encryption.sh
-# Effect:  static pods, certificates and the kubelet's configuration are at the version; the kubelet is left alone
+# Effect:  static pods, certificates and the kubelet's configuration are upgraded; the kubelet binary is not
 
 if [[ $ROLE == worker ]]; then
   rm -rf "$KUBEONE_STATE/record"
@@ -20,7 +20,7 @@ mark_started
 write_api_server_files
 if [[ ${ENCRYPTION:-} == given ]]; then write_encryption key || true; fi
 keep_changes
-# The API server first: it learns of the other members, and then bears the loss of its own.
+# Upgrade the API server first, so that it can use the other etcd members while the local one restarts.
 if depends_on_own_member; then upgrade node --etcd-upgrade=false; fi
 upgrade node
 give_back_changes

@@ -5,7 +5,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** No other tool is in the middle of an upgrade: KubeOne leaves a label on nodes it works on. */
+/** Checks that no KubeOne upgrade is in progress. KubeOne labels the nodes that it is upgrading. */
 public final class NoForeignLock implements Guard {
     static final String LABEL = "kubeone.io/upgrade-in-progress";
 

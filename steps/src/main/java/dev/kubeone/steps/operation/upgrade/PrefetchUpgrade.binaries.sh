@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Purpose: see that the release binaries that the upgrade of this host will install can be had.
+# Purpose: check that the release binaries for this host's upgrade are available.
 # Inputs:  KUBERNETES_VERSION   without a leading v
 #          PACKAGES             which of kubelet, kubeadm, kubectl, separated by spaces
-#          BINARIES_URL, ARCHITECTURE   base of the releases, and which of them
-# Effect:  none; the programs are small and are fetched, with their digests checked, when they are installed
+#          BINARIES_URL, ARCHITECTURE   the base URL of the releases, and the CPU architecture
+# Effect:  none; the binaries are small, and are downloaded and verified during installation
 
 for program in $PACKAGES; do
   url=$BINARIES_URL/v$KUBERNETES_VERSION/bin/linux/$ARCHITECTURE/$program

@@ -17,14 +17,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Packages and images of the new version, on every host before the first component stops: nothing waits for a download then. */
+/**
+ * Downloads the new packages and images on every host before any component stops, so that downloads do not extend
+ * downtime.
+ */
 public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, ScriptStep {
-    /** Unpacking is work for the disk that etcd writes to. */
+    /** Unpacking images loads the disk that etcd uses. */
     private static final int AT_ONCE = 1;
 
     /**
-     * @param atOnce how many images at a time
-     * @param featureGates of the control plane: "A=true,B=false"; older histories have none
+     * @param atOnce the number of concurrent image pulls
+     * @param featureGates control plane gates as "A=true,B=false"; absent in histories of older versions
      */
     public record Inputs(
             KubernetesPrograms programs,
@@ -46,7 +49,7 @@ public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, 
         return planned(view, host, "kubelet kubectl");
     }
 
-    /** Where only the control plane of the host will move: its images alone. */
+    /** Fetches only images, for a hop that upgrades only the control plane. */
     public Optional<PlannedStep> passing(ClusterView view, HostView host) {
         return NodeVersion.controlPlaneDiffers(view, host) ? planned(view, host, "") : Optional.empty();
     }

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Purpose: try what people ask of the kubelet with the one that was fetched, before any host is touched: one that does not know a
-#          flag or a feature gate does not start.
+# Purpose: validate custom flags and feature gates with the downloaded kubelet before any host is upgraded.
+#          A kubelet does not start with an unknown flag or feature gate.
 # Inputs:  KUBERNETES_VERSION   without a leading v
 #          PACKAGES             which of kubelet, kubeadm, kubectl, separated by spaces
-#          FEATURE_GATES        of the control plane, by the manifest: "A=true,B=false"; may be empty
-# Family:  fetched_kubelet <file>   puts it into that file
+#          FEATURE_GATES        the manifest's control plane gates: "A=true,B=false"; may be empty
+# Family:  fetched_kubelet <file>   writes the new kubelet binary to the file
 # Effect:  none
 
 if [[ " $PACKAGES " == *" kubelet "* && $(kubelet --version 2>/dev/null || true) != *" v$KUBERNETES_VERSION" ]] &&
@@ -14,7 +14,7 @@ if [[ " $PACKAGES " == *" kubelet "* && $(kubelet --version 2>/dev/null || true)
   fetched_kubelet "$new" || fail "could not read the downloaded kubelet" "check the preceding output, then retry"
   chmod 700 "$new"
   try_kubelet_flags "$new"
-  # It knows the gates of all programs.
+  # The kubelet recognizes the feature gates of all components.
   if [[ -n ${FEATURE_GATES:-} ]]; then said=$(kubelet_refuses "$new" "--feature-gates=$FEATURE_GATES"); else said=; fi
   if [[ -n $said ]]; then
     fail --decision "Kubernetes $KUBERNETES_VERSION rejects the manifest's featureGates: $said" \

@@ -32,10 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Moves a cluster to the manifest's version, in an order of its own; then, at that version, brings everything else that the
- * manifest wants.
- */
+/** Upgrades a cluster to the manifest's version, then applies the rest of the manifest at that version. */
 public final class UpgradeSequence implements Sequence {
     private final SequenceSteps own = new SequenceSteps();
     private final ConfigureRepositories repositories = own.add(new ConfigureRepositories());
@@ -58,7 +55,10 @@ public final class UpgradeSequence implements Sequence {
     private final ComponentChecks checks = new ComponentChecks(own);
     private final InstallContainerd containerd = new InstallContainerd();
 
-    /** On all hosts side by side, before anything stops: nothing waits for a download later, and kubeadm's first pod starts. */
+    /**
+     * Runs on all hosts in parallel before anything stops, so that no later step waits for a download and kubeadm's
+     * first pod can start.
+     */
     private final List<HostStep<?>> fetch = List.of(podRange, repositories, kubeadm, prefetch);
 
     private final List<HostStep<?>> firstControlPlane = List.of(upgradeApply, gate);
@@ -82,9 +82,9 @@ public final class UpgradeSequence implements Sequence {
     }
 
     /**
-     * The way's parts, each planned from what will be seen when the one before is behind.
+     * Plans each hop of the upgrade path from the facts predicted after the previous hop.
      *
-     * @return what will be seen when all of them are
+     * @return the predicted view after the last hop
      */
     public ClusterView move(ClusterView view, OutlineBuilder outline) {
         var path = UpgradePath.of(view);
@@ -103,7 +103,7 @@ public final class UpgradeSequence implements Sequence {
         return picture;
     }
 
-    /** Where several releases lie on the way, each is looked for before anything moves. */
+    /** If the path has several hops, checks that each version is available before the upgrade starts. */
     private void find(ClusterView view, UpgradePath path, OutlineBuilder outline) {
         if (!path.throughOthers()) {
             return;
@@ -155,7 +155,7 @@ public final class UpgradeSequence implements Sequence {
         stage.lane("etcd").clusterSteps(List.of(snapshot)).end().end();
     }
 
-    /** One member at a time, each whole again before the next moves. */
+    /** Upgrades one node at a time and waits until it is healthy before the next. */
     private void controlPlane(ClusterView view, String to, OutlineBuilder outline) {
         for (var host : view.controlPlanesLeaderFirst()) {
             outline.stage("Upgrade control plane " + host.name() + to)
@@ -166,7 +166,7 @@ public final class UpgradeSequence implements Sequence {
         }
     }
 
-    /** Only when every API server is new: no kubelet may be newer than any of them. */
+    /** Runs after all API servers are upgraded, because a kubelet must not be newer than any API server. */
     private void kubelets(ClusterView view, String to, OutlineBuilder outline) {
         for (var host : view.controlPlanesLeaderFirst()) {
             outline.stage("Upgrade the kubelet of control plane " + host.name() + to)
@@ -179,7 +179,7 @@ public final class UpgradeSequence implements Sequence {
         }
     }
 
-    /** Batch by batch; the next one starts only when workloads are well again. */
+    /** Upgrades workers in batches. Each batch starts only when workloads are available again. */
     private void workers(ClusterView view, String to, OutlineBuilder outline) {
         var stage = outline.stage("Upgrade workers" + to);
         for (var host : toMove(view)) {
@@ -192,14 +192,14 @@ public final class UpgradeSequence implements Sequence {
         stage.endInBatches(gates(view));
     }
 
-    /** containerd moves with the kubelet, while the node is drained; at a version that is passed through it stays. */
+    /** containerd is upgraded with the kubelet while the node is drained, except at intermediate versions. */
     private List<HostStep<?>> drained(ClusterView view, HostView host, OutlineBuilder outline) {
         return outline.passes() || kubelet.needed(view, host).isEmpty()
                 ? List.of(drain, kubelet)
                 : List.of(drain, containerd, kubelet);
     }
 
-    /** What is built in first: where workloads are missing, what the manifest asks for would fail for that reason. */
+    /** The built-in gate runs first, because unavailable workloads would also fail the manifest's gates. */
     private List<PlannedStep> gates(ClusterView view) {
         return Stream.of(
                         workloads.planned(view, "batch").stream(),
@@ -209,7 +209,7 @@ public final class UpgradeSequence implements Sequence {
                 .toList();
     }
 
-    /** A gate that does not hold before anything moves says nothing of the upgrade afterwards. */
+    /** A gate that already fails before the upgrade cannot validate the upgrade. */
     private void gatesHold(ClusterView view, OutlineBuilder outline) {
         if (toMove(view).isEmpty()) {
             return;

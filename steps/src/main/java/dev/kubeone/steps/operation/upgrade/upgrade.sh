@@ -6,7 +6,7 @@
 manifests=/etc/kubernetes/manifests
 started=$KUBEONE_STATE/upgrade-started
 
-# kubeadm moves a manifest away before it moves the new one in: a power cut between the two must not cost a component.
+# kubeadm moves the old manifest away before installing the new one. Recover from a power failure between the two.
 restore_lost_manifests() {
   local component kept
   for component in etcd kube-apiserver kube-controller-manager kube-scheduler; do
@@ -20,10 +20,10 @@ restore_lost_manifests() {
   done
 }
 
-# A stopped attempt leaves the mark, so that nobody takes a half-upgraded host for a whole one.
+# An interrupted attempt leaves the marker, which identifies a partially upgraded host.
 mark_started() {
   if [[ -e $started ]]; then restore_lost_manifests; fi
-  # What is on record is right no more, and must never be put back.
+  # The recorded files are now outdated and must never be restored.
   rm -rf "$KUBEONE_STATE/record"
   echo "$KUBERNETES_VERSION" >"$started"
 }
@@ -42,7 +42,7 @@ control_plane_done() {
   done
 }
 
-# Names of control planes that are not Ready, one a line.
+# Prints the control plane nodes that are not Ready, one per line.
 control_planes_not_ready() {
   kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=10s get nodes -l node-role.kubernetes.io/control-plane \
     -o 'jsonpath={range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}' |
@@ -53,8 +53,7 @@ control_planes_ready() {
   names=$(control_planes_not_ready) && [[ -z $names ]]
 }
 
-# kubeadm refuses to begin while a control plane is not Ready, and one that has just been restarted, or whose old
-# components were put back, takes a while to be.
+# kubeadm refuses to start while a control plane node is not Ready, which lasts a while after a restart or rollback.
 await_control_planes() {
   local names
   if wait_until 180 "every control plane to be Ready" control_planes_ready; then return 0; fi
@@ -62,12 +61,12 @@ await_control_planes() {
   fail "control planes are not Ready: ${names% }" "run kubectl describe node, and journalctl -u kubelet on those hosts, then retry"
 }
 
-# kubeadm has the cluster run a Job before it changes anything, and waits 15 seconds for it. That is not enough while the cluster
-# is busy, as after its hosts have unpacked images. For so many seconds it is asked again:
+# kubeadm runs a preflight Job and waits only 15 seconds for it, which is too short on a busy cluster, for example after
+# unpacking images. Retry for this many seconds.
 job_patience=300
 
-# name_runtime: kubeadm upgrades no node that does not name its runtime, as one that somebody deleted and that registered once
-# more, and none that names another.
+# name_runtime: kubeadm does not upgrade a node whose CRI socket annotation is wrong or missing, for example after the Node was
+# deleted and registered again.
 name_runtime() {
   local name=kubeadm.alpha.kubernetes.io/cri-socket node said
   local kubelet=(kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout 20s)
@@ -80,13 +79,13 @@ name_runtime() {
   fi
 }
 
-# upgrade <kubeadm arguments…>: kubeadm itself waits for each component and puts the old ones back if one stays away.
+# upgrade <kubeadm arguments…>: kubeadm waits for each component and rolls back if one does not start.
 upgrade() {
   local log checks began=$SECONDS
   log=$(mktemp)
   name_runtime
   until kubeadm upgrade "$@" "--ignore-preflight-errors=$(spared_checks)" 2>&1 | tee "$log"; do
-    # Its last line only says that checks failed; which ones stands above it.
+    # The last line only reports that checks failed. The failed checks are listed above it.
     checks=$(sed -nE 's/^\s*\[ERROR ([^]]+)\]: */\1: /p' "$log" | paste -sd ';' | sed 's/;/; /g')
     if [[ ! $checks =~ ^CreateJob:\ [^\;]*did\ not\ complete\ in[^\;]*$ ]]; then upgrade_failed "$log" "$checks"; fi
     if ((SECONDS - began >= job_patience)); then
@@ -99,9 +98,8 @@ upgrade() {
   rm -f "$log"
 }
 
-# What people had set on CoreDNS and kube-proxy, until it is set again: a file for each. kubeadm replaces both whole, with the
-# last control plane that reaches the new version. An attempt that finds an object replaced sees nothing of theirs on it, and
-# leaves the file of an earlier one as it is.
+# Saves user changes to CoreDNS and kube-proxy, one file each, until they are restored. kubeadm replaces both when the last
+# control plane node is upgraded. A retry that finds an object already replaced keeps the earlier file.
 changes=$KUBEONE_STATE/changed-by-others
 keep_changes() {
   local name fields

@@ -41,6 +41,6 @@ class EscalationTest {
     void whatComesNextIsSaidWithTheNameOfWhoAnswersForIt() {
         var ladder = new Escalation(new DrainPolicy(1, 1, 1, Then.force, "alice", Pods.evict, Pods.refuse), BEGAN);
 
-        assertThat(ladder.after(EscalationLevel.RETRY)).isEqualTo("the pods are deleted, as alice decided");
+        assertThat(ladder.after(EscalationLevel.RETRY)).isEqualTo("deleting the pods, forced by alice");
     }
 }

@@ -67,16 +67,16 @@ class MachineRolloutTest {
     void aControllerThatHasNotLookedYetHasNotFinished() {
         var unseen = pool(new Status(1, 2, 2, 2), whole("a"), whole("b"));
 
-        assertThat(left(unseen)).endsWith("waiting for machine-controller to notice the change");
+        assertThat(left(unseen)).endsWith("waiting for machine-controller to observe the change");
         assertThat(stuck(unseen, Duration.ofMinutes(1))).isEmpty();
         assertThat(stuck(unseen, Duration.ofMinutes(3)))
-                .contains("machine-controller does not see to MachineDeployment pool-a");
+                .contains("machine-controller is not reconciling MachineDeployment pool-a");
     }
 
     @Test
     void whatTheControllerCountsIsWaitedForToo() {
         assertThat(left(pool(new Status(2, 2, 1, 2), whole("a"), whole("b"))))
-                .endsWith("waiting for 1 machines of an older template");
+                .endsWith("waiting for 1 machines with an older template to be replaced");
         assertThat(left(pool(new Status(2, 2, 2, 1), whole("a"), whole("b"))))
                 .endsWith("waiting for 1 machines to be available");
     }
@@ -99,7 +99,7 @@ class MachineRolloutTest {
         var pool = pool(DONE, whole("a"), made);
 
         assertThat(left(pool))
-                .endsWith("waiting for machine b: the provider has not made its instance: server limit exceeded");
+                .endsWith("waiting for machine b: the provider has not created its instance: server limit exceeded");
         assertThat(stuck(pool, Duration.ofMinutes(9))).isEmpty();
         assertThat(stuck(pool, Duration.ofMinutes(11)))
                 .contains("machine b has no instance after 10 minutes: server limit exceeded");
@@ -112,7 +112,7 @@ class MachineRolloutTest {
 
         assertThat(stuck(silent, Duration.ofMinutes(9))).isEmpty();
         assertThat(stuck(silent, Duration.ofMinutes(11)).orElseThrow())
-                .startsWith("machine b has an instance and no node after 10 minutes");
+                .startsWith("machine b has an instance but no node after 10 minutes");
         assertThat(stuck(ill, Duration.ofMinutes(11)))
                 .contains("node node-1 of machine b is not Ready: KubeletNotReady: no pod network");
     }
@@ -130,11 +130,13 @@ class MachineRolloutTest {
                 true,
                 node("1.33.1", ""));
         var pool = pool(DONE, whole("a"), whole("b"), old);
-        var hints = new Hints(Map.of("old", "PodDisruptionBudget shop/web (minAvailable 2) keeps shop/web-1"), "");
+        var hints = new Hints(
+                Map.of("old", "PodDisruptionBudget shop/web (minAvailable 2) blocks eviction of shop/web-1"), "");
 
         assertThat(new MachineRollout(pool, hints).unfinished().orElseThrow())
-                .endsWith("waiting for machine old to be gone; PodDisruptionBudget shop/web (minAvailable 2) keeps"
-                        + " shop/web-1");
+                .endsWith(
+                        "waiting for machine old to be deleted; PodDisruptionBudget shop/web (minAvailable 2) blocks eviction of"
+                                + " shop/web-1");
         assertThat(new StuckMachines(pool, hints, BEGAN, BEGAN.plus(Duration.ofMinutes(31)))
                         .find()
                         .orElseThrow()

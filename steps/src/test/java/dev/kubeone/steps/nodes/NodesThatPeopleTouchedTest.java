@@ -102,7 +102,7 @@ class NodesThatPeopleTouchedTest {
         assertThat(plan.steps().map(PlannedStep::id)).doesNotContain("w-1/RegisterNode");
         assertThat(plan.warnings())
                 .anySatisfy(warning -> assertThat(warning)
-                        .startsWith("w-1: the host is called web-7 now and its node w-1")
+                        .startsWith("w-1: the host was renamed to web-7 but its node is w-1")
                         .contains("hostnamectl set-hostname w-1"));
     }
 
@@ -119,8 +119,8 @@ class NodesThatPeopleTouchedTest {
         assertThat(new MovedNodes().warnings(seen)).isEmpty();
         assertThat(Planner.plan(RunKind.APPLY, seen.seeing(facts)).warnings())
                 .anySatisfy(warning -> assertThat(warning)
-                        .startsWith("w-1: its node has the address 198.51.100.7, and the manifest says ")
-                        .contains("let kubeone-client apply join it again"));
+                        .startsWith("w-1: its node has the address 198.51.100.7, but the manifest specifies ")
+                        .contains("kubeone-client apply to rejoin it"));
     }
 
     @Test
@@ -140,7 +140,7 @@ class NodesThatPeopleTouchedTest {
         assertThat(Planner.plan(RunKind.RECONCILE, view).findings())
                 .filteredOn(finding -> finding.host().equals("w-1"))
                 .extracting(Finding::sentence)
-                .containsExactly("w-1: the host has lost its installation, and the cluster still has its node w-1");
+                .containsExactly("w-1: the host has lost its installation, but the cluster still has its node w-1");
         assertThat(new MovedNodes().warnings(view)).isEmpty();
     }
 

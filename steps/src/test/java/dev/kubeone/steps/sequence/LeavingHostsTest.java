@@ -63,7 +63,8 @@ class LeavingHostsTest {
 
         assertThat(leaving(outline)).isEmpty();
         assertThat(unknown(outline))
-                .containsExactly("node cp-3 is of no host in the manifest", "node w-1 is of no host in the manifest");
+                .containsExactly(
+                        "node cp-3 matches no host in the manifest", "node w-1 matches no host in the manifest");
     }
 
     @Test
@@ -72,8 +73,8 @@ class LeavingHostsTest {
 
         assertThat(leaving(outline)).contains("w-1/ResetHost").doesNotContain("cp-3/ResetHost");
         assertThat(unknown(outline))
-                .containsExactly("node cp-3 is of no host in the manifest and stays: the etcd member of cp-2 does"
-                        + " not run, and no other may leave meanwhile");
+                .containsExactly(
+                        "node cp-3 matches no host in the manifest and is kept because no etcd member can be removed while the member on cp-2 is not running");
     }
 
     @Test
@@ -83,15 +84,15 @@ class LeavingHostsTest {
                 .build();
 
         assertThat(unknown(outline(through, facts(UpgradeExample.at("1.34.4"), ETCD))))
-                .containsExactly("node cp-3 is of no host in the manifest and stays: the cluster's API is reached"
-                        + " through its address 192.0.2.13");
+                .containsExactly(
+                        "node cp-3 matches no host in the manifest and is kept because the API endpoint uses its address 192.0.2.13");
     }
 
     @Test
     void aHostThatDoesNotAnswerStays() {
         assertThat(unknown(outline(FEWER, facts(UpgradeExample.at("1.34.4").silent("w-1"), ETCD))))
                 .containsExactly(
-                        "node w-1 is of no host in the manifest and stays: 192.0.2.14 does not answer: no route to host");
+                        "node w-1 matches no host in the manifest and is kept because 192.0.2.14 is unreachable: no route to host");
     }
 
     @Test
@@ -105,8 +106,8 @@ class LeavingHostsTest {
 
         assertThat(leaving(outline)).contains("cp-3/ResetHost").doesNotContain("w-1/ResetHost");
         assertThat(unknown(outline))
-                .containsExactly("node w-1 is of no host in the manifest and stays: the host at 192.0.2.14 does not"
-                        + " carry this cluster's mark");
+                .containsExactly(
+                        "node w-1 matches no host in the manifest and is kept because the host at 192.0.2.14 is not marked as part of this cluster");
     }
 
     private static HostFacts ofAnotherCluster(HostFacts host) {
@@ -127,7 +128,7 @@ class LeavingHostsTest {
         var outline = outline(nameless, facts(UpgradeExample.at("1.34.4"), ETCD));
 
         assertThat(leaving(outline)).isEmpty();
-        assertThat(unknown(outline)).hasSize(3).allMatch(what -> what.contains("192.0.2.99 does not answer"));
+        assertThat(unknown(outline)).hasSize(3).allMatch(what -> what.contains("192.0.2.99 is unreachable"));
     }
 
     private static Sequence.Outline outline(KubeOneCluster manifest, ClusterFacts facts) {

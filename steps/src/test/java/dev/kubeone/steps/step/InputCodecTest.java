@@ -95,7 +95,7 @@ class InputCodecTest {
         texts.put("AT_ONCE", "many");
         assertThatThrownBy(() -> InputCodec.read(Inputs.class, texts, "cp-1/Step"))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("cp-1/Step was planned with an input AT_ONCE that it cannot read");
+                .hasMessage("cp-1/Step was planned with an invalid value for the input AT_ONCE");
     }
 
     public record Later(Optional<List<String>> objects) {}

@@ -50,7 +50,7 @@ class ScriptReportTest {
     void aScriptThatJustEndsIsToldByItsLastLines() {
         var failure = failure(List.of("E: broken"));
 
-        assertThat(failure.why()).isEqualTo("the script ended with exit code 1: E: broken");
+        assertThat(failure.why()).isEqualTo("the script exited with code 1: E: broken");
         assertThat(failure.next()).startsWith("read /runs/x.log on the worker");
     }
 
@@ -74,7 +74,7 @@ class ScriptReportTest {
                 .forEach(report::line);
         report.line("kubeone: changed d");
         assertThat(report.summary()).isEqualTo("a, b, c and 1 more");
-        assertThat(new ScriptReport().summary()).isEqualTo("was already right");
+        assertThat(new ScriptReport().summary()).isEqualTo("up to date");
     }
 
     private static Failure failure(List<String> lines) {

@@ -57,7 +57,7 @@ class AddonBundlesTest {
             file.setLength(33_000_000);
         }
 
-        assertThatThrownBy(() -> AddonBundles.unpack(packed())).hasMessageContaining("damaged");
+        assertThatThrownBy(() -> AddonBundles.unpack(packed())).hasMessageContaining("corrupt");
     }
 
     @Test
@@ -75,8 +75,8 @@ class AddonBundlesTest {
         }
 
         assertThatThrownBy(() -> AddonBundles.unpack(bundle(bytes.toByteArray())))
-                .hasMessageContaining("damaged")
-                .hasRootCauseMessage("all entries are larger than 64000000 bytes");
+                .hasMessageContaining("corrupt")
+                .hasRootCauseMessage("the archive is larger than 64000000 bytes");
     }
 
     @ParameterizedTest
@@ -89,8 +89,8 @@ class AddonBundlesTest {
         }
 
         assertThatThrownBy(() -> AddonBundles.unpack(bundle(bytes.toByteArray())))
-                .hasMessageContaining("damaged")
-                .hasRootCauseMessage("an entry leads out of the archive");
+                .hasMessageContaining("corrupt")
+                .hasRootCauseMessage("an entry has a path outside the archive");
     }
 
     @Test
@@ -98,7 +98,7 @@ class AddonBundlesTest {
         var whole = packed("a.yaml").bytes();
 
         assertThatThrownBy(() -> AddonBundles.unpack(bundle(Arrays.copyOf(whole, whole.length / 2))))
-                .hasMessageContaining("damaged");
+                .hasMessageContaining("corrupt");
     }
 
     private static FileBundle bundle(byte[] archive) {

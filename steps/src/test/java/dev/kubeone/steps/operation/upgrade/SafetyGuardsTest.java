@@ -134,7 +134,8 @@ class SafetyGuardsTest {
                         "pods \"kubeone-dry-run\" is forbidden: violates PodSecurity \"restricted:latest\": hostNetwork",
                         Map.of(
                                 "w-1",
-                                List.of("no controller would start shop/debug again, and drain.unmanaged is refuse"))),
+                                List.of(
+                                        "no controller would recreate shop/debug, and drain.unmanaged is set to refuse"))),
                 Map.of("old.yaml", """
                         apiVersion: v1
                         kind: Namespace

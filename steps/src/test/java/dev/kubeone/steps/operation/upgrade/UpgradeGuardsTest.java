@@ -33,8 +33,8 @@ class UpgradeGuardsTest {
     void aTargetBeyondAReleaseThatNobodyKnowsIsRefusedWithTheServerThatCannotGoThere() {
         assertThat(found(UpgradeExample.at("1.31.9")))
                 .contains(
-                        "cp-1: kube-apiserver on cp-1 (1.31.9) cannot go to 1.34.4: kubeadm cannot skip a minor release,"
-                                + " and this build knows no version of 1.32 → upgrade to 1.32 first, with an older build"
+                        "cp-1: kube-apiserver on cp-1 (1.31.9) cannot be upgraded to 1.34.4: kubeadm cannot skip a minor release,"
+                                + " and this build has no known version of 1.32 → upgrade to 1.32 first, with an older build"
                                 + " or with kubeadm");
     }
 
@@ -66,22 +66,21 @@ class UpgradeGuardsTest {
     void whatIsNewerThanTheTargetIsNamed() {
         assertThat(found(UpgradeExample.at("1.34.4").controlPlane("cp-2", "1.34.9")))
                 .containsExactly(
-                        "cp-2: kube-apiserver is 1.34.9 already, the manifest wants 1.34.4 → Kubernetes cannot"
-                                + " be downgraded: set versions.kubernetes to 1.34.9 or newer", // each of the three
+                        "cp-2: kube-apiserver is already at 1.34.9, but the manifest specifies 1.34.4 → Kubernetes cannot"
+                                + " be downgraded; set versions.kubernetes to 1.34.9 or newer", // each of the three
                         // parts
-                        "cp-2: kube-controller-manager is 1.34.9 already, the manifest wants 1.34.4 → Kubernetes cannot"
-                                + " be downgraded: set versions.kubernetes to 1.34.9 or newer",
-                        "cp-2: kube-scheduler is 1.34.9 already, the manifest wants 1.34.4 → Kubernetes cannot be"
-                                + " downgraded: set versions.kubernetes to 1.34.9 or newer");
+                        "cp-2: kube-controller-manager is already at 1.34.9, but the manifest specifies 1.34.4 → Kubernetes cannot"
+                                + " be downgraded; set versions.kubernetes to 1.34.9 or newer",
+                        "cp-2: kube-scheduler is already at 1.34.9, but the manifest specifies 1.34.4 → Kubernetes cannot be"
+                                + " downgraded; set versions.kubernetes to 1.34.9 or newer");
     }
 
     @Test
     void aKubeletNewerThanAnApiServerIsNamedWithIt() {
         assertThat(found(UpgradeExample.at("1.33.13").kubelet("w-1", "1.34.4")))
-                .containsExactly("w-1: kubelet on w-1 (1.34.4) is newer than kube-apiserver on cp-1 (1.33.13) → nothing"
-                        + " may be newer than an API server. A package update moves a kubelet that is not held: bring it"
-                        + " back with versions.kubernetes: 1.33.13 in the manifest and kubeone-client reconcile --fix"
-                        + " packages -m FILE, then upgrade");
+                .containsExactly(
+                        "w-1: kubelet on w-1 (1.34.4) is newer than kube-apiserver on cp-1 (1.33.13) → a kubelet must not be newer than an API server, but a package update upgrades one that is not held. Set versions.kubernetes: 1.33.13 in the manifest, run kubeone-client reconcile --fix"
+                                + " packages -m FILE, then upgrade");
     }
 
     @Test
@@ -100,8 +99,8 @@ class UpgradeGuardsTest {
     @Test
     void hostsAndNodesThatDoNotMatchAreNamed() {
         assertThat(found(UpgradeExample.at("1.33.13").withoutNode("w-1").foreignControlPlane("old-cp")))
-                .anyMatch(sentence -> sentence.startsWith("w-1: its Node object w-1 is missing"))
-                .anyMatch(sentence -> sentence.startsWith("old-cp: the control plane is not in the manifest"));
+                .anyMatch(sentence -> sentence.startsWith("w-1: its Node object w-1 was deleted"))
+                .anyMatch(sentence -> sentence.startsWith("old-cp: the control plane node is not in the manifest"));
     }
 
     @Test

@@ -60,16 +60,15 @@ class UpgradeScriptTest {
     void aClusterThatRunsNoJobsIsNotAskedForEver() throws IOException {
         assertThat(upgrade("job_patience=0", LATE))
                 .doesNotContain("upgraded\n")
-                .contains("kubeone: failed the cluster runs no Job in time")
-                .contains("kubeone: next see what keeps pods from starting");
+                .contains("kubeone: failed kubeadm's preflight Job did not complete in time")
+                .contains("kubeone: next check why pods do not start");
     }
 
     @Test
     void otherChecksThatFailAreNamedAtOnce() throws IOException {
         assertThat(upgrade("", OTHER + "\n" + LATE + "\nerror: preflight checks failed"))
-                .contains(
-                        "kubeone: failed kubeadm upgrade ended with: error: ControlPlaneNodesReady: there are NotReady"
-                                + " control-planes; CreateJob: Job");
+                .contains("kubeone: failed kubeadm upgrade failed: error: ControlPlaneNodesReady: there are NotReady"
+                        + " control-planes; CreateJob: Job");
         assertThat(folder.resolve("calls")).hasContent("upgrade apply v1.34.4 --yes --ignore-preflight-errors=Spared");
     }
 }

@@ -101,7 +101,7 @@ class UpgradeSequenceTest {
                 .outline(UpgradeExample.at("1.33.13").to("1.35.4").gates(gates).wanted())
                 .stages();
 
-        assertThat(stages.get(0).title()).isEqualTo("Check the manifest's gates before anything moves");
+        assertThat(stages.get(0).title()).isEqualTo("Check the manifest's gates before upgrading");
         assertThat(ids(stages.get(0)))
                 .containsExactly("cluster/CheckHttp/shop/before", "cluster/CheckJob/smoke/before");
         assertThat(stages.stream().filter(stage -> stage.part().kind() == Part.Kind.GATE))
@@ -148,7 +148,7 @@ class UpgradeSequenceTest {
         assertThat(steps)
                 .filteredOn(step -> step.name().equals("KubeadmUpgradeApply"))
                 .singleElement()
-                .satisfies(step -> assertThat(step.reason()).isEqualTo("an upgrade to 1.34.4 did not end"));
+                .satisfies(step -> assertThat(step.reason()).isEqualTo("an upgrade to 1.34.4 did not finish"));
     }
 
     @Test

@@ -113,7 +113,7 @@ class UpgradeSequenceTest {
                                     "cluster/CheckHttp/shop/batch-1",
                                     "cluster/CheckJob/smoke/batch-1");
                     var http = stage.lanes().get(0).steps().get(1);
-                    assertThat(http.title()).isEqualTo("check that shop answers");
+                    assertThat(http.title()).isEqualTo("check that shop responds");
                     assertThat(http.inputs()).containsEntry("EXPECT", "204").containsEntry("DOMAIN", "cluster.local");
                     assertThat(http.policy().skippable()).isTrue();
                 });

@@ -1,7 +1,7 @@
 # Snapshots of etcd and the cluster's authorities in a restic repository, encrypted. Objects have the names that KubeOne gives them.
 name: backups-restic
-title: back up etcd and the cluster's authorities with restic
-gives: backups in a restic repository, every half hour
+title: back up etcd and the cluster CAs with restic
+gives: restic backups every 30 minutes
 wanted: addons.addons[].name
 namespace: kube-system
 ready: []

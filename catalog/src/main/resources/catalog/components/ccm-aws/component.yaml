@@ -1,8 +1,8 @@
-# Nodes get their provider id, zone and addresses, Services of type LoadBalancer a balancer. It signs in with the instance
-# profile of the control planes, as upstream's does; the parameter STATIC_CREDENTIALS has it use the operator's keys.
+# Sets each node's provider ID, zone and addresses, and provisions load balancers. It authenticates with the instance profile of
+# the control planes, or with your keys if the parameter STATIC_CREDENTIALS is set.
 name: ccm-aws
 title: deploy AWS' cloud controller manager
-gives: nodes that AWS knows, and its load balancers
+gives: AWS node initialization and load balancers
 wanted: cloudProvider.aws and cloudProvider.external
 reads: [credentials, cloudConfig]
 namespace: kube-system

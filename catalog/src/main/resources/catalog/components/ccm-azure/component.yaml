@@ -1,8 +1,7 @@
-# Two programs: the controller manager looks after load balancers and nodes that are gone, the node manager on each node tells
-# the cluster of the machine that it runs on.
+# The controller manager manages load balancers and removes deleted nodes. The node manager initializes each node.
 name: ccm-azure
 title: deploy Azure's cloud controller manager
-gives: nodes that Azure knows, and its load balancers
+gives: Azure node initialization and load balancers
 wanted: cloudProvider.azure and cloudProvider.external
 reads: [cloudConfig]
 namespace: kube-system

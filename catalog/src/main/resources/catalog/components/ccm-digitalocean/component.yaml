@@ -1,6 +1,6 @@
 name: ccm-digitalocean
 title: deploy DigitalOcean's cloud controller manager
-gives: nodes that DigitalOcean knows, and its load balancers
+gives: DigitalOcean node initialization and load balancers
 wanted: cloudProvider.digitalocean and cloudProvider.external
 reads: [credentials]
 namespace: kube-system

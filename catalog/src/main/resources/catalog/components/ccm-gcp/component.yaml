@@ -2,7 +2,7 @@
 # that is a prefix of its name, as in the Terraform example. Otherwise, list the tags in the parameter NODE_TAGS, comma-separated.
 name: ccm-gcp
 title: deploy Google Cloud's controller manager
-gives: nodes that Google Cloud knows, and its load balancers
+gives: Google Cloud node initialization and load balancers
 wanted: cloudProvider.gce and cloudProvider.external
 reads: [credentials, cloudConfig]
 namespace: kube-system

@@ -1,6 +1,6 @@
 name: ccm-hetzner
 title: deploy Hetzner's cloud controller manager
-gives: nodes that Hetzner knows, and its load balancers
+gives: Hetzner node initialization and load balancers
 wanted: cloudProvider.hetzner and cloudProvider.external
 reads: [credentials]
 namespace: kube-system

@@ -1,6 +1,6 @@
 name: ccm-kubevirt
 title: deploy KubeVirt's cloud controller manager
-gives: nodes that the cluster around knows, and load balancers there
+gives: node initialization and load balancers in the infrastructure cluster
 wanted: cloudProvider.kubevirt and cloudProvider.external
 reads: [credentials]
 namespace: kube-system

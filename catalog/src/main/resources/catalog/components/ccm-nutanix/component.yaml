@@ -1,6 +1,6 @@
 name: ccm-nutanix
 title: deploy Nutanix' cloud controller manager
-gives: nodes that Prism Central knows
+gives: Prism Central node initialization
 wanted: cloudProvider.nutanix and cloudProvider.external
 reads: [credentials]
 namespace: kube-system

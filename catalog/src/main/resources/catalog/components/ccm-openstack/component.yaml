@@ -1,7 +1,8 @@
-# Load balancers carry the cluster's name. A cluster whose controller had another one keeps them with the parameter CLUSTER_NAME.
+# Load balancers are named after the cluster. To keep load balancers that were created under another name, set the parameter
+# CLUSTER_NAME.
 name: ccm-openstack
 title: deploy OpenStack's cloud controller manager
-gives: nodes that OpenStack knows, and its load balancers
+gives: OpenStack node initialization and load balancers
 wanted: cloudProvider.openstack and cloudProvider.external
 reads: [cloudConfig]
 namespace: kube-system

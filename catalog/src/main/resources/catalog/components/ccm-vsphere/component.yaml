@@ -1,7 +1,7 @@
-# cloudConfig names the Secret vsphere-ccm-credentials, as KubeOne's users have it.
+# As in KubeOne, cloudConfig refers to the Secret vsphere-ccm-credentials.
 name: ccm-vsphere
 title: deploy vSphere's cloud controller manager
-gives: nodes that vCenter knows
+gives: vCenter node initialization
 wanted: cloudProvider.vsphere and cloudProvider.external
 reads: [credentials, cloudConfig]
 namespace: kube-system

@@ -1,7 +1,7 @@
 # Scales MachineDeployments that say between which numbers: github.com/kubernetes/autoscaler, for machine-controller's API.
 name: cluster-autoscaler
 title: deploy cluster-autoscaler
-gives: as many machines as pods need, of MachineDeployments that allow it
+gives: autoscaling of MachineDeployments that enable it
 wanted: addons.addons[].name
 after: [machine-controller]
 namespace: kube-system

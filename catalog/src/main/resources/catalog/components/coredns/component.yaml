@@ -1,8 +1,8 @@
 # CoreDNS itself comes with kubeadm. This says how many there are, that they do not share a node, and how many may stop at once.
 name: coredns
 kubeone: coredns-pdb
-title: spread CoreDNS over nodes
-gives: names inside the cluster that outlive a node
+title: spread CoreDNS across nodes
+gives: cluster DNS that tolerates a node failure
 wanted: features.coreDNS
 namespace: kube-system
 ready: [Deployment/coredns]

@@ -1,7 +1,7 @@
-# It signs in as the cloud controller manager does: with the control planes' instance profile, or with STATIC_CREDENTIALS.
+# Authenticates like the cloud controller manager: with the instance profile of the control planes, or with STATIC_CREDENTIALS.
 name: csi-aws-ebs
 title: deploy AWS' storage driver
-gives: volumes and snapshots of EBS
+gives: EBS volumes and snapshots
 wanted: cloudProvider.aws and not cloudProvider.disableBundledCSIDrivers
 needs: [csi-external-snapshotter, default-storage-class]
 reads: [credentials]

@@ -1,6 +1,6 @@
 name: csi-azuredisk
 title: deploy Azure's storage driver for disks
-gives: managed disks and their snapshots
+gives: managed disks and snapshots
 wanted: cloudProvider.azure and not cloudProvider.disableBundledCSIDrivers
 needs: [csi-external-snapshotter, default-storage-class]
 reads: [cloudConfig]

@@ -1,7 +1,7 @@
-# Shares are mounted with SMB. For NFS with encryption on its way, Azure has a program for the host that is not installed.
+# Shares are mounted with SMB. Azure's helper for encrypted NFS is not installed.
 name: csi-azurefile
 title: deploy Azure's storage driver for file shares
-gives: file shares that many pods write to
+gives: ReadWriteMany file shares
 wanted: cloudProvider.azure and not cloudProvider.disableBundledCSIDrivers
 needs: [csi-external-snapshotter, default-storage-class]
 reads: [cloudConfig]

@@ -1,6 +1,6 @@
 name: csi-digitalocean
 title: deploy DigitalOcean's storage driver
-gives: volumes and snapshots of DigitalOcean
+gives: DigitalOcean volumes and snapshots
 wanted: cloudProvider.digitalocean and not cloudProvider.disableBundledCSIDrivers
 needs: [csi-external-snapshotter, default-storage-class]
 reads: [credentials]

@@ -1,7 +1,7 @@
-# Snapshots are the same for all storage drivers: definitions and the controller come once. Each driver has its own sidecar.
+# The snapshot CRDs and controller are shared by all storage drivers. Each driver has its own sidecar.
 name: csi-external-snapshotter
 title: deploy the snapshot controller
-gives: snapshots of volumes
+gives: volume snapshots
 wanted: addons.addons[].name
 namespace: kube-system
 ready: [Deployment/snapshot-controller]

@@ -1,6 +1,6 @@
 name: csi-gcp-compute-persistent
 title: deploy Google Cloud's storage driver
-gives: persistent disks and their snapshots
+gives: persistent disks and snapshots
 wanted: cloudProvider.gce and not cloudProvider.disableBundledCSIDrivers
 needs: [csi-external-snapshotter, default-storage-class]
 reads: [credentials]

@@ -1,7 +1,7 @@
-# Hetzner has no snapshots of volumes. Dedicated servers cannot attach any.
+# Hetzner does not support volume snapshots, and dedicated servers cannot attach volumes.
 name: csi-hetzner
 title: deploy Hetzner's storage driver
-gives: volumes of Hetzner Cloud
+gives: Hetzner Cloud volumes
 wanted: cloudProvider.hetzner and not cloudProvider.disableBundledCSIDrivers
 needs: [default-storage-class]
 reads: [credentials]

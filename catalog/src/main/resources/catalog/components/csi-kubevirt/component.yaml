@@ -1,7 +1,8 @@
-# Volumes are disks of the cluster that the machines run in. Its class is the default one there, or the parameter INFRA_STORAGE_CLASS.
+# Volumes are provisioned in the infrastructure cluster, with its default StorageClass or the one in the parameter
+# INFRA_STORAGE_CLASS.
 name: csi-kubevirt
 title: deploy KubeVirt's storage driver
-gives: volumes of the cluster around
+gives: volumes from the infrastructure cluster
 wanted: cloudProvider.kubevirt and not cloudProvider.disableBundledCSIDrivers
 needs: [default-storage-class]
 reads: [credentials]

@@ -1,7 +1,7 @@
-# Volumes come over iSCSI: hosts need an initiator (open-iscsi, iscsi-initiator-utils) with iscsid running.
+# Volumes use iSCSI. Hosts need an initiator (open-iscsi or iscsi-initiator-utils) with iscsid running.
 name: csi-nutanix
 title: deploy Nutanix' storage driver
-gives: volumes of Nutanix and their snapshots
+gives: Nutanix volumes and snapshots
 wanted: cloudProvider.nutanix and not cloudProvider.disableBundledCSIDrivers
 needs: [csi-external-snapshotter, default-storage-class]
 reads: [credentials]

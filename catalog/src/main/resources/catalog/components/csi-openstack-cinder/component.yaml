@@ -1,6 +1,6 @@
 name: csi-openstack-cinder
 title: deploy OpenStack's storage driver
-gives: volumes of Cinder and their snapshots
+gives: Cinder volumes and snapshots
 wanted: cloudProvider.openstack and not cloudProvider.disableBundledCSIDrivers
 needs: [csi-external-snapshotter, default-storage-class]
 reads: [cloudConfig]

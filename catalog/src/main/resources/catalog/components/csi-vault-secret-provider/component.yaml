@@ -1,7 +1,7 @@
 # Has the secrets store driver ask HashiCorp Vault: github.com/hashicorp/vault-csi-provider.
 name: csi-vault-secret-provider
 title: deploy the Vault provider of the secrets store driver
-gives: secrets of HashiCorp Vault, for the secrets store driver
+gives: HashiCorp Vault support for the Secrets Store CSI driver
 wanted: addons.addons[].name
 needs: [secrets-store-csi-driver]
 namespace: kube-system

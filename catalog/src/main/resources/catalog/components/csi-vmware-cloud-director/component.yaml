@@ -1,7 +1,7 @@
-# There is no cloud controller manager for it, and no snapshots.
+# This provider has no cloud controller manager and no volume snapshots.
 name: csi-vmware-cloud-director
 title: deploy VMware Cloud Director's storage driver
-gives: independent disks of Cloud Director
+gives: Cloud Director independent disks
 wanted: cloudProvider.vmwareCloudDirector and not cloudProvider.disableBundledCSIDrivers
 needs: [default-storage-class]
 reads: [credentials]

@@ -1,7 +1,7 @@
-# csiConfig is its configuration. It runs in kube-system, where the certificates are that the cluster trusts.
+# Configure it with csiConfig. It runs in kube-system, which contains the cluster's trusted CA bundle.
 name: csi-vsphere
 title: deploy vSphere's storage driver
-gives: volumes of vSphere and their snapshots
+gives: vSphere volumes and snapshots
 wanted: cloudProvider.vsphere and not cloudProvider.disableBundledCSIDrivers
 needs: [csi-external-snapshotter, default-storage-class]
 reads: [csiConfig]

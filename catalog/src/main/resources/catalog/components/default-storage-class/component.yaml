@@ -1,8 +1,8 @@
-# The classes that volumes and snapshots of the provider's driver have when nothing else is asked for. Their names are KubeOne's:
-# claims refer to them.
+# The default StorageClass and VolumeSnapshotClass of the provider's driver. The names match KubeOne's, because existing claims
+# refer to them.
 name: default-storage-class
 title: set the default storage class
-gives: volumes for claims that name no class
+gives: a default StorageClass
 wanted: addons.addons[].name
 after: [csi-external-snapshotter]
 namespace: kube-system

@@ -1,7 +1,7 @@
 # etcd gives the room of deleted revisions back only when it is asked to; else its database grows to its quota.
 name: etcd-defrag
 title: defragment etcd every week
-gives: an etcd database that gives back the room of what was deleted
+gives: weekly etcd defragmentation
 wanted: addons.addons[].name
 namespace: kube-system
 ready: []

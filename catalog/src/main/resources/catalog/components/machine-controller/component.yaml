@@ -2,7 +2,7 @@
 name: machine-controller
 kubeone: machinecontroller
 title: deploy machine-controller
-gives: workers that the provider makes, from MachineDeployments
+gives: worker nodes provisioned from MachineDeployments
 wanted: machineController.deploy
 namespace: kube-system
 ready: [Deployment/machine-controller, Deployment/machine-controller-webhook]

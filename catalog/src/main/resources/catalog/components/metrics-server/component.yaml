@@ -1,7 +1,7 @@
 # Resource usage of nodes and pods, behind the aggregated API metrics.k8s.io.
 name: metrics-server
 title: deploy metrics-server
-gives: metrics of nodes and pods
+gives: node and pod metrics
 wanted: features.metricsServer.enable
 namespace: kube-system
 ready: [Deployment/metrics-server]

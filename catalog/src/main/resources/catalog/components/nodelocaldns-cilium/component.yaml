@@ -1,7 +1,7 @@
 # The cache of names for clusters whose services Cilium serves: a pod on each node, to which Cilium leads what pods ask CoreDNS.
 name: nodelocaldns-cilium
 title: deploy the node-local DNS cache behind Cilium
-gives: names that are answered on the pod's own node, with Cilium in kube-proxy's place
+gives: a DNS cache on each node, with Cilium replacing kube-proxy
 wanted: clusterNetwork.cni.cilium.enableLocalRedirectPolicy
 after: [cilium, coredns]
 namespace: kube-system

@@ -1,7 +1,7 @@
 # A cache of names on each node: pods ask it in CoreDNS's place, at the same address.
 name: nodelocaldns
 title: deploy the node-local DNS cache
-gives: names that are answered on the pod's own node
+gives: a DNS cache on each node
 wanted: features.nodeLocalDNS.deploy
 after: [coredns]
 namespace: kube-system

@@ -1,7 +1,7 @@
 # Writes what a machine starts with, so that it becomes a node: github.com/kubermatic/operating-system-manager.
 name: operating-system-manager
 title: deploy operating-system-manager
-gives: the start-up configuration of machines, by their operating system
+gives: OS-specific bootstrap configuration for machines
 wanted: operatingSystemManager.deploy
 after: [machine-controller]
 namespace: kube-system

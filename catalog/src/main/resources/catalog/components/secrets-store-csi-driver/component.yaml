@@ -1,7 +1,7 @@
 # Mounts secrets of a store beside the cluster into pods, and makes Secrets of them: github.com/kubernetes-sigs/secrets-store-csi-driver.
 name: secrets-store-csi-driver
 title: deploy the secrets store driver
-gives: secrets of a store outside the cluster, as volumes and as Secrets
+gives: external secrets as volumes and Secrets
 wanted: addons.addons[].name
 namespace: kube-system
 ready: [DaemonSet/csi-secrets-store-csi-driver]

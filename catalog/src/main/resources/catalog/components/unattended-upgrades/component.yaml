@@ -1,7 +1,7 @@
 # Has each node install its distribution's security updates by itself. Kubernetes' own packages are held, and stay.
 name: unattended-upgrades
-title: have nodes install security updates
-gives: security updates of the operating system, on all nodes
+title: enable automatic security updates
+gives: automatic OS security updates on all nodes
 wanted: addons.addons[].name
 namespace: kube-system
 ready: [DaemonSet/unattended-upgrades-install]

@@ -28,8 +28,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Reads and writes through the load balancer so many times a second, each time over a new connection, as the cluster's
- * admin, and counts what failed or took more than three seconds.
+ * Sends reads and writes through the load balancer at a fixed rate, as the cluster admin and over a new connection each
+ * time. Records the requests that fail or take more than three seconds.
  */
 final class ApiProbe implements AutoCloseable {
     private static final int SLOW_MS = 3000;
@@ -46,7 +46,7 @@ final class ApiProbe implements AutoCloseable {
     private final ScheduledFuture<?> ticking;
     private int sent;
 
-    /** @param perSecond how many requests, every second one of them a write */
+    /** @param perSecond the request rate; every second request is a write */
     ApiProbe(LabHosts hosts, int perSecond) {
         this.hosts = hosts;
         var host = hosts.controlPlane(1);
@@ -102,7 +102,7 @@ final class ApiProbe implements AutoCloseable {
         return answer(connection);
     }
 
-    /** What the API server answers through the balancer. */
+    /** Returns the response body of a GET request through the load balancer. */
     String get(String path) throws IOException {
         var connection = connection(path);
         try (var body = connection.getInputStream()) {
@@ -129,17 +129,16 @@ final class ApiProbe implements AutoCloseable {
         return status;
     }
 
-    /** Fails with the requests that failed or were slow, and with what the balancer saw of the API servers. */
+    /** Fails if any request failed or was slow. The failure message includes the load balancer's log. */
     void assertNoneBad() {
-        assertThat(bad()).as("the balancer says:%n%s", hosts.balancerLog()).isEmpty();
+        assertThat(bad()).as("load balancer log:%n%s", hosts.balancerLog()).isEmpty();
     }
 
-    /** How many requests were sent. */
     int sent() {
         return sent;
     }
 
-    /** What failed or was slow. */
+    /** Returns the requests that failed or were slow. */
     List<Bad> bad() {
         return List.copyOf(bad);
     }
@@ -171,7 +170,7 @@ final class ApiProbe implements AutoCloseable {
             context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("the admin's credentials cannot be used", e);
+            throw new IllegalStateException("could not load the admin credentials", e);
         }
     }
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * A cluster on AWS as far as its cloud controller manager can tell: that program is AWS' own, the hosts are instances of
- * moto, which answers in place of Amazon's API.
+ * Runs the real AWS cloud controller manager against moto, which emulates the AWS API. The lab hosts are registered as
+ * moto instances.
  */
 @OnLabHosts
 @Tag("long")
@@ -38,7 +38,7 @@ class AwsE2E {
 
     @BeforeAll
     static void hosts() {
-        assertThat(PYTHON).as("lab/lab mirror-aws brings it").exists();
+        assertThat(PYTHON).as("install it with: lab/lab mirror-aws").exists();
         cluster = new LabCluster(
                 1, 1, Map.of("AWS_ACCESS_KEY_ID", "lab-key", "AWS_SECRET_ACCESS_KEY", "mark3r-of-an-aws-key"));
         var addresses = new ArrayList<String>();
@@ -48,7 +48,7 @@ class AwsE2E {
             addresses.add(address);
             text = text.replace("      hostname: " + host + "\n", "");
             nameLikeAnUbuntuInstance(host, address);
-            // There is no metadata service here, and nothing may look for one elsewhere.
+            // The lab has no metadata service, and requests must not reach one outside the lab.
             cluster.hosts().onHost(host, "ip route add unreachable 169.254.169.254/32");
         }
         api = addresses.get(0).replaceFirst("\\d+$", "1");
@@ -60,7 +60,7 @@ class AwsE2E {
                 """);
     }
 
-    /** The kernel has the short name, and only the resolver knows the private DNS name. */
+    /** Sets the short name as the hostname. The private DNS name is available only through the resolver. */
     private static void nameLikeAnUbuntuInstance(String host, String address) {
         var fqdn = nameOf(address);
         var hostname = fqdn.substring(0, fqdn.indexOf('.'));
@@ -71,7 +71,7 @@ class AwsE2E {
                                 .formatted(hostname, address, fqdn));
     }
 
-    /** @return network and subnet */
+    /** Returns the VPC and subnet IDs. */
     private static String[] startAws(List<String> addresses) {
         var command = new ArrayList<>(List.of(script(), "serve", api, PORT, "aws"));
         command.addAll(addresses);

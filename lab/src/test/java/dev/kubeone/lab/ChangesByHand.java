@@ -2,7 +2,7 @@ package dev.kubeone.lab;
 
 import java.util.List;
 
-/** Ten things that somebody does to a running cluster, and what is said of each. */
+/** Ten manual changes to a running cluster, and the drift message expected for each. */
 final class ChangesByHand {
     private final LabHosts hosts;
     private final String first;
@@ -38,14 +38,14 @@ final class ChangesByHand {
                 """);
         kubectl("label node " + worker + " --overwrite rack=b2");
         kubectl("taint node " + worker + " example.test/rack-");
-        // Not the manifest's: it is nobody's to take away.
+        // This taint is not in the manifest, so it must not be removed.
         kubectl("taint node " + worker + " by-hand=yes:PreferNoSchedule");
         kubectl("-n kube-system set image deployment/metrics-server metrics-server=example.test/metrics-server:v0");
         hosts.onHost(
                 third, "sed -i '/^ *- kube-apiserver$/a\\    - --v=3' /etc/kubernetes/manifests/kube-apiserver.yaml");
     }
 
-    /** In any order. */
+    /** Returns the expected messages, in no particular order. */
     List<String> sentences() {
         return List.of(
                 first + ": /etc/containerd/config.toml differs",
@@ -61,7 +61,7 @@ final class ChangesByHand {
                         + " example.test/metrics-server:v0, set by kubectl-set, not ");
     }
 
-    /** Of the worker: "key=value", one a line. */
+    /** Returns the taints of the worker node, one "key=value" per line. */
     String taints() {
         return kubectl("get node " + worker + " -o jsonpath='{range .spec.taints[*]}{.key}={.value}{\"\\n\"}{end}'");
     }

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Where things lie in this checkout. */
+/** Paths in this checkout. */
 final class Checkout {
     static final Path ROOT = root();
     static final Path LAB = ROOT.resolve("lab/lab");
@@ -15,7 +15,7 @@ final class Checkout {
 
     private Checkout() {}
 
-    /** The program of the Temporal server, brought if it is not there (up to some minutes). */
+    /** Returns the Temporal server binary. Downloads or builds it if it is missing, which can take several minutes. */
     static Path temporal() {
         var script = ROOT.resolve("lab/lib/temporal.sh").toString();
         var lines = Program.run(Map.of(), script)
@@ -27,12 +27,12 @@ final class Checkout {
         return Path.of(lines.get(lines.size() - 1));
     }
 
-    /** A folder for what a test leaves behind: logs, manifests, the server's database. */
+    /** Returns the directory for test output: logs, manifests and the server's database. */
     static Path outputs() {
         try {
             return Files.createDirectories(ROOT.resolve("lab/target/e2e"));
         } catch (IOException e) {
-            throw new UncheckedIOException("making the folder for outputs", e);
+            throw new UncheckedIOException("could not create the output directory", e);
         }
     }
 

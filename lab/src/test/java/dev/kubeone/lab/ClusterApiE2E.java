@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Machines of Cluster API's own controllers, whose provider makes them in the lab's Hetzner Cloud. */
+/** Tests machines managed by the real Cluster API controllers, with a provider for the lab's emulated Hetzner Cloud. */
 @OnLabHosts
 @Tag("long")
 class ClusterApiE2E {
@@ -71,7 +71,7 @@ class ClusterApiE2E {
         return file;
     }
 
-    /** Names of the nodes that are machines. */
+    /** Returns the names of the nodes that are backed by machines. */
     private static List<String> machines() {
         return cluster.nodes().stream()
                 .map(line -> line.split(" ")[0])

@@ -1,8 +1,10 @@
 package dev.kubeone.lab;
 
-/** A cluster that was off for a year: no certificate holds any more but those of its authorities. */
+/** Simulates a cluster that was powered off for a year: all certificates except the CAs have expired. */
 record ExpiredCertificates(LabHosts hosts) {
-    /** Makes past copies of certificates. "faketime" is on no host, and this works with every OpenSSL. */
+    /**
+     * Reissues certificates with past dates. The hosts do not have faketime, and this works with every OpenSSL version.
+     */
     private static final String PAST = """
             set -e
             cd $(mktemp -d)
@@ -44,7 +46,7 @@ record ExpiredCertificates(LabHosts hosts) {
 
     private static final String KUBELET = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 
-    /** On all hosts, which are rebooted then. */
+    /** Expires the certificates on all hosts, then reboots the hosts. */
     void everywhere(int controlPlanes, int workers) {
         for (var number = 1; number <= workers; number++) {
             var name = hosts.worker(number);

@@ -9,7 +9,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A real upgrade whose new API server cannot start: its image holds something else. */
+/** Tests a real upgrade in which the new API server cannot start because its tag points to a different image. */
 @OnLabHosts
 @Tag("long")
 class FailedUpgradeE2E {
@@ -44,7 +44,7 @@ class FailedUpgradeE2E {
             for (var n = 1; n <= 3; n++) {
                 assertThat(hosts.onHost(
                                 hosts.controlPlane(n), "grep -h image: /etc/kubernetes/manifests/kube-apiserver.yaml"))
-                        .as("nothing went on on " + hosts.controlPlane(n))
+                        .as("the API server version on " + hosts.controlPlane(n))
                         .contains(FROM);
             }
             var snapshots =

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Gates of a manifest on a real cluster: a service through its API server, and Jobs made from CronJobs. */
+/**
+ * Tests manifest gates on a real cluster: HTTP checks of a Service through the API server, and Jobs created from
+ * CronJobs.
+ */
 @OnLabHosts
 @Tag("long")
 class GatesE2E {

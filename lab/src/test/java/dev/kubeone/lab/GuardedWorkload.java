@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.StreamSupport;
 
 /**
- * A Deployment of three replicas on any node, with a budget that wants two of them, looked at several times a second:
- * when were there fewer ready pods than the budget allows?
+ * A Deployment with three replicas and a PodDisruptionBudget that requires two. Samples the pods several times per
+ * second and records when fewer are ready than the budget requires.
  */
 final class GuardedWorkload implements AutoCloseable {
     private static final int WANTED = 2;
@@ -69,7 +69,7 @@ final class GuardedWorkload implements AutoCloseable {
                 breaches.add(Instant.now() + ": " + ready + " ready");
             }
         } catch (IOException unanswered) {
-            // The probe counts what the API does not answer; this look saw nothing.
+            // The probe counts failed API requests, so this sample is skipped.
         }
     }
 
@@ -79,12 +79,12 @@ final class GuardedWorkload implements AutoCloseable {
                         && condition.path("status").asText().equals("True"));
     }
 
-    /** How often the pods were seen. */
+    /** Returns the number of successful samples. */
     int looks() {
         return looks.get();
     }
 
-    /** Moments at which the budget did not hold. */
+    /** Returns the times at which the budget was violated. */
     List<String> breaches() {
         return List.copyOf(breaches);
     }

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
 
-/** What of a cluster is on a host, found by {@code lab/lib/scan.sh}, which shares no code with the product. */
+/** Finds cluster leftovers on a host with {@code lab/lib/scan.sh}, which shares no code with the product. */
 final class HostScan {
     private final LabHosts hosts;
     private final String script;
@@ -19,12 +19,12 @@ final class HostScan {
         }
     }
 
-    /** One line a finding; programs that a reset may leave are none. */
+    /** Returns one line per finding. Binaries that a reset may keep are not reported. */
     List<String> findings(String host) {
         return findings(host, "");
     }
 
-    /** Packages, programs, repositories and holds are findings too. */
+    /** Also reports packages, binaries, repositories and package holds. */
     List<String> findingsWithPackages(String host) {
         return findings(host, "PACKAGES=1\n");
     }
@@ -32,9 +32,9 @@ final class HostScan {
     private List<String> findings(String host, String inputs) {
         var ended = hosts.tryOnHost(host, inputs + script);
         var lines = ended.output().lines().toList();
-        // The exit code says whether there are any: a scan that broke off is no clean host.
+        // Check the exit code against the output, so that an aborted scan is not mistaken for a clean host.
         if (ended.code() != (lines.isEmpty() ? 0 : 1)) {
-            throw new AssertionError("the scan of " + host + " ended with " + ended.code() + ":\n" + ended.output());
+            throw new AssertionError("the scan of " + host + " exited with code " + ended.code() + ":\n" + ended.output());
         }
         return lines;
     }

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Hosts with a life of their own, behind a load balancer that takes its time: told in the plan, left alone by the install,
- * as before after the reset. See docs/existing-hosts.md.
+ * Tests hosts with pre-existing configuration behind a slow load balancer. The plan reports that configuration, the
+ * install preserves it, and the reset restores the original state. See docs/existing-hosts.md.
  */
 @OnLabHosts.SideBySide
 @ResourceLock(LabHosts.USUAL)
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class HostsAsTheyAreE2E {
     private static final String DOCKER = "/etc/apt/sources.list.d/docker.list";
 
-    /** As the instructions of others have it, and what images and compliance tools leave behind. */
+    /** Configuration that third-party instructions, machine images and compliance tools typically leave on a host. */
     private static final String LIFE = """
             set -e
             install -d /etc/apt/keyrings /etc/cni/net.d
@@ -59,7 +59,7 @@ class HostsAsTheyAreE2E {
             echo 'KUBELET_EXTRA_ARGS=--container-runtime=remote' >/etc/default/kubelet
             """;
 
-    /** As apt-get update does at the first start of a cloud image. */
+    /** Locks the apt lists, as apt-get update does on the first boot of a cloud image. */
     private static final String SOMEBODY_USES_APT = """
             systemd-run -q --unit somebody perl -MFcntl -e '
               open(my $lists, ">", "/var/lib/apt/lists/lock") or die;
@@ -68,7 +68,7 @@ class HostsAsTheyAreE2E {
               sleep'
             """;
 
-    /** All that is the operator's, as one text. */
+    /** Prints a summary of all user-managed state for comparison. */
     private static final String THEIRS = """
             cd /; sha256sum /etc/apt/sources.list.d/* /etc/apt/keyrings/* /etc/cni/net.d/* /etc/sysctl.d/* /etc/default/kubelet \
               /etc/containerd/config.toml /etc/kubernetes/manifests/* /etc/systemd/system/containerd.service.d/*
@@ -94,7 +94,7 @@ class HostsAsTheyAreE2E {
         lab.onHost(first, LIFE);
     }
 
-    /** @param checks how many good ones it wants, one a second, before it uses a server */
+    /** @param checks the number of successful health checks, one per second, required before a backend is used */
     private static void balancer(int checks) {
         var environment = new HashMap<>(Map.of("LAB_BALANCER_RISE", Integer.toString(checks)));
         environment.putAll(lab.environment());
@@ -186,7 +186,7 @@ class HostsAsTheyAreE2E {
                 .contains("maintenance");
     }
 
-    /** As a power cut leaves files that were being written. */
+    /** Corrupts files the way a power failure during a write does. */
     @Test
     @Order(4)
     void aKubeletThatCannotStartIsFoundWithItsReasonAndItsLostCertificateIsRenewed() {

@@ -39,7 +39,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Looks at real hosts, plans and runs steps in this process, without a Temporal server or a worker. */
+/** Observes real hosts, creates plans and runs steps in this process, without a Temporal server or a worker. */
 final class InProcess implements AutoCloseable {
     private final String cluster;
     private final FileBundle addons = PackedAddons.of(Checkout.LAB.resolveSibling("addons"));
@@ -59,7 +59,7 @@ final class InProcess implements AutoCloseable {
                 new Components(new HelmTemplates()));
     }
 
-    /** With the pod network of the addons folder, whose image is on the hosts. */
+    /** Parses the manifest and switches it to the pod network in the addons directory, whose image is on the hosts. */
     KubeOneCluster manifest(String text) {
         return ManifestReader.of(text.replace("flannel: {}", "external: {}").getBytes(StandardCharsets.UTF_8))
                 .named(cluster)
@@ -90,7 +90,7 @@ final class InProcess implements AutoCloseable {
         return new HostObserver(hosts, OsCatalog.shipped()).observe(manifest, manifest.leader());
     }
 
-    /** @param run its id: a step that has ended in a run is not begun again in the same one */
+    /** @param run the run ID; a finished step is not started again in the same run */
     StepResult run(KubeOneCluster manifest, PlannedStep step, String run, long fence) {
         var input = StepInputBuilder.builder()
                 .cluster(cluster)
@@ -104,12 +104,12 @@ final class InProcess implements AutoCloseable {
         return Operations.step(step.name()).run(new StepContext(input, services, this::hear));
     }
 
-    /** As a step reaches it. Close it. */
+    /** Connects to the API the way a step does. The caller must close the connection. */
     ClusterApi api(KubeOneCluster manifest) {
         return services.apis().connect(manifest.controlPlane().hosts());
     }
 
-    /** Everything that steps have said so far. */
+    /** Returns all progress messages that steps have reported. */
     List<String> said() {
         return said;
     }

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * An install during which one host lost its power while packages were written, another reboots, a connection is cut and the
- * worker is killed. Afterwards the files beside its manifest do on the real control planes what they say. Then an upgrade to
- * the next minor release, the worker killed in the middle of its steps.
+ * Tests an install with faults: a power failure during package installation, a reboot, a network outage and a killed
+ * worker. Then verifies that the files referenced by the manifest take effect on the control plane nodes, and upgrades
+ * to the next minor release while the worker is killed during steps.
  */
 @OnLabHosts.SideBySide
 @ResourceLock(LabHosts.SECOND)
@@ -32,7 +32,7 @@ class InterruptedE2E {
     private static final String TO = "1.34.3";
     private static final String KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
 
-    /** Kills dpkg again and again until it leaves the package half installed: there in name, without its files. */
+    /** Kills dpkg repeatedly until the package is half-installed: registered, but without its files. */
     private static final String CUT_OFF = """
             install -d /etc/apt/keyrings
             curl -fsSL https://download.docker.com/linux/debian/gpg | gpg --batch --yes --dearmor -o /etc/apt/keyrings/cut.gpg
@@ -53,7 +53,7 @@ class InterruptedE2E {
             state
             """;
 
-    /** Whole requests about config maps, and nothing else. */
+    /** Logs only the request bodies for ConfigMaps. */
     private static final String POLICY = """
             apiVersion: audit.k8s.io/v1
             kind: Policy
@@ -84,20 +84,25 @@ class InterruptedE2E {
               podNodeSelector: {enable: true, config: {configFilePath: selectors.yaml}}
             """;
 
-    /** As an installation from archives leaves it: found before the package's. */
+    /** A kubelet left by an installation from archives, which shadows the packaged binary. */
     private static final String OLD_KUBELET = """
             printf '#!/bin/sh\\necho Kubernetes v1.29.3\\n' >/usr/local/bin/kubelet
             chmod 755 /usr/local/bin/kubelet
             """;
 
-    /** As a reboot leaves a package in the middle of its files; the repository of its version is gone by then. */
+    /**
+     * Simulates a reboot while the package was being unpacked. The repository for its version is no longer configured.
+     */
     private static final String CUT_OFF_KUBECTL = """
             sed -i '/^Package: kubectl$/,/^$/s/^Status: .*/Status: hold reinstreq half-installed/' /var/lib/dpkg/status
             rm /usr/bin/kubectl
             dpkg-query -W -f '${db:Status-Eflag}' kubectl
             """;
 
-    /** A name for the API server's certificate, a zone of the operator's own, and settings of kubelets, CoreDNS and kube-proxy. */
+    /**
+     * Adds a SAN to the API server certificate, a custom DNS zone, and settings for the kubelets, CoreDNS and
+     * kube-proxy.
+     */
     private static final String CHANGE_BY_HAND = """
             export KUBECONFIG=/etc/kubernetes/admin.conf
             kubectl -n kube-system get configmap kubeadm-config -o yaml |
@@ -221,7 +226,7 @@ class InterruptedE2E {
                 .isEqualTo("0");
     }
 
-    /** The balancer leads a request to any of them. */
+    /** The load balancer can route a request to any of these hosts. */
     private static Stream<String> controlPlanes() {
         return Stream.of(cluster.hosts().controlPlane(1), cluster.hosts().controlPlane(2));
     }
@@ -260,11 +265,11 @@ class InterruptedE2E {
 
         assertThat(selector("default")).isEqualTo("{\"zone\":\"usual\"}");
         assertThat(selector("batch")).isEqualTo("{\"zone\":\"night\"}");
-        // Static pods may have been there before their namespace was spared; no scheduler looks at theirs.
+        // Static pods may have been created before their namespace was exempted. The scheduler ignores their selectors.
         assertThat(onLeader(KUBECTL + "-n kube-system get pods -l 'tier!=control-plane'"
                         + " -o jsonpath='{.items[*].spec.nodeSelector}'"))
                 .doesNotContain("usual");
-        // Images of components are on their way when an install ends.
+        // Component images may still be downloading when an install finishes.
         Awaitility.await("all pods of the cluster's own to run")
                 .atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(onLeader(KUBECTL + "-n kube-system get pods --no-headers")
@@ -330,10 +335,10 @@ class InterruptedE2E {
         }
         assertEveryHostAt(TO);
         assertThat(hosts.onHost(hosts.controlPlane(1), CHANGED))
-                .as("what people wrote stays")
+                .as("manual changes are preserved")
                 .contains("corp.test:53", "512Mi", "metricsBindAddress: 0.0.0.0:10249");
         assertThat(cluster.client("history", "beside").mustSucceed().output())
-                .as("the story of the run, killed workers included")
+                .as("the run history, including killed workers")
                 .contains(": kubeadm upgrade apply done", ": upgrade the kubelet done", "after: its worker ended");
 
         var again =

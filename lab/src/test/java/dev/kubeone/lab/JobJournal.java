@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 
-/** What a host has written down of the jobs it ran: one line for each start and each end. */
+/** The job journal of a host, with one line for each job start and each job exit. */
 record JobJournal(List<Line> lines) {
 
     /** One line: {@code <milliseconds> start|end <job> <attempt> <exit code, cut, or ->}. */
@@ -21,7 +21,7 @@ record JobJournal(List<Line> lines) {
                 .toList());
     }
 
-    /** Jobs that were started again after they had finished: there must be none. */
+    /** Returns the jobs that were started again after they had finished. The list is expected to be empty. */
     List<String> finishedAndStartedAgain() {
         var finished = new HashSet<String>();
         return lines.stream()
@@ -37,7 +37,7 @@ record JobJournal(List<Line> lines) {
                 .toList();
     }
 
-    /** How many jobs whose id contains that text have finished well. */
+    /** Counts the successful jobs whose ID contains the given text. */
     long finished(String part) {
         return lines.stream()
                 .filter(line ->

@@ -25,8 +25,9 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /**
- * Hosts, a Temporal server and a worker of this test alone, all real: the server is a process with a database file,
- * client and worker are those of the distribution. Everything is gone when it is closed; logs stay in {@link #folder()}.
+ * Real hosts, a Temporal server and a worker that are dedicated to one test. The server is a process with a database
+ * file; the client and worker come from the distribution. Closing removes everything except the logs in {@link
+ * #folder()}.
  */
 final class LabCluster implements AutoCloseable {
     private final LabHosts hosts;
@@ -39,12 +40,12 @@ final class LabCluster implements AutoCloseable {
     private boolean begun;
     private boolean installed;
 
-    /** @param more environment of the worker, beyond what connects it */
+    /** @param more additional environment variables for the worker */
     LabCluster(int controlPlanes, int workerNodes, Map<String, String> more) {
         this(new LabHosts(controlPlanes, workerNodes), more);
     }
 
-    /** @param hosts closed with it */
+    /** @param hosts closed together with this cluster */
     LabCluster(LabHosts hosts, Map<String, String> more) {
         this.hosts = hosts;
         temporal = Checkout.temporal();
@@ -64,7 +65,7 @@ final class LabCluster implements AutoCloseable {
         try {
             Files.createDirectories(folder.resolve("state"));
         } catch (IOException e) {
-            throw new UncheckedIOException("making the worker's folder", e);
+            throw new UncheckedIOException("could not create the worker's state directory", e);
         }
         write(folder.resolve("state/allowed_signers"), line);
     }
@@ -77,7 +78,7 @@ final class LabCluster implements AutoCloseable {
         return folder;
     }
 
-    /** Writes the manifest of all hosts under that cluster name. */
+    /** Writes a manifest with all hosts and the given cluster name. */
     Path manifest(String cluster) {
         return write(cluster, hosts.manifest(cluster));
     }
@@ -95,8 +96,8 @@ final class LabCluster implements AutoCloseable {
     }
 
     /**
-     * For the tests of a class that share an installed cluster: the first one that comes here installs it, whichever it
-     * is, since a test that is tried again alone begins with new hosts. After a failure the others fail at once.
+     * Installs the cluster that the tests of a class share. Whichever test runs first performs the install, because a
+     * test that is rerun alone starts with new hosts. If the install fails, the other tests fail immediately.
      */
     void once(Runnable install) {
         if (installed) {
@@ -116,22 +117,22 @@ final class LabCluster implements AutoCloseable {
         }
     }
 
-    /** Starts an install and does not wait for its end. */
+    /** Starts an install without waiting for it to finish. */
     Program startInstall(Path manifest) {
         return start("start-install", manifest);
     }
 
-    /** Starts an upgrade and does not wait for its end. */
+    /** Starts an upgrade without waiting for it to finish. */
     Program startUpgrade(Path manifest) {
         return start("start-upgrade", manifest);
     }
 
-    /** Starts an apply and does not wait for its end. */
+    /** Starts an apply without waiting for it to finish. */
     Program startApply(Path manifest) {
         return start("apply", manifest);
     }
 
-    /** Starts a reset and does not wait for its end. */
+    /** Starts a reset without waiting for it to finish. */
     Program startReset(Path manifest) {
         return start("start-reset", manifest);
     }
@@ -151,17 +152,17 @@ final class LabCluster implements AutoCloseable {
         workers.add(Program.start(environment, List.of(Checkout.WORKER.toString())));
     }
 
-    /** kill -9 for the worker that was started last; what it was doing goes on on the hosts. */
+    /** Sends SIGKILL to the most recently started worker. Its jobs continue to run on the hosts. */
     void killWorker() {
         workers.get(workers.size() - 1).kill();
     }
 
-    /** What all workers have printed. */
+    /** Returns the output of all workers. */
     String workerOutput() {
         return workers.stream().map(Program::text).collect(Collectors.joining("\n"));
     }
 
-    /** All events of the cluster's latest run, with what activities got and gave. */
+    /** Returns all events of the cluster's latest run, including activity inputs and results. */
     String history(String cluster) {
         return Program.run(
                         Map.of(),
@@ -178,7 +179,7 @@ final class LabCluster implements AutoCloseable {
                 .output();
     }
 
-    /** "name status" of each node, as the API server says. */
+    /** Returns "name status" for each node, as reported by the API server. */
     List<String> nodes() {
         return hosts.onHost(
                         hosts.controlPlane(1),
@@ -187,7 +188,7 @@ final class LabCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** Everything the worker keeps on disk: logs of runs, models, records. */
+    /** Returns the contents of all files that the worker stores: run logs, models and records. */
     String stateFiles() {
         var state = folder.resolve("state");
         if (!Files.isDirectory(state)) {
@@ -204,7 +205,7 @@ final class LabCluster implements AutoCloseable {
         }
     }
 
-    /** The histories of all runs, for the replay test of the workflows. */
+    /** Saves the histories of all runs for the workflow replay test. */
     private void keepHistories(Path kept) {
         var profile = ServerProfile.plain("127.0.0.1:" + port);
         try (var connection = TemporalConnection.open(profile, RpcDeadlines.COMMAND)) {
@@ -219,7 +220,7 @@ final class LabCluster implements AutoCloseable {
         }
     }
 
-    /** kill -9 for the Temporal server; its database file stays. */
+    /** Sends SIGKILL to the Temporal server. Its database file is kept. */
     void killServer() {
         server.kill();
     }
@@ -250,8 +251,8 @@ final class LabCluster implements AutoCloseable {
     }
 
     /**
-     * Below the range from which a kernel takes the ports of outgoing connections: while a server is away, a client that
-     * connects again and again can be given the server's own port, connect to itself, and so keep the server out.
+     * Picks a port below the ephemeral range. Otherwise, while the server is down, a reconnecting client could be
+     * assigned the server's port, connect to itself, and prevent the server from binding.
      */
     private static int freePort() {
         while (true) {
@@ -259,9 +260,9 @@ final class LabCluster implements AutoCloseable {
             try (var socket = new ServerSocket(port)) {
                 return socket.getLocalPort();
             } catch (BindException e) {
-                // Taken; the next one is tried.
+                // The port is in use; try another one.
             } catch (IOException e) {
-                throw new UncheckedIOException("looking for a free port", e);
+                throw new UncheckedIOException("could not find a free port", e);
             }
         }
     }
@@ -270,7 +271,7 @@ final class LabCluster implements AutoCloseable {
         try {
             return Files.createTempDirectory(Checkout.outputs(), "cluster-");
         } catch (IOException e) {
-            throw new UncheckedIOException("making a folder", e);
+            throw new UncheckedIOException("could not create a directory", e);
         }
     }
 

@@ -15,18 +15,18 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Hosts of one test class, with a prefix and addresses of their own; gone when closed. */
+/** The hosts of one test class, with a dedicated name prefix and address range. Closing removes them. */
 final class LabHosts implements AutoCloseable {
     static final String PREFIX = System.getenv().getOrDefault("LAB_PREFIX", "e2e-");
     private static final int FIRST = Integer.parseInt(System.getenv().getOrDefault("LAB_FIRST", "60"));
 
-    /** The lock of the hosts that the constructor starts. */
+    /** The resource lock for the hosts that the constructor starts. */
     static final String USUAL = "the usual hosts";
 
-    /** The lock of those that {@link #second} starts. */
+    /** The resource lock for the hosts that {@link #second} starts. */
     static final String SECOND = "the second hosts";
 
-    /** Held as long as this process lives. */
+    /** Held until this process exits. */
     private static FileLock ours;
 
     private final String prefix;
@@ -37,7 +37,7 @@ final class LabHosts implements AutoCloseable {
         this(controlPlanes, workers, "");
     }
 
-    /** @param systems what they run, in turn, as LAB_SYSTEMS names them; "" for Debian 12 */
+    /** @param systems the operating systems to assign in turn, in LAB_SYSTEMS format; "" for Debian 12 */
     LabHosts(int controlPlanes, int workers, String systems) {
         this(PREFIX, FIRST, systems, controlPlanes, workers);
     }
@@ -50,16 +50,16 @@ final class LabHosts implements AutoCloseable {
                 .toList();
         settings = Map.of("LAB_PREFIX", prefix, "LAB_FIRST", Integer.toString(first), "LAB_SYSTEMS", systems);
         claimPrefix();
-        lab("down"); // what an aborted run has left
+        lab("down"); // remove leftovers of an aborted run
         lab("up", Integer.toString(controlPlanes), Integer.toString(workers));
     }
 
-    /** With other names and addresses than the usual ones. */
+    /** Starts a second set of hosts with different names and addresses. */
     static LabHosts second(int controlPlanes, int workers) {
         return new LabHosts(PREFIX + "b-", FIRST + 20, "", controlPlanes, workers);
     }
 
-    /** Hosts of this prefix are removed at will, so they must not be those of another run. */
+    /** Locks the prefix. Hosts with this prefix are removed without confirmation, so no other run may use it. */
     private static synchronized void claimPrefix() {
         if (ours != null) {
             return;
@@ -69,11 +69,11 @@ final class LabHosts implements AutoCloseable {
             ours = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
                     .tryLock();
         } catch (IOException e) {
-            throw new UncheckedIOException(file + " cannot be locked", e);
+            throw new UncheckedIOException("could not lock " + file, e);
         }
         if (ours == null) {
-            throw new IllegalStateException("another test run uses hosts called " + PREFIX
-                    + "…: wait for its end, or set LAB_PREFIX and LAB_FIRST to others");
+            throw new IllegalStateException("another test run is using hosts named " + PREFIX
+                    + "*. Wait for it to finish, or set LAB_PREFIX and LAB_FIRST to different values.");
         }
     }
 
@@ -85,22 +85,21 @@ final class LabHosts implements AutoCloseable {
         return prefix + "w-" + number;
     }
 
-    /** What tells a lab script that these hosts are meant. */
+    /** Returns the environment variables that select these hosts in a lab script. */
     Map<String, String> environment() {
         return settings;
     }
 
-    /** A manifest for these hosts. */
     String manifest(String cluster) {
         return lab("manifest", cluster);
     }
 
-    /** Runs a lab command that must succeed; what it printed. */
+    /** Runs a lab command that must succeed and returns its output. */
     String lab(String... arguments) {
         return tryLab(arguments).mustSucceed().output();
     }
 
-    /** The same with more environment. */
+    /** Runs a lab command that must succeed with additional environment variables. */
     String lab(Map<String, String> more, String... arguments) {
         var environment = new HashMap<>(settings);
         environment.putAll(more);
@@ -117,7 +116,7 @@ final class LabHosts implements AutoCloseable {
         return Program.run(environment, command.toArray(String[]::new));
     }
 
-    /** Runs a shell line on a host as root; what it printed. */
+    /** Runs a shell command on a host as root and returns its output. */
     String onHost(String host, String line) {
         return tryOnHost(host, line).mustSucceed().output();
     }
@@ -126,24 +125,27 @@ final class LabHosts implements AutoCloseable {
         return Program.run(Map.of(), "docker", "exec", host, "bash", "-c", line);
     }
 
-    /** Whether a program of that name runs on the host. */
+    /** Returns whether a process with the given name is running on the host. */
     boolean runs(String host, String program) {
         return tryOnHost(host, "pgrep -x " + program).code() == 0;
     }
 
-    /** The same within five seconds. */
+    /** Returns whether a process with the given name runs within five seconds. */
     boolean runsSoon(String host, String program) {
         return soon(host, "pgrep -x " + program);
     }
 
-    /** Whether a shell line succeeds within five seconds. The host repeats it: docker exec takes much of a processor. */
+    /**
+     * Returns whether a shell command succeeds within five seconds. The loop runs on the host because docker exec is
+     * CPU-intensive.
+     */
     boolean soon(String host, String line) {
         return tryOnHost(host, "until " + line + "; do ((SECONDS < 5)) || exit; sleep 0.1; done")
                         .code()
                 == 0;
     }
 
-    /** When the load balancer took an API server out and back in, and why. */
+    /** Returns the load balancer's log, which shows when and why API servers were marked down or up. */
     String balancerLog() {
         return Program.run(Map.of(), "docker", "logs", "--timestamps", prefix + "lb")
                 .output();
@@ -153,7 +155,7 @@ final class LabHosts implements AutoCloseable {
         return JobJournal.parse(onHost(host, "cat /var/lib/kubeone/journal"));
     }
 
-    /** Writes the end of each host's journal there, or why it cannot be read. */
+    /** Saves the tail of each host's systemd journal, or the error from reading it, in the given directory. */
     void keepJournals(Path folder) {
         names.forEach(host -> LabCluster.write(
                 folder.resolve(host + ".journal"),

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A real cluster that nobody touches, under a schedule of one minute: no look may find anything, also when the Temporal
- * server dies in between. For as long as {@code -Dkubeone.minutes} says.
+ * Runs a one-minute schedule against an unmodified real cluster. No check may report drift, even if the Temporal server
+ * is killed in between. Set the duration with {@code -Dkubeone.minutes}.
  */
 @OnLabHosts
 @Tag("long")
@@ -37,7 +37,7 @@ class LookedAfterE2E {
             var looks = history.lines()
                     .filter(line -> line.contains("Reconcile calm"))
                     .toList();
-            System.out.println(looks.size() + " looks at a cluster that nobody touched");
+            System.out.println(looks.size() + " checks of an unmodified cluster");
             assertThat(looks).hasSizeGreaterThanOrEqualTo(MINUTES - 2).allMatch(line -> line.contains("nothing to do"));
         }
     }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Machines that a cluster makes itself: machine-controller and operating-system-manager are the real programs, their
- * provider is the lab's Hetzner Cloud, whose servers are lab hosts.
+ * Tests dynamic workers with the real machine-controller and operating-system-manager. The provider is the lab's
+ * emulated Hetzner Cloud, whose servers are lab hosts.
  */
 @OnLabHosts
 @Tag("long")
@@ -60,11 +60,11 @@ class MachinesE2E {
         assertThat(cluster.nodes()).hasSize(3).allMatch(node -> node.endsWith(" Ready"));
         assertThat(cluster.client("plan", "-m", manifest(OLD, 1, "").toString()).output())
                 .contains("othing to do");
-        // From the upgrade on there is a snapshot of etcd, which holds all Secrets.
+        // Check this before the upgrade, which stores an etcd snapshot that contains all Secrets.
         assertThat(cluster.stateFiles()).doesNotContain(TOKEN);
     }
 
-    /** The control plane comes first, then each MachineDeployment; one of them gets a second machine on the way. */
+    /** The control plane is upgraded first, then each MachineDeployment. One of them is also scaled to two machines. */
     @Test
     @Order(2)
     void anUpgradeReplacesThem() {
@@ -87,7 +87,7 @@ class MachinesE2E {
     @Order(3)
     void theProvidersErrorIsTold() {
         try (var client = cluster.startApply(manifest(NEW, 3, "quota"))) {
-            Awaitility.await("the provider's words")
+            Awaitility.await("the provider's error message")
                     .atMost(Duration.ofMinutes(3))
                     .until(() -> cluster.client("status", "machines").output().contains("server limit exceeded"));
             cluster.client("cancel", "machines", "--reason", "tested").mustSucceed();
@@ -105,7 +105,7 @@ class MachinesE2E {
         assertThat(cluster.history("machines") + cluster.workerOutput()).doesNotContain(TOKEN);
     }
 
-    /** @param fault what goes wrong with new machines of the first MachineDeployment, see hetzner.py */
+    /** @param fault the fault to inject into new machines of the first MachineDeployment; see hetzner.py */
     private static Path manifest(String version, int replicas, String fault) {
         var text = cluster.hosts()
                         .manifest("machines")

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Images are copied between places of a real registry; the lab's stands for all that are public. */
+/** Copies images between repositories of a real registry. The lab's registry substitutes for all public registries. */
 @OnLabHosts.SideBySide
 @ResourceLock(LabHosts.USUAL)
 class MirrorImagesE2E {

@@ -10,20 +10,25 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A test that needs real hosts; skipped, and loudly so, unless KUBEONE_LAB=1. No other test runs beside it. */
+/**
+ * Marks a test that needs real hosts and runs in isolation. The test is skipped with a warning unless KUBEONE_LAB=1.
+ */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(OnLabHosts.Condition.class)
 @Isolated
 @interface OnLabHosts {
 
-    /** The same for a test that waits much of its time. Beside it runs one that locks other hosts: see {@link LabHosts#USUAL}. */
+    /**
+     * Marks a lab test that mostly waits, and can run in parallel with a test that locks other hosts. See {@link
+     * LabHosts#USUAL}.
+     */
     @Target(ElementType.TYPE)
     @Retention(RetentionPolicy.RUNTIME)
     @ExtendWith(OnLabHosts.Condition.class)
     @interface SideBySide {}
 
-    /** Says on standard error what is not tested. */
+    /** Reports skipped tests on standard error. */
     final class Condition implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
@@ -32,7 +37,7 @@ import org.junit.jupiter.api.parallel.Isolated;
             }
             System.err.println("*** NOT TESTED ON REAL HOSTS: " + context.getDisplayName()
                     + ". Set KUBEONE_LAB=1 (needs Docker and the lab's mirror: lab/lab mirror), or run .ci/run.");
-            return ConditionEvaluationResult.disabled("real hosts are not switched on: KUBEONE_LAB=1");
+            return ConditionEvaluationResult.disabled("tests on real hosts require KUBEONE_LAB=1");
         }
     }
 }

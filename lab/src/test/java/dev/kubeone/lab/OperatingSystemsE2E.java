@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * One cluster of Ubuntu 24.04 and 22.04, Debian 13 and a host with dnf: installed, upgraded and reset, with firewalls and container
- * runtimes that were there before.
+ * Installs, upgrades and resets one cluster of Ubuntu 24.04, Ubuntu 22.04, Debian 13 and a dnf-based host, with
+ * pre-existing firewalls and container runtimes.
  */
 @OnLabHosts
 @Tag("long")
@@ -32,11 +32,11 @@ class OperatingSystemsE2E {
             containerRuntime: {containerd: {registries: {registry.example.test: {mirrors: ["https://mirror.example.test"]}}}}
             """;
 
-    /** The lab's kernel may lack what ufw's logging and its rules for IPv6 need. */
+    /** The lab's kernel may lack the modules for ufw logging and IPv6 rules. */
     private static final String UFW =
             "sed -i s/IPV6=yes/IPV6=no/ /etc/default/ufw; ufw logging off; ufw allow 22/tcp; ufw --force enable";
 
-    /** The vendor's containerd, old and held, with a registry. Of Docker only the name. */
+    /** Installs an old, held containerd.io package with a registry configuration, and a stub for dockerd. */
     private static final String DOCKER = """
             set -e
             curl -fsSL https://download.docker.com/linux/ubuntu/gpg -o /etc/apt/keyrings/docker.asc
@@ -50,7 +50,7 @@ class OperatingSystemsE2E {
             echo '# theirs' | tee /etc/containerd/certs.d/registry.example.test/{hosts.toml,ca.crt}
             """;
 
-    /** A package of the distribution's name, a larger limit than ours, and a service that would make swap. */
+    /** Installs a package named like the distribution's runc, a sysctl limit higher than ours, and a swap service. */
     private static final String OWN_RUNTIME = """
             set -e
             mkdir -p /tmp/runc/DEBIAN
@@ -62,7 +62,7 @@ class OperatingSystemsE2E {
             systemctl enable --now zramswap
             """;
 
-    /** All that is the operator's, as one text; each host has some of these programs. */
+    /** Prints a summary of all user-managed state for comparison. Each host has only some of these commands. */
     private static final String THEIRS = """
             exec 2>/dev/null
             find /etc/{apt/sources.list.d,apt/keyrings,yum.repos.d,containerd,sysctl.d,fstab} -type f | sort | xargs sha256sum

@@ -23,7 +23,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What a build has of each kind of run. {@code AddingAnOperationTest} applies it to the product and to scratch copies. */
+/**
+ * Reports which parts of each run kind a build contains. {@code AddingAnOperationTest} applies it to the product and to
+ * scratch copies.
+ */
 public final class OperationParts implements Function<Path, Map<String, String>> {
     @Override
     public Map<String, String> apply(Path sources) {

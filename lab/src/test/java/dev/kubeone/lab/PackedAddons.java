@@ -12,7 +12,7 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** An addons folder as a client sends it along. */
+/** Packs an addons directory the way the client does. */
 final class PackedAddons {
     private PackedAddons() {}
 

@@ -7,7 +7,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A whole upgrade to a patch version that was published, under a new signing key, after the cluster was installed. */
+/**
+ * Tests a full upgrade to a patch version that was published, with a new signing key, after the cluster was installed.
+ */
 @OnLabHosts
 @Tag("long")
 class PatchUpgradeE2E {

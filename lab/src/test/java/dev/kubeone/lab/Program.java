@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A process of this test: started with an environment, its output kept in a file, ended by its id. */
+/** A child process of a test. Its output is written to a file, and it is terminated by process ID. */
 final class Program implements AutoCloseable {
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
@@ -50,7 +50,7 @@ final class Program implements AutoCloseable {
     Ended await(Duration longest) {
         try {
             if (!process.waitFor(longest.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new AssertionError("not over after " + longest + "; it said:\n" + text() + Standstill.report());
+                throw new AssertionError("timed out after " + longest + "; output:\n" + text() + Standstill.report());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -63,7 +63,7 @@ final class Program implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** kill -9. */
+    /** Sends SIGKILL and waits for the process to exit. */
     void kill() {
         process.destroyForcibly();
         process.onExit().join();
@@ -90,11 +90,11 @@ final class Program implements AutoCloseable {
         }
     }
 
-    /** How a process ended. */
+    /** The result of a process that has exited. */
     record Ended(int code, String output, Duration took) {
         Ended mustSucceed() {
             if (code != 0) {
-                throw new AssertionError("exit code " + code + "; it said:\n" + output);
+                throw new AssertionError("exit code " + code + "; output:\n" + output);
             }
             return this;
         }

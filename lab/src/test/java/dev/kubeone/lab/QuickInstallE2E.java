@@ -27,12 +27,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 class QuickInstallE2E {
     private static final String MARKER = "mark3r-of-a-registry-password";
     private static final String WEBHOOK_MARKER = "mark3r-of-a-webhook";
-    /** A key's own header; the redactor's pattern for it, which is in its process's arguments, is none. */
+    /** Matches a real key header, but not the redactor's pattern, which appears in the redactor's process arguments. */
     private static final Pattern PRIVATE_KEY = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----");
 
     private static final Pattern JOIN_TOKEN = Pattern.compile("\\b[a-z0-9]{6}\\.[a-z0-9]{16}\\b");
 
-    /** The static busybox of the lab crashes in wget; nslookup and ping it can. */
+    /** Uses nslookup and ping because wget crashes in the lab's static busybox. */
     private static final String ASK_BY_NAME =
             "address=$(nslookup web.default.svc.cluster.local | sed -n \"s/^Address: //p\" | tail -n 1);"
                     + " ping -c 1 -W 20 $address";
@@ -65,7 +65,7 @@ class QuickInstallE2E {
                 "e2e",
                 "E2E_REGISTRY_PASSWORD",
                 MARKER,
-                // Nobody listens there: what fails is told without the secret as well.
+                // Nothing listens on this port. The resulting error messages must not contain the secret either.
                 "KUBEONE_WEBHOOK_URL",
                 "http://127.0.0.1:9/hook",
                 "KUBEONE_WEBHOOK_SECRET",
@@ -132,7 +132,7 @@ class QuickInstallE2E {
         var before = cluster.hosts().journal(cluster.hosts().controlPlane(1)).lines();
 
         kubectl("wait --for=condition=Ready pods --all --all-namespaces --timeout=180s");
-        // Right after the install the cluster's own start takes both cores, and each try takes some of them.
+        // Right after the install, cluster startup uses both cores, and each attempt adds to the load.
         Awaitility.await("a run that takes less than eight seconds")
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(15))
@@ -154,7 +154,7 @@ class QuickInstallE2E {
         kubectl("expose pod web --port 80 --name=front");
         kubectl("wait --for=condition=Ready --timeout=60s pod web");
 
-        // The answer comes through the kubelet, whose certificate the API server checks.
+        // The output is streamed through the kubelet, whose certificate the API server verifies.
         assertThat(kubectl("run ask --rm -i --restart=Never "
                         + on(cluster.hosts().controlPlane(1)) + " -- sh -c '" + ASK_BY_NAME + "'"))
                 .contains("1 packets received");
@@ -216,7 +216,7 @@ class QuickInstallE2E {
         var asHeader = Base64.getEncoder().encodeToString(("e2e:" + MARKER).getBytes(StandardCharsets.UTF_8));
 
         assertThat(cluster.hosts().onHost(cluster.hosts().controlPlane(1), "cat /etc/containerd/certs.d/*/hosts.toml"))
-                .as("the password did arrive where it belongs")
+                .as("the password is configured on the host")
                 .contains(asHeader);
         for (var text : List.of(history, logs, PROCESS_LISTS.toString())) {
             assertThat(text)
@@ -257,7 +257,7 @@ class QuickInstallE2E {
         try (var probe = new ApiProbe(cluster.hosts(), 2)) {
             cluster.client("reconcile", "-y", "-m", manifest.toString()).mustSucceed();
             System.out.println(probe.bad().size() + " of " + probe.sent()
-                    + " requests failed or were slow while ten changes were brought back");
+                    + " requests failed or were slow while ten changes were repaired");
             probe.assertNoneBad();
         }
 
@@ -302,7 +302,7 @@ class QuickInstallE2E {
         cluster.client("schedule", "delete", "quick").mustSucceed();
     }
 
-    /** An old certificate that ends in two hours, and a name that the API endpoint gains. */
+    /** Covers a certificate that expires in two hours, and a new alternative name for the API endpoint. */
     @Test
     @Tag("slow")
     @Order(8)
@@ -333,7 +333,7 @@ class QuickInstallE2E {
         assertThat(cluster.install(more).mustSucceed().output()).containsIgnoringCase("nothing to do");
     }
 
-    /** Nothing runs: kubelets do not start, members of etcd do not trust each other, admin.conf opens nothing. */
+    /** The whole cluster is down: kubelets do not start, etcd members reject each other, and admin.conf is rejected. */
     @Test
     @Tag("slow")
     @Order(9)

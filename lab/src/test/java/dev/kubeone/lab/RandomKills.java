@@ -4,21 +4,21 @@ import java.time.Duration;
 import java.util.Random;
 import org.awaitility.Awaitility;
 
-/** kill -9 for the worker at random moments of a run, each time followed by a new worker. */
+/** Sends SIGKILL to the worker at random times during a run, and starts a new worker each time. */
 final class RandomKills {
     private final Random random;
 
-    /** The seed is printed, so that a run that fails can be had again with -Dkubeone.seed. */
+    /** Prints the seed, so that a failure can be reproduced with -Dkubeone.seed. */
     RandomKills() {
         var seed = Long.getLong("kubeone.seed", System.nanoTime() % 1_000_000);
-        System.out.println("seed of the kills: " + seed);
+        System.out.println("random seed: " + seed);
         random = new Random(seed);
     }
 
     /**
-     * @param client the command that watches the run: no worker is killed after its end
-     * @param most seconds before a kill
-     * @return how many workers were killed
+     * @param client the command that watches the run; no worker is killed after it exits
+     * @param most the maximum delay before a kill, in seconds
+     * @return the number of workers killed
      */
     int during(LabCluster cluster, Program client, int kills, int least, int most) {
         for (var kill = 0; kill < kills; kill++) {

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 
-/** Installs of three control planes and a worker, in which the worker process is killed at ten random moments in all. */
+/**
+ * Installs three control plane nodes and a worker node twice, killing the worker process at ten random times in total.
+ */
 @OnLabHosts
 @Tag("long")
 class RandomKillsE2E {

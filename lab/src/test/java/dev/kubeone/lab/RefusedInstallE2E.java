@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** What goes wrong before anything may run has its own exit code and says what to do; nothing is changed. */
+/**
+ * Each failure that prevents an install from starting has a specific exit code and a hint, and leaves the hosts
+ * unchanged.
+ */
 @OnLabHosts.SideBySide
 @ResourceLock(LabHosts.USUAL)
 class RefusedInstallE2E {
@@ -107,7 +110,9 @@ class RefusedInstallE2E {
         }
     }
 
-    /** A rule that depends on the source stands for all that is on the way and no look at one host shows. */
+    /**
+     * A source-specific rule simulates a firewall between hosts, which cannot be detected by observing a single host.
+     */
     @Test
     void aPortIsClosedToOneOtherHost() {
         var worker = cluster.hosts().worker(1);
@@ -124,7 +129,7 @@ class RefusedInstallE2E {
             cluster.hosts().onHost(worker, "iptables -D " + rule);
         }
         assertThat(cluster.hosts().onHost(worker, "systemctl list-units --all --plain --no-legend 'kubeone*'"))
-                .as("nothing is left of trying")
+                .as("the connectivity check leaves no units behind")
                 .isBlank();
     }
 

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Real hosts leave a real cluster that goes on without them, are clean then, and come back. */
+/** Removes real hosts from a running cluster, verifies that they are clean, and adds them again. */
 @OnLabHosts
 @Tag("long")
 class RemoveHostsE2E {
@@ -51,7 +51,7 @@ class RemoveHostsE2E {
         }
     }
 
-    /** The manifest as somebody leaves it who deletes a host's lines. */
+    /** Returns the manifest with the entry for a host deleted. */
     private static String without(String manifest, String host) {
         var entry = Pattern.compile(
                 " {4}- publicAddress: \\S+\\n {6}hostname: " + Pattern.quote(host) + "\\n(?: {6}.*\\n?)*");

@@ -12,7 +12,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Real clusters are taken off their hosts, which a scan then finds clean and another install takes. */
+/** Resets real clusters, verifies with a scan that the hosts are clean, and installs on them again. */
 @OnLabHosts
 @Tag("long")
 class ResetE2E {
@@ -128,7 +128,7 @@ class ResetE2E {
         return cluster.client(command.toArray(String[]::new));
     }
 
-    /** Two pods that a budget never lets go: a reset must not wait for room that will never be. */
+    /** Creates two pods whose budget never allows eviction. A reset must not wait for them. */
     private static void holdPodsOnTheWorker(LabHosts hosts) {
         hosts.onHost(hosts.controlPlane(1), """
                 export KUBECONFIG=/etc/kubernetes/admin.conf
@@ -144,7 +144,7 @@ class ResetE2E {
         }
     }
 
-    /** @param named names, each followed by how it ended */
+    /** @param named alternating names and process results */
     private static void report(Object... named) {
         for (var n = 0; n < named.length; n += 2) {
             System.out.printf(

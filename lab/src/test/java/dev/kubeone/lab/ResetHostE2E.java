@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** The step that clears a host, on a real one: what is the cluster's goes, what is somebody else's stays. */
+/** Tests that the reset step removes cluster state from a real host and preserves unmanaged state. */
 @OnLabHosts.SideBySide
 @ResourceLock(LabHosts.USUAL)
 class ResetHostE2E {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Features and their files change on three control planes that run; nobody is left without an API meanwhile. */
+/** Changes features and their files on three running control plane nodes without interrupting the API. */
 @OnLabHosts
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -33,7 +33,7 @@ class RunningFeaturesE2E {
               staticAuditLog: {enable: true, config: {policyFilePath: policy.yaml}}
             """;
 
-    /** What changes beside these two. */
+    /** Additional features to change. */
     private static final String MORE = """
               alwaysPullImages: {enable: true}
               podSecurity: {enforce: baseline, warn: restricted}
@@ -42,7 +42,7 @@ class RunningFeaturesE2E {
               nodeLocalDNS: {deploy: false}
             """;
 
-    /** One is enough for a short look; the API is away meanwhile then. */
+    /** One node is enough for a quick test, but the API is then unavailable during changes. */
     private static final int CONTROL_PLANES = Integer.getInteger("kubeone.controlPlanes", 3);
 
     private static LabCluster cluster;
@@ -82,7 +82,7 @@ class RunningFeaturesE2E {
         assertThat(cluster.client("drift", "running").code()).isZero();
     }
 
-    /** How a secret lies in etcd, as the member of a host has it. */
+    /** Returns a Secret as stored by the etcd member on the given host. */
     private static String stored(int number, String secret) {
         var member = "etcd-" + cluster.hosts().controlPlane(number);
         return onHost(

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** The steps that keep an upgrade safe, one by one on a real cluster with a budget that has no room. */
+/** Tests each upgrade safety step on a real cluster with a PodDisruptionBudget that allows no disruptions. */
 @OnLabHosts
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
@@ -159,7 +159,7 @@ class SafetyStepsE2E {
         kubectl("uncordon " + node);
     }
 
-    /** Its finalizer keeps no drain waiting. */
+    /** The pod's finalizer must not block the drain. */
     @Test
     @Order(6)
     void aPodThatNothingStartsAgainIsNamedAndNotCountedAsMoved() {
@@ -188,7 +188,7 @@ class SafetyStepsE2E {
 
         var drain = CompletableFuture.supplyAsync(() -> steps.run(new DrainNode(), node, inputs));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(40)) // for a connection of the API server's that it does not know to be dead
+                .atMost(Duration.ofSeconds(40)) // the API server may still use a dead connection
                 .untilAsserted(() -> assertThat(steps.said())
                         .anyMatch(line -> line.contains("waiting for the other nodes to answer: " + other)));
         assertThat(kubectl("get pods -l app=web --field-selector spec.nodeName=" + node + " -o name"))

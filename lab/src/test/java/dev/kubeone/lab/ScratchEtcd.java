@@ -4,7 +4,7 @@ import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.steps.snapshots.Snapshot;
 import java.util.Map;
 
-/** What a snapshot of etcd is worth: its keys in an etcd that is nobody's, beside those of the cluster. */
+/** Verifies an etcd snapshot by restoring it into a temporary etcd and comparing the key count with the cluster's. */
 final class ScratchEtcd {
     private final LabHosts hosts;
 
@@ -12,7 +12,9 @@ final class ScratchEtcd {
         this.hosts = hosts;
     }
 
-    /** Restores it with etcd's own tool on the first control plane into an etcd that nothing uses, and counts. */
+    /**
+     * Restores the snapshot with etcdutl into a temporary etcd on the first control plane node, and counts the keys.
+     */
     long restoredKeys(SnapshotDirectory snapshots, String cluster, Snapshot snapshot) {
         var file = snapshots.place(cluster, snapshot.name());
         Program.run(Map.of(), "docker", "cp", file, hosts.controlPlane(1) + ":/var/tmp/restore.db")
@@ -31,7 +33,7 @@ final class ScratchEtcd {
                 """));
     }
 
-    /** How many keys the cluster had at the snapshot's revision. */
+    /** Returns the number of keys that the cluster had at the snapshot's revision. */
     long liveKeysAt(Snapshot snapshot) {
         return number(hosts.onHost(hosts.controlPlane(1), """
                 pki=/etc/kubernetes/pki/etcd
@@ -41,7 +43,7 @@ final class ScratchEtcd {
                 """.formatted(snapshot.revision())));
     }
 
-    /** The one line that is a number; others are what tools warn of. */
+    /** Parses the only numeric line. Other lines are warnings from the tools. */
     private static long number(String output) {
         return output.lines()
                 .filter(line -> line.matches("[0-9]+"))

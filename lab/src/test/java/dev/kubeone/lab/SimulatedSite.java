@@ -93,7 +93,7 @@ final class SimulatedSite implements AutoCloseable {
         return Awaitility.await(what).atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofMillis(200));
     }
 
-    /** Starts a worker with this KUBEONE_TRUST, in place of the one that runs. */
+    /** Replaces the running worker with one that uses the given KUBEONE_TRUST. */
     void startWorker(String trust) {
         workers.forEach(Program::close);
         var environment = new TreeMap<>(environment("worker"));
@@ -107,7 +107,7 @@ final class SimulatedSite implements AutoCloseable {
         patiently("the worker to poll").until(() -> worker.text().contains(" polls queue "));
     }
 
-    /** Gives a user a key, and the key these roles. */
+    /** Creates a key for a user and grants it the given roles. */
     void allow(String user, String namespaces) {
         var key = as(user, "key").mustSucceed().output().strip().split(" ", 2)[1];
         write("allowed_signers", user + " namespaces=\"" + namespaces + "\" " + key + "\n", StandardOpenOption.APPEND);
@@ -124,7 +124,7 @@ final class SimulatedSite implements AutoCloseable {
                 StandardOpenOption.TRUNCATE_EXISTING);
     }
 
-    /** @param yaml what goes wrong on the cluster's host; "" for nothing */
+    /** @param yaml the faults to inject on the cluster's host; "" for none */
     void setFault(String yaml) {
         write("worker/kubeone/simulated/faults/cp-1.yaml", yaml, StandardOpenOption.TRUNCATE_EXISTING);
     }
@@ -165,7 +165,7 @@ final class SimulatedSite implements AutoCloseable {
         }
     }
 
-    /** What the client prints with {@code -o json}. */
+    /** Runs the client with {@code -o json} and parses the output. */
     JsonNode json(String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(arguments));
         command.addAll(List.of("-o", "json"));
@@ -173,7 +173,7 @@ final class SimulatedSite implements AutoCloseable {
                 .readTree(client(command.toArray(String[]::new)).mustSucceed().output());
     }
 
-    /** A client of the server that signs nothing. */
+    /** Returns a Temporal client that does not sign requests. */
     WorkflowClient temporal() {
         return connection.client();
     }
@@ -187,7 +187,7 @@ final class SimulatedSite implements AutoCloseable {
         new ScheduleStore(temporal()).change(schedule(), edit);
     }
 
-    /** Triggers the schedule and waits until that firing is over. */
+    /** Triggers the schedule and waits for that firing to finish. */
     void fire() {
         var before = schedule().info().getActionCount();
         client("schedule", "trigger", CLUSTER).mustSucceed();
@@ -197,7 +197,7 @@ final class SimulatedSite implements AutoCloseable {
         awaitClosed(actions.get(actions.size() - 1).getStartWorkflowResult().getWorkflowId());
     }
 
-    /** Waits until the cluster's latest run is over. */
+    /** Waits for the cluster's latest run to finish. */
     void awaitRun() {
         awaitClosed(Names.clusterWorkflow(CLUSTER));
     }

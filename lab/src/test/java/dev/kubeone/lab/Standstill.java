@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What the programs of a test and its hosts are doing, for the message of a test that waited in vain. */
+/** Collects thread dumps and host process lists for the failure message of a test that timed out. */
 final class Standstill {
     private static final String JCMD =
             Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
@@ -16,7 +16,7 @@ final class Standstill {
         return threads() + processes();
     }
 
-    /** Our own frames only: a JVM has dozens of threads that wait for work. */
+    /** Includes only threads with our frames, because a JVM has dozens of idle threads. */
     private static String threads() {
         return ProcessHandle.current()
                 .descendants()

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every step of an install, of an upgrade and of a reset on real hosts: its job is killed in its middle; it is run again
- * and ends; what it was needed for is not needed any more; run once more it changes nothing.
+ * Tests every install, upgrade and reset step on real hosts. Each step's job is killed while it runs. The step must
+ * then succeed on retry, disappear from the plan, and change nothing when it runs again.
  */
 @OnLabHosts
 @Tag("long")
@@ -35,7 +35,7 @@ class StepHarnessE2E {
     private static final String FROM = "1.33.4";
     private static final String TO = "1.34.3";
 
-    /** What they prepare is still to come when they have ended: needed until then. */
+    /** Steps that prepare a later step, and remain in the plan until that step has run. */
     private static final Set<String> NEEDED_UNTIL_LATER = Set.of(
             "DrainNode", "FindVersion", "PrefetchUpgrade", "PullImages", "RecordFiles", "SnapshotEtcd", "UncordonNode");
 
@@ -106,17 +106,17 @@ class StepHarnessE2E {
         run(manifest, step, "run-" + fence, fence);
         if (!step.gate() && !NEEDED_UNTIL_LATER.contains(step.name())) {
             assertThat(plan(kind, manifest).steps().map(PlannedStep::id))
-                    .as("needed behind " + step.id())
+                    .as("steps planned after " + step.id())
                     .doesNotContain(step.id());
         }
-        // A job of the same run is answered from the ledger; another run starts it once more.
+        // Within the same run, the job's result is read from the ledger. A different run starts the job again.
         var again = scripted ? "again-" + fence : "run-" + fence;
         assertThat(run(manifest, step, again, fence).changed())
                 .as("a second " + step.id() + " changes something")
                 .isFalse();
     }
 
-    /** Kills all processes of the job once it runs; one that ended before is none that was cut off, and just as good. */
+    /** Kills all processes of the job as soon as it runs. A job that finishes first is also acceptable. */
     private void kill(KubeOneCluster manifest, PlannedStep step, long fence) {
         var attempt = CompletableFuture.supplyAsync(() -> run(manifest, step, "run-" + fence, fence));
         var unit = "systemctl is-active 'kubeone-run-" + fence + "-*.service'";

@@ -41,7 +41,7 @@ final class StepRunner implements AutoCloseable {
         this.snapshots = new SnapshotDirectory(folder.resolve("snapshots"));
     }
 
-    /** @param host its display name, or "cluster" */
+    /** @param host the host's display name, or "cluster" */
     StepResult run(Step<?> step, String host, Map<String, String> inputs) {
         var planned = PlannedStepBuilder.builder()
                 .id(host + "/" + step.name())
@@ -80,7 +80,7 @@ final class StepRunner implements AutoCloseable {
         return snapshots;
     }
 
-    /** Everything that steps have said so far, or since it was forgotten. */
+    /** Returns the progress messages that steps have reported since the last call to {@link #forget}. */
     List<String> said() {
         return said;
     }

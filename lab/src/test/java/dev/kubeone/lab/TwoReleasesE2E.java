@@ -8,7 +8,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A real upgrade over two minor releases in one run, while the API is used and the worker dies in the middle. */
+/**
+ * Upgrades a real cluster by two minor releases in one run, under API load and with the worker killed partway through.
+ */
 @OnLabHosts
 @Tag("long")
 class TwoReleasesE2E {
@@ -36,7 +38,7 @@ class TwoReleasesE2E {
                 var ended = client.await(Duration.ofMinutes(25)).mustSucceed();
                 System.out.printf(
                         "%s to %s: %d s; API: %d of %d requests failed or took over 3 s; workload below its budget in %d of"
-                                + " %d looks%n",
+                                + " %d samples%n",
                         FROM,
                         TO,
                         ended.took().toSeconds(),

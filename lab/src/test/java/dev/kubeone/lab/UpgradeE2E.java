@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Real minor upgrades of three control planes and a worker while somebody uses the API ten times a second and a workload
- * with a budget serves: one that nothing disturbs, one on a bad day, and one during which a host falls silent.
+ * Tests real minor upgrades of three control plane nodes and a worker node, with ten API requests per second and a
+ * workload that has a disruption budget. One upgrade has no faults, one has several, and in one a host becomes
+ * unreachable.
  */
 @OnLabHosts
 @Tag("long")
@@ -22,7 +23,10 @@ class UpgradeE2E {
     private static final String TO = "1.34.3";
     private static final int KILLS = 5;
 
-    /** Of a client that opens a new connection each time; a machine that is busy with other tests is slow now and then. */
+    /**
+     * The tolerated share of failed or slow requests. Each uses a new connection, and a busy test machine is
+     * occasionally slow.
+     */
     private static final double MOST_BAD = 0.01;
 
     @Test
@@ -53,8 +57,8 @@ class UpgradeE2E {
     }
 
     /**
-     * A host that says nothing any more takes an etcd member and an API server with it. etcd's client in the API servers
-     * that are left takes ten seconds to give up a connection; what is asked meanwhile may wait for it.
+     * An unreachable host takes down an etcd member and an API server. The etcd client in the remaining API servers
+     * needs ten seconds to drop the connection, and requests may be delayed until then.
      */
     @Test
     void aHostIsCutOffForAMinute() throws Exception {
@@ -67,7 +71,7 @@ class UpgradeE2E {
         });
     }
 
-    /** What happens to a cluster while it is upgraded. */
+    /** The faults to inject during an upgrade. */
     private interface Day {
         void passes(LabCluster cluster, Program client) throws Exception;
     }
@@ -87,7 +91,7 @@ class UpgradeE2E {
                 var breaches = workload.breaches();
                 System.out.printf(
                         "install %d s, upgrade %d s; API: %d of %d requests failed or took over 3 s; workload below its"
-                                + " budget in %d of %d looks%n",
+                                + " budget in %d of %d samples%n",
                         installed.toSeconds(),
                         ended.took().toSeconds(),
                         bad.size(),

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The same upgrade of the same kind of cluster, three control planes and a worker, by a plain sequential script and by
- * {@code start-upgrade}, alternately in one sitting. Ten requests a second go through the balancer meanwhile, and a
- * Deployment with a budget serves. With {@code -Dkubeone.rounds=3} three times each.
+ * Compares a sequential script with {@code start-upgrade} by alternately upgrading identical clusters of three control
+ * plane nodes and a worker node. Each upgrade runs with ten requests per second through the load balancer and a
+ * Deployment that has a disruption budget. Use {@code -Dkubeone.rounds=3} for three rounds.
  */
 @OnLabHosts
 @Tag("long")
@@ -21,7 +21,7 @@ class UpgradeRaceE2E {
     private static final String TO = "1.34.3";
     private static final int PER_SECOND = 10;
 
-    /** Of the plain script's time. */
+    /** The maximum duration, as a fraction of the sequential script's duration. */
     private static final double MOST = 0.8;
 
     @Test
@@ -70,7 +70,7 @@ class UpgradeRaceE2E {
         }
     }
 
-    /** What an upgrade took, and what those who used the cluster meanwhile saw of it. */
+    /** The duration of an upgrade and the disruption that clients observed. */
     private record Took(long seconds, int bad, int sent, int breaches, int looks) {
         static Took of(Program.Ended ended, ApiProbe probe, GuardedWorkload workload) {
             probe.bad().forEach(System.out::println);
@@ -88,7 +88,7 @@ class UpgradeRaceE2E {
 
         @Override
         public String toString() {
-            return "%d s; %d of %d requests failed or took over 3 s; workload below its budget in %d of %d looks"
+            return "%d s; %d of %d requests failed or took over 3 s; workload below its budget in %d of %d samples"
                     .formatted(seconds, bad, sent, breaches, looks);
         }
     }

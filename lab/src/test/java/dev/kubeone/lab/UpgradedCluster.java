@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
-/** What tests want to see of hosts that are being upgraded, and of hosts that were. */
+/** Waits and assertions for hosts during and after an upgrade. */
 final class UpgradedCluster {
     private UpgradedCluster() {}
 
-    /** Waits until a step of that name has begun on a host, as the host's own journal says. */
+    /** Waits until the host's job journal shows that the given step has started. */
     static void awaitStep(LabHosts hosts, Program client, String host, String step) {
         await(
                 client,
@@ -28,8 +28,8 @@ final class UpgradedCluster {
     }
 
     /**
-     * Every node is Ready at the version, every control plane runs it, and no job that had ended was started again on any
-     * host.
+     * Asserts that every node is Ready at the given version, every control plane node runs that version, and no
+     * finished job was started again on any host.
      */
     static void assertEveryHostAt(
             LabCluster cluster, String version, List<String> controlPlanes, List<String> workers) {

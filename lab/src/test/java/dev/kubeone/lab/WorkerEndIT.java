@@ -13,11 +13,14 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** A worker as it is delivered ends when systemd or Kubernetes ask it to, whatever handlers its native code has set. */
+/**
+ * The shipped worker exits on SIGTERM from systemd or Kubernetes, regardless of signal handlers installed by native
+ * code.
+ */
 @EnabledIfEnvironmentVariable(
         named = "KUBEONE_LAB",
         matches = "1",
-        disabledReason = "SKIPPED: only the lab brings the program of the Temporal server by itself")
+        disabledReason = "SKIPPED: only the lab provides the Temporal server")
 @ResourceLock(LabHosts.USUAL)
 class WorkerEndIT {
     @TempDir

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** What upstream's objects have and ours lack. Workloads and containers are paired by name, then by image. */
+/** Finds what the upstream objects define and ours lack. Workloads and containers are paired by name, then by image. */
 final class Comparison {
     private static final List<BiPredicate<Workload, Workload>> SAME_WORKLOAD = List.of(
             (theirs, our) -> theirs.place().equals(our.place()),
@@ -25,7 +25,7 @@ final class Comparison {
 
     private Comparison() {}
 
-    /** @param namespace of objects that name none */
+    /** @param namespace the default for objects without a namespace */
     static List<Finding> of(List<KubeObject> upstream, List<KubeObject> ours, String namespace) {
         var workloads = Workload.in(upstream, namespace);
         var pairs = Pairing.of(workloads, Workload.in(ours, namespace), SAME_WORKLOAD);

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A container's flags, environment variables and mounts, in a form that does not depend on how they are written.
+ * The flags, environment variables and mounts of a container, in normalized form.
  *
- * @param volumes those of its pod
+ * @param volumes the volumes of its pod
  */
 record Container(JsonNode tree, JsonNode volumes) {
     /** The value of a variable that is read from a Secret or a ConfigMap. */
@@ -58,7 +58,7 @@ record Container(JsonNode tree, JsonNode volumes) {
         return flags;
     }
 
-    /** Values by name; a field of the pod is shown as {@code <spec.nodeName>}, a text of several lines by its hash. */
+    /** Returns values by name. A pod field is shown as {@code <spec.nodeName>}, and multiline text as its hash. */
     Map<String, String> variables() {
         var variables = new LinkedHashMap<String, String>();
         Trees.items(tree.path("env"))
@@ -95,7 +95,7 @@ record Container(JsonNode tree, JsonNode volumes) {
         return mounts;
     }
 
-    /** What is at a path: a mount of its own, or a part of a host directory that is mounted above it. */
+    /** Returns the mount at a path, or the matching subdirectory of a host directory that is mounted above it. */
     Optional<Mount> mountAt(String path) {
         return mounts().entrySet().stream()
                 .filter(each -> (path + "/").startsWith(each.getKey() + "/"))

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What an upstream container has and ours lacks. An absent flag or variable is reported by its name. One with another value
- * is reported with upstream's value, so that accepting it does not hide upstream's next change.
+ * Finds what an upstream container defines and ours lacks. A missing flag or variable is reported by name. One with a
+ * different value is reported with the upstream value, so that accepting it does not hide a later upstream change.
  */
 record ContainerComparison(String place, Container upstream, Container ours) {
     /** Always reported with its value: each gate is a setting of its own. */

@@ -1,10 +1,11 @@
 package dev.kubeone.lab.compare;
 
 /**
- * One thing that upstream has and our component lacks.
+ * An item that upstream defines and our component lacks.
  *
- * @param place by upstream's names: {@code ServiceAccount/a}, {@code Deployment/b} or {@code Deployment/b/container}
- * @param missing the text by which {@code component.yaml} accepts it: {@code flag --v}
+ * @param place the location, in upstream names: {@code ServiceAccount/a}, {@code Deployment/b} or {@code
+ *     Deployment/b/container}
+ * @param missing the text that accepts the finding in {@code component.yaml}, such as {@code flag --v}
  * @param detail additional information for the reader, or ""
  */
 record Finding(String place, String missing, String detail) {

@@ -11,9 +11,10 @@ final class Pairing {
     private Pairing() {}
 
     /**
-     * Ours by upstream's. Each of ours is used once, and only where it is the only one that a criterion selects.
+     * Maps each upstream item to ours. Each of our items is used once, and only if it is the only match for a
+     * criterion.
      *
-     * @param criteria take upstream's and ours; the most reliable comes first
+     * @param criteria predicates on an upstream item and one of ours, most reliable first
      */
     static <T> Map<T, T> of(List<T> upstream, List<T> ours, List<BiPredicate<T, T>> criteria) {
         var pairs = new LinkedHashMap<T, T>();

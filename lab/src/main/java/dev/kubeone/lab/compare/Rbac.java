@@ -19,7 +19,7 @@ final class Rbac {
     private final String defaultNamespace;
     private final Map<Subject, List<Grant>> grants = new LinkedHashMap<>();
 
-    /** @param defaultNamespace of objects that name none */
+    /** @param defaultNamespace the default for objects without a namespace */
     Rbac(List<KubeObject> objects, String defaultNamespace) {
         this.objects = objects;
         this.defaultNamespace = defaultNamespace;

@@ -11,18 +11,20 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The permissions that an upstream subject has and our counterpart lacks. A service account's counterpart is the account of
- * our paired workload; any other subject's has the same name.
+ * Finds the permissions that an upstream subject has and our counterpart lacks. The counterpart of a service account is
+ * the account of our paired workload. Other subjects are matched by name.
  *
- * @param workloads all of upstream's
- * @param pairs our workloads by upstream's
+ * @param workloads all upstream workloads
+ * @param pairs our workloads, keyed by upstream workload
  */
 record RbacComparison(Rbac upstream, Rbac ours, List<Workload> workloads, Map<Workload, Workload> pairs) {
     Stream<Finding> findings() {
         return upstream.subjects().stream().flatMap(this::findings);
     }
 
-    /** Where we split one upstream account into several, each is a place of its own: {@code ServiceAccount/theirs/ours}. */
+    /**
+     * If we split an upstream account into several, each is reported separately as {@code ServiceAccount/theirs/ours}.
+     */
     private Stream<Finding> findings(Subject theirs) {
         var counterparts = counterparts(theirs).distinct().toList();
         return counterparts.stream().flatMap(our -> {
@@ -32,7 +34,7 @@ record RbacComparison(Rbac upstream, Rbac ours, List<Workload> workloads, Map<Wo
         });
     }
 
-    /** None for the account of a workload that we lack: that workload is the finding. */
+    /** Empty for the account of a missing workload, because the workload itself is reported. */
     private Stream<Subject> counterparts(Subject theirs) {
         if (workloads.stream().noneMatch(workload -> workload.serviceAccount().equals(theirs))) {
             return Stream.of(new Subject(theirs.kind(), ourNamespace(theirs.namespace()), theirs.name()));

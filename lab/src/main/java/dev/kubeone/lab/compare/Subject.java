@@ -1,9 +1,9 @@
 package dev.kubeone.lab.compare;
 
 /**
- * What permissions are granted to: a service account, a user, a group, or a built-in role that other roles aggregate to.
+ * The grantee of permissions: a service account, a user, a group, or a built-in role that other roles aggregate to.
  *
- * @param namespace of a service account; otherwise ""
+ * @param namespace the namespace of a service account; otherwise ""
  */
 record Subject(String kind, String namespace, String name) {
     static final String SERVICE_ACCOUNT = "ServiceAccount";

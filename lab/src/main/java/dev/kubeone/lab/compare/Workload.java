@@ -24,7 +24,7 @@ record Workload(String kind, String namespace, String name, JsonNode pod) {
             "CronJob", "/spec/jobTemplate" + TEMPLATE,
             "Pod", "/spec");
 
-    /** @param namespace of objects that name none */
+    /** @param namespace the default for objects without a namespace */
     static List<Workload> in(List<KubeObject> objects, String namespace) {
         return objects.stream()
                 .filter(object -> POD_SPECS.containsKey(object.kind()))

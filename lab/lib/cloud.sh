@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Purpose: a Hetzner Cloud on this machine, whose servers are lab hosts, for real controllers to make machines in.
+# Purpose: emulate Hetzner Cloud on this machine, so that real controllers can provision lab hosts as machines.
 # Usage:   cloud.sh up | down
-#          cloud.sh cluster-api KUBECONFIG   lets Cluster API make machines of that cluster there; see cloud/cluster-api.py
-# Inputs:  as in settings.sh; HCLOUD_TOKEN: the only token that is let in (default lab-token); LAB_PREFIX: whose hosts the
-#          servers are
-# Effect:  a background process (its id in run/hetzner.pid of the cache) on the lab network's own address: the API, which
-#          hosts see as https://api.hetzner.cloud, and a name server. Pods find the API where their hosts ask that name
-#          server: LAB_DNS, or /etc/resolv.conf before the cluster is made. "down" also removes all servers.
+#          cloud.sh cluster-api KUBECONFIG   run Cluster API for that cluster against the emulator; see cloud/cluster-api.py
+# Inputs:  see settings.sh; HCLOUD_TOKEN: the only accepted token (default lab-token); LAB_PREFIX: the host prefix for
+#          new servers
+# Effect:  starts a background process (PID in run/hetzner.pid in the cache) on the lab network's gateway address. It serves
+#          the API, which hosts reach as https://api.hetzner.cloud, and DNS. Pods can reach the API if their hosts use that
+#          name server: set LAB_DNS, or edit /etc/resolv.conf before the install. "down" also removes all servers.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"

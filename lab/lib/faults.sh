@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# Purpose: let things happen to a lab host that happen to servers.
-# Usage:   faults.sh kill HOST                 power cut: nothing on it can say goodbye; stays off
-#          faults.sh stop|poweroff HOST        orderly shutdown; stays off
-#          faults.sh start HOST                power on, waits for SSH
-#          faults.sh reboot HOST               orderly reboot, waits for SSH
-#          faults.sh net cut HOST [SECONDS]    silently drops every packet; heals after that time
-#          faults.sh net cut-port HOST PORT SECONDS    the same for what goes to one TCP port
-#          faults.sh net heal HOST
-#          faults.sh disk fill|free HOST       /var becomes a small disk without room; and back
-#          faults.sh disk slow HOST [BYTES]    direct and synced writes at that rate (default 1 MiB/s)
-#          faults.sh disk fast HOST
-#          faults.sh clock HOST SECONDS        not possible; says why
-# Inputs:  as in settings.sh
-# Effect:  as named; net and disk slow need root on this machine.
+# Purpose: inject server faults into a lab host.
+# Usage:   faults.sh kill HOST                 cut the power without a shutdown; the host remains off
+#          faults.sh stop|poweroff HOST        shut down gracefully; the host remains off
+#          faults.sh start HOST                power on and wait for SSH
+#          faults.sh reboot HOST               reboot gracefully and wait for SSH
+#          faults.sh net cut HOST [SECONDS]    silently drop all packets, optionally for a limited time
+#          faults.sh net cut-port HOST PORT SECONDS    drop packets to one TCP port
+#          faults.sh net heal HOST             restore the network
+#          faults.sh disk fill|free HOST       replace /var with a small, full disk, or restore it
+#          faults.sh disk slow HOST [BYTES]    limit direct and synced writes to this rate (default 1 MiB/s)
+#          faults.sh disk fast HOST            remove the limit
+#          faults.sh clock HOST SECONDS        not supported; prints the reason
+# Inputs:  see settings.sh
+# Effect:  see above. "net" and "disk slow" require root on this machine.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
@@ -29,19 +29,18 @@ rebooted() { # HOST OLD_BOOT_ID
 reboot_host() {
   local before
   before=$(boot_id "$1")
-  docker exec "$1" systemctl reboot >/dev/null 2>&1 || true # the command dies with the host
+  docker exec "$1" systemctl reboot >/dev/null 2>&1 || true # the reboot kills the command
   until_true 60 "the reboot of $1" rebooted "$1" "$before"
 }
 
-# The end of the host's network cable that is plugged into this machine.
+# Prints this machine's end of the host's veth pair.
 cable_of() {
   local index
   index=$(docker exec "$1" cat /sys/class/net/eth0/iflink)
   ip -o link | awk -F': ' -v n="$index" '$1 == n {sub(/@.*/, "", $2); print $2}'
 }
 
-# A disabled bridge port drops frames and tells nobody, as a broken switch does; taking the link
-# down would be noticed by the host.
+# A disabled bridge port drops frames silently, like a faulty switch. The host would notice if the link were taken down.
 port_state() { # HOST 0|3
   local cable
   cable=$(cable_of "$1")
@@ -71,11 +70,11 @@ cut_port() { # HOST PORT SECONDS
   say "$1: port $2 healed"
 }
 
-# A host's disk is the disk of this machine, so filling it would hurt everybody. Instead a small
-# file system with what /var holds and no room left takes the place of /var.
+# Hosts share this machine's disk, so filling it would affect all of them. Instead, mount a small, full file system with a copy
+# of /var over /var.
 fill_disk() {
   on_host "$1" sudo bash -seu <<'SH'
-if mountpoint -q /var; then echo "/var is full already" >&2; exit 0; fi
+if mountpoint -q /var; then echo "/var is already full" >&2; exit 0; fi
 kilobytes=$(du -skx /var | cut -f1)
 mkdir -p /run/full-disk
 mount -t tmpfs -o "size=$((kilobytes + kilobytes / 4 + 4096))k,mode=755" full-disk /run/full-disk
@@ -96,7 +95,7 @@ throttle() { # HOST BYTES_PER_SECOND, 0 = no limit
   local id device group
   id=$(docker inspect -f '{{.Id}}' "$1")
   device=$(stat -c '%Hd:%Ld' "$(docker info -f '{{.DockerRootDir}}')")
-  # The limit belongs to the whole disk, not to a partition of it.
+  # The limit applies to the whole disk, not to a partition.
   if [[ -e /sys/dev/block/$device/partition ]]; then device=$(<"/sys/dev/block/$device/../dev"); fi
   group=/sys/fs/cgroup/blkio/docker/$id/blkio.throttle.write_bps_device
   if [[ -e $group ]]; then
@@ -104,13 +103,13 @@ throttle() { # HOST BYTES_PER_SECOND, 0 = no limit
     return
   fi
   group=$(find /sys/fs/cgroup -maxdepth 3 -type d -name "*$id*" -print -quit)
-  [[ -n $group && -e $group/io.max ]] || die "this machine has no way to slow the disk of a container (no blkio throttling)"
+  [[ -n $group && -e $group/io.max ]] || die "cannot throttle the container's disk because this machine does not support blkio throttling"
   if [[ $2 == 0 ]]; then echo "$device wbps=max" >"$group/io.max"; else echo "$device wbps=$2" >"$group/io.max"; fi
 }
 
 no_own_clock() {
-  die "the clock of $1 cannot be set: containers share the clock of the machine they run on." \
-    "To see how an installer deals with a wrong clock, use a virtual machine as a host."
+  die "cannot set the clock of $1 because containers share this machine's clock." \
+    "To test clock skew, use a virtual machine as a host."
 }
 
 action=${1:-}

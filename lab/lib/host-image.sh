@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Purpose: build the Docker image of a lab host from packages of Debian or Ubuntu and the files in lab/image.
-# Usage:   host-image.sh SYSTEM   the image of servers that somebody has set up; see LAB_SYSTEMS
-#          host-image.sh cloud    that of a cloud's servers: with cloud-init, which does what their user data say
-# Inputs:  as in settings.sh; LAB_REBUILD=1: build even if the image exists
-# Effect:  the image in the local Docker, and the root file system as an archive in the cache, so
-#          that a second build takes seconds. About a minute the first time. Runs as root.
+# Purpose: build the Docker image for lab hosts from Debian or Ubuntu packages and the files in lab/image.
+# Usage:   host-image.sh SYSTEM   build the image for pre-provisioned servers; see LAB_SYSTEMS
+#          host-image.sh cloud    build the image for cloud servers, which run their user data with cloud-init
+# Inputs:  see settings.sh; LAB_REBUILD=1: build even if the image exists
+# Effect:  creates a local Docker image and caches its root file system. The first build takes about a minute, and
+#          later builds take seconds. Requires root.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
@@ -14,8 +14,7 @@ if [[ $variant == cloud ]]; then variant=$suite-cloud; fi
 image=lab/host:$variant
 rootfs_tar=$cache/host/rootfs-$variant.tar
 
-# What a server image of a distribution has, and what kubeadm and the kubelet package need and the
-# mirror's package repository does not carry.
+# The packages of a typical server image, plus the dependencies of kubeadm and the kubelet that the mirror does not provide.
 packages=(
   systemd systemd-sysv dbus libpam-systemd openssh-server sudo
   iproute2 iputils-ping iptables nftables socat conntrack ethtool ebtables kmod ipset
@@ -34,20 +33,20 @@ case $1 in
   dnf) packages+=(dnf dnf-plugins-core rpm cpio firewalld python3-cffi-backend) ;;
   cloud)
     image=$cloud_image
-    # debootstrap does not find what provides a virtual package.
+    # debootstrap does not resolve virtual packages.
     packages+=(cloud-init python3-cffi-backend)
     ;;
-  *) die "no system \"$1\": there are bookworm, trixie, jammy, noble and dnf" ;;
+  *) die "unknown system \"$1\". Use one of: bookworm, trixie, jammy, noble, dnf" ;;
 esac
 
-# ubuntu_keys FILE: Debian 12 has no package of them.
+# ubuntu_keys FILE: downloads the Ubuntu archive keyring, which Debian 12 does not package.
 ubuntu_keys() {
   curl -fsS --retry 3 -o "$1.deb" "$ubuntu/pool/main/u/ubuntu-keyring/ubuntu-keyring_2023.11.28.1_all.deb"
   sha256sum --check --quiet <<<"36de43b15853ccae0028e9a767613770c704833f82586f28eb262f0311adb8a8  $1.deb"
   dpkg-deb --fsys-tarfile "$1.deb" | tar -xO ./usr/share/keyrings/ubuntu-archive-keyring.gpg >"$1"
 }
 
-# as_rocky ROOT: Debian with its own dnf, rpm and firewalld stands in for the RHEL family.
+# as_rocky ROOT: makes Debian with dnf, rpm and firewalld substitute for the RHEL family.
 as_rocky() {
   printf '%s\n' ID=rocky VERSION_ID=9.5 'PRETTY_NAME="Debian with dnf, standing in for Rocky Linux 9"' >"$1/usr/lib/os-release"
   mkdir -p "$1"/etc/{rpm,yum.repos.d,dnf/vars,dnf/plugins}
@@ -64,15 +63,15 @@ make_rootfs() {
   list=$(IFS=,; echo "${packages[*]}")
   if [[ -n $ubuntu ]]; then
     ubuntu_keys "$cache/host/ubuntu.gpg"
-    # One script of debootstrap serves all releases of Ubuntu.
+    # debootstrap uses one script for all Ubuntu releases.
     options=("--components=main,universe" "--keyring=$cache/host/ubuntu.gpg") from=("$ubuntu" gutsy)
   fi
   debootstrap --variant=minbase --include="$list" "${options[@]}" "$suite" "$work" "${from[@]}" >"$cache/host/debootstrap.log" 2>&1 ||
     die "debootstrap of $suite failed; see $cache/host/debootstrap.log"
   if [[ $variant == dnf ]]; then as_rocky "$work"; fi
-  # A link into /run, where systemd-resolved is installed; lab-init writes the file.
+  # With systemd-resolved, this is a symlink into /run. lab-init writes the file instead.
   rm -f "$work/etc/resolv.conf"
-  # No package sources at all: an installer adds those that its manifest names.
+  # Remove all package sources. The installer adds the ones that its manifest specifies.
   rm -rf "$work"/var/cache/apt/archives/*.deb "$work"/var/lib/apt/lists/* "$work"/etc/apt/sources.list
   rm -f "$work"/etc/ssh/ssh_host_* "$work"/etc/machine-id "$work"/var/lib/dbus/machine-id
   : >"$work/etc/machine-id"
@@ -82,7 +81,7 @@ make_rootfs() {
   rm -rf "$work"
 }
 
-# Names, addresses and keys are Docker's and the lab's business: cloud-init does what the user data say, no more.
+# Docker and the lab manage names, addresses and keys. cloud-init only runs the user data.
 cloud_settings() {
   cat <<'YAML'
 datasource_list: [NoCloud]

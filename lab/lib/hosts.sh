@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Purpose: start and remove lab hosts (containers that behave as servers) and load balancers.
-# Usage:   hosts.sh cluster CONTROL_PLANES WORKERS   a balancer and hosts <prefix>cp-1 … <prefix>w-1 …
-#          hosts.sh up NAME [ADDRESS]                one host
-#          hosts.sh down [NAME]                      that host, or all of the prefix
-#          hosts.sh balancer NAME ADDRESS BACKEND…   TCP load balancer on port 6443
-#          hosts.sh ssh NAME [COMMAND…]              as the user op, who may sudo
-#          hosts.sh list                             name, address, role, state, prefix
-# Inputs:  as in settings.sh; LAB_PREFIX: goes before names (default none); LAB_FIRST: last number of
-#          the balancer's address, hosts follow (default 10); LAB_ROLE: role of "up" (default none);
-#          LAB_BALANCER_RISE: after how many good checks, one a second, a balancer uses a server (default 1);
-#          LAB_SEED: a folder with user-data and meta-data, which cloud-init finds in the host;
-#          LAB_NAMES=0: the hosts do not see the public names as the lab's; LAB_DNS: a name server
-# Effect:  containers with the label lab; sets two conntrack limits of this machine, because
+# Purpose: start and remove lab hosts (containers that behave like servers) and load balancers.
+# Usage:   hosts.sh cluster CONTROL_PLANES WORKERS   start a load balancer and hosts <prefix>cp-1 … <prefix>w-1 …
+#          hosts.sh up NAME [ADDRESS]                start one host
+#          hosts.sh down [NAME]                      remove one host, or all hosts with the prefix
+#          hosts.sh balancer NAME ADDRESS BACKEND…   start a TCP load balancer on port 6443
+#          hosts.sh ssh NAME [COMMAND…]              log in as user op, which has sudo access
+#          hosts.sh list                             list name, address, role, state and prefix
+# Inputs:  see settings.sh; LAB_PREFIX: the name prefix (default none); LAB_FIRST: the last octet of the load
+#          balancer's address, followed by the hosts (default 10); LAB_ROLE: the role for "up" (default none);
+#          LAB_BALANCER_RISE: successful health checks, one per second, before a backend is used (default 1);
+#          LAB_SEED: a directory with user-data and meta-data for cloud-init;
+#          LAB_NAMES=0: do not resolve public names to the lab's mirror; LAB_DNS: a name server
+# Effect:  creates containers with the label lab. Sets two conntrack limits on this machine, because
 #          kube-proxy cannot set them inside a host.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
@@ -20,8 +20,8 @@ set -euo pipefail
 prefix=${LAB_PREFIX:-}
 first=${LAB_FIRST:-10}
 
-# Beyond Docker's defaults: all but SYS_RESOURCE, PERFMON, BPF and CHECKPOINT_RESTORE, which some
-# machines cannot give.
+# Added to Docker's defaults: all capabilities except SYS_RESOURCE, PERFMON, BPF and CHECKPOINT_RESTORE, which some machines
+# cannot grant.
 capabilities=(
   SYS_ADMIN NET_ADMIN SYS_PTRACE SYSLOG MKNOD SYS_MODULE SYS_RAWIO AUDIT_CONTROL AUDIT_READ MAC_ADMIN
   MAC_OVERRIDE SYS_BOOT SYS_NICE WAKE_ALARM BLOCK_SUSPEND LEASE IPC_LOCK LINUX_IMMUTABLE NET_BROADCAST
@@ -34,8 +34,8 @@ ensure_key() {
   ssh-keygen -q -t ed25519 -N '' -C lab -f "$key"
 }
 
-# kube-proxy sets these unless they already hold what it wants, and nf_conntrack_max can be written
-# in the first network namespace only.
+# kube-proxy sets these limits unless they already have the required values, and nf_conntrack_max is writable only in the initial
+# network namespace.
 ensure_conntrack_limits() {
   local wanted=$((32768 * $(nproc))) file=/proc/sys/net/netfilter/nf_conntrack_max
   if ((wanted < 131072)); then wanted=131072; fi
@@ -90,7 +90,7 @@ create_host() { # NAME ADDRESS ROLE SYSTEM
     "$its_image" >/dev/null
 }
 
-up() { # NAME [ADDRESS [ROLE [HOW_MANY_CAME_BEFORE]]]
+up() { # NAME [ADDRESS [ROLE [INDEX]]]
   if docker inspect "$1" >/dev/null 2>&1; then
     docker start "$1" >/dev/null
   else
@@ -106,9 +106,9 @@ balancer() { # NAME ADDRESS BACKEND…
   mkdir -p "${config%/*}"
   {
     printf 'global\n  maxconn 4096\ndefaults\n  mode tcp\n  timeout client 1h\n  timeout server 1h\n'
-    # A server that does not answer costs a second, and the next one is asked.
+    # If a backend does not respond within a second, try the next one.
     printf '  timeout connect 1s\n  retries 3\n  option redispatch 1\n'
-    # What a server that is out still answers is passed on; one that is dead is noticed after three seconds.
+    # Keep open connections to a backend that is marked down. Keepalives detect a dead backend after three seconds.
     printf '  option srvtcpka\n  srvtcpka-idle 1s\n  srvtcpka-intvl 1s\n  srvtcpka-cnt 2\n'
     printf 'frontend api\n  bind :6443\n  default_backend api\nbackend api\n  balance roundrobin\n'
     printf '  option httpchk GET /readyz\n  http-check expect status 200\n'
@@ -159,7 +159,7 @@ list() {
   local name
   for name in $(docker ps -a --filter network="$network" --filter label=lab --format '{{.Names}}' | sort -V); do
     docker inspect -f "{{.Name}} {{with index .NetworkSettings.Networks \"$network\"}}{{.IPAMConfig.IPv4Address}}{{end}} {{index .Config.Labels \"lab.role\"}} {{.State.Status}} {{index .Config.Labels \"lab.prefix\"}}" "$name" 2>/dev/null ||
-      continue # removed just now
+      continue # removed concurrently
   done | sed 's|^/||' | { if [[ -t 1 ]]; then column -t; else cat; fi; }
 }
 

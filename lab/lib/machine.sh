@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Purpose: make a machine able to run the lab.
+# Purpose: prepare this machine to run the lab.
 # Usage:   machine.sh packages | docker | go | docker-down
-# Inputs:  as in settings.sh; GOPROXY for a machine without Go
-# Effect:  packages: installs what is missing (root on Debian and Ubuntu), else says what to install.
-#          docker: starts the Docker engine where it is installed and nothing runs it.
-#          go: prints the path of a Go that can build Kubernetes; brings one from the Go module proxy.
-#          docker-down: ends the Docker engine if, and only if, this script started it.
+# Inputs:  see settings.sh; GOPROXY if Go is not installed
+# Effect:  packages: installs missing packages (as root on Debian and Ubuntu), or prints what to install.
+#          docker: starts the Docker engine if it is installed and not running.
+#          go: prints the path of a Go toolchain that can build Kubernetes; downloads one from the Go module proxy if needed.
+#          docker-down: stops the Docker engine only if this script started it.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
@@ -16,7 +16,7 @@ declare -A go_sha256=(
   [amd64]=30c2b1bf7dcc88d3eb0a1364e47ddd9128edb3110a30e8a0ef61cd5856b31de7
 )
 
-# What a command needs: program=package, one a word.
+# Required commands, as command=package.
 wanted=(
   debootstrap=debootstrap dpkg-scanpackages=dpkg-dev apt-ftparchive=apt-utils gcc=gcc
   pkg-config=pkg-config gpg=gnupg openssl=openssl jq=jq zstd=zstd ssh=openssh-client shellcheck=shellcheck curl=curl
@@ -25,7 +25,7 @@ wanted=(
 
 missing_packages() {
   local pair
-  # A client alone is no engine; an engine that answers may run anywhere.
+  # The Docker client alone is not enough, but a remote engine that responds is.
   if ! docker info >/dev/null 2>&1 && ! { command -v docker && command -v dockerd; } >/dev/null; then echo docker.io; fi
   for pair in "${wanted[@]}"; do
     if ! command -v "${pair%%=*}" >/dev/null; then echo "${pair#*=}"; fi
@@ -40,26 +40,26 @@ packages() {
   mapfile -t missing < <(missing_packages | sort -u)
   if [[ ${#missing[@]} == 0 ]]; then return; fi
   if [[ $EUID != 0 ]] || ! command -v apt-get >/dev/null; then
-    die "these packages are missing, and only root on Debian or Ubuntu can install them here:" \
+    die "required packages are missing. As root on Debian or Ubuntu, run:" \
       "  apt-get install ${missing[*]}"
   fi
   say "installing ${missing[*]} (about a minute)"
   mkdir -p "$state"
-  # The engine is started by this script where no service manager does it.
+  # This script starts the Docker engine if there is no service manager.
   if ! { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}"; } \
     </dev/null >"$state/apt.log" 2>&1; then
     tail -n 20 "$state/apt.log" >&2
-    die "installing failed; the whole output is in $state/apt.log"
+    die "package installation failed; see $state/apt.log"
   fi
 }
 
 docker_engine() {
   if docker info >/dev/null 2>&1; then return; fi
   if ! command -v dockerd >/dev/null; then
-    die "there is no Docker engine; install it (Debian and Ubuntu: apt-get install docker.io)"
+    die "the Docker engine is not installed. On Debian or Ubuntu, run: apt-get install docker.io"
   fi
   if [[ $EUID != 0 ]]; then
-    die "the Docker engine does not answer; start it, or allow this user to use it (group docker)"
+    die "the Docker engine does not respond. Start it, or add this user to the docker group"
   fi
   if [[ -d /run/systemd/system ]]; then
     systemctl start docker
@@ -80,17 +80,17 @@ recent_go() { # PATH
   [[ $(printf '%s\n' "$go_needed" "${version%%[- ]*}" | sort -V | head -n 1) == "$go_needed" ]]
 }
 
-# The Go module proxy carries the Go programs themselves as a module.
+# The Go module proxy serves the Go toolchain as a module.
 bring_go() {
   local machine=amd64 place=$cache/go proxy archive
-  if [[ $(uname -m) != x86_64 ]]; then die "no Go $go_needed or newer; the lab can bring one on x86_64 only"; fi
+  if [[ $(uname -m) != x86_64 ]]; then die "Go $go_needed or newer is required. Install it; automatic download is supported only on x86_64"; fi
   proxy=${GOPROXY:-https://proxy.golang.org}
   archive=$cache/go.zip.part
   mkdir -p "$cache"
   curl -fsSL -o "$archive" "${proxy%%[,|]*}/golang.org/toolchain/@v/v0.0.1-go$go_version.linux-$machine.zip"
   if [[ $(sha256sum "$archive") != "${go_sha256[$machine]} "* ]]; then
     rm -f "$archive"
-    die "Go $go_version from ${proxy%%[,|]*} has another checksum than expected"
+    die "checksum mismatch for Go $go_version from ${proxy%%[,|]*}"
   fi
   rm -rf "$place.part"
   unzip -q "$archive" -d "$place.part"

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Purpose: write a manifest for the lab hosts that are up.
-# Usage:   manifest.sh [NAME_OF_THE_CLUSTER]
-# Inputs:  as in settings.sh; LAB_PREFIX: which hosts (default those without prefix);
+# Purpose: generate a manifest for the running lab hosts.
+# Usage:   manifest.sh [CLUSTER_NAME]
+# Inputs:  see settings.sh; LAB_PREFIX: selects the hosts (default: hosts without a prefix);
 #          LAB_KUBERNETES: version (default 1.34.3)
-# Effect:  prints a KubeOneCluster. The hosts' keys are pinned in it, so nothing has to be accepted.
+# Effect:  prints a KubeOneCluster with pinned host keys, so no key needs to be accepted.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
@@ -30,8 +30,8 @@ host_entries() { # ROLE
 endpoint=$(hosts_of load-balancer | awk 'NR == 1 {print $2}')
 control_planes=$(host_entries control-plane)
 workers=$(host_entries worker)
-[[ -n $control_planes ]] || die "no control plane is up with the prefix \"$prefix\"; start some: lab up 3 1"
-[[ -n $endpoint ]] || die "no load balancer is up with the prefix \"$prefix\""
+[[ -n $control_planes ]] || die "no control plane host with the prefix \"$prefix\" is running. To start hosts, run: lab up 3 1"
+[[ -n $endpoint ]] || die "no load balancer with the prefix \"$prefix\" is running"
 
 cat <<YAML
 apiVersion: kubeone.k8c.io/v1beta2

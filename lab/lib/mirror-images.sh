@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# Purpose: the container images of the mirror, as archives.
-# Inputs:  variables of mirror.sh, which reads this file
-# Effect:  defines functions. Each makes one part of the mirror and does nothing where it exists.
+# Purpose: build the mirror's container images as archives.
+# Inputs:  variables of mirror.sh, which sources this file
+# Effect:  defines functions. Each skips what the mirror already has.
 # shellcheck disable=SC2154 # assigned in mirror.sh
 set -euo pipefail
 
@@ -12,7 +12,7 @@ archive_of() {
   echo "$mirror/images/${path/:/_}.tar"
 }
 
-# image <reference> <docker change> <file…>: the files in /usr/local/bin, no more
+# static_image <reference> <docker change> <file…>: builds an image with only these files in /usr/local/bin.
 static_image() {
   local reference=$1 change=$2 archive root file
   shift 2
@@ -24,7 +24,7 @@ static_image() {
   printf 'root:x:0:0:root:/:/\nnobody:x:65534:65534:nobody:/:/\n' >"$root/etc/passwd"
   for file in "$@"; do
     cp "$file" "$root/usr/local/bin/"
-    # Position-independent programs need the loader, even with nothing to load.
+    # Position-independent executables need the loader even if they use no shared libraries.
     if readelf -l "$file" 2>/dev/null | grep -q /lib64/ld-linux-x86-64.so.2; then install -D -m 755 /lib64/ld-linux-x86-64.so.2 "$root/lib64/ld-linux-x86-64.so.2"; fi
   done
   tar -C "$root" -c . | docker import --change "$change" - "$reference" >/dev/null
@@ -39,8 +39,7 @@ save_image() { # <reference>
   mv "$archive.part" "$archive"
 }
 
-# A small Debian with the network tools that kube-proxy, the lab's CNI and the
-# lab's load balancer call.
+# A minimal Debian image with the network tools that kube-proxy, the lab's CNI and the lab's load balancer use.
 base_image() {
   local work=$mirror/build/base tar=$mirror/build/base.tar
   if [[ ! -s $tar ]]; then
@@ -55,7 +54,7 @@ base_image() {
   if ! docker image inspect lab/base:1 >/dev/null 2>&1; then docker import "$tar" lab/base:1 >/dev/null; fi
 }
 
-# image on top of the base: <reference> <dockerfile lines> <file…>
+# based_image <reference> <dockerfile lines> <file…>: builds an image on top of the base image.
 based_image() {
   local reference=$1 lines=$2 archive context
   shift 2
@@ -87,7 +86,7 @@ required_images() { # <version>
   "$mirror/release/$1/bin/linux/amd64/kubeadm" config images list --kubernetes-version "$1" 2>/dev/null
 }
 
-# The names and tags are what each kubeadm asks for.
+# Uses the image names and tags that this kubeadm version requires.
 kubernetes_images() { # <version>
   local version=$1 binaries=$mirror/release/$1/bin/linux/amd64 reference name tools tag
   while read -r reference; do
@@ -157,7 +156,7 @@ system_manager() {
   local base=k8c.io/operating-system-manager source=$mirror/src/operating-system-manager
   if [[ ! -e $source/ready ]]; then
     mkdir -p "$source"
-    # A module of another name stands behind one that it needs; only the main module may say so.
+    # One dependency needs a replace directive, which is honored only in the main module.
     printf 'module lab\n\nreplace github.com/ajeddeloh/go-json => github.com/coreos/go-json %s\n' \
       v0.0.0-20231102161613-e49c8866685a >"$source/go.mod"
   fi
@@ -166,7 +165,7 @@ system_manager() {
   static_image "$(system_manager_image)" 'CMD ["/usr/local/bin/osm-controller"]' "$mirror"/build/operating-system-manager/{osm-controller,webhook}
 }
 
-# Cluster API's controllers run beside the lab's clusters, not in them: programs, and the definitions of their kinds.
+# The Cluster API controllers run outside the lab's clusters, so the mirror provides binaries and CRDs.
 cluster_api() {
   local base=sigs.k8s.io/cluster-api definitions=$mirror/build/cluster-api/definitions source
   CGO_ENABLED=0 go_build cluster-api "" "$base@$cluster_api_version" manager=$base kubeadm-bootstrap=$base/bootstrap/kubeadm
@@ -177,7 +176,7 @@ cluster_api() {
   mv "$definitions.part" "$definitions"
 }
 
-# The registry program of Debian, unpacked and not installed: no service starts.
+# Unpacks Debian's registry binary without installing the package, so that no service starts.
 registry_program() {
   if [[ -x $mirror/build/registry/docker-registry ]]; then return; fi
   mkdir -p "$mirror/build/registry"

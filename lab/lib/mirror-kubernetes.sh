@@ -5,8 +5,7 @@
 # shellcheck disable=SC2154 # assigned in mirror.sh
 set -euo pipefail
 
-# The staging modules of k8s.io/kubernetes are replaced by paths in its go.mod;
-# published they are v0.<minor>.<patch>.
+# The go.mod of k8s.io/kubernetes replaces its staging modules with local paths. They are published as v0.<minor>.<patch>.
 kubernetes_module() { # <version>
   local version=$1 source
   source=$(go mod download -json "k8s.io/kubernetes@$version" | sed -nE 's/^\t"Dir": "(.*)",?$/\1/p')
@@ -37,7 +36,7 @@ kubernetes_flags() { # <version>
   done
 }
 
-# Where the official programs can be had they are taken, then those of conda-forge; only else are they built.
+# Order of preference: official binaries, conda-forge packages, a build from source.
 official_programs() {
   [[ ${LAB_BUILD:-0} != 1 ]] && curl -fsS -m 5 -o /dev/null https://dl.k8s.io/release/stable.txt 2>/dev/null
 }
@@ -50,7 +49,7 @@ download_program() { # <version> <name> <file>
   mv "$3.part" "$3"
 }
 
-# conda-forge builds some versions of all seven programs. Needs micromamba; fails where it has none of this version.
+# conda-forge provides all seven binaries for some versions. Requires micromamba, and fails if the version is unavailable.
 packaged_programs() { # <version> <folder>
   local place=$mirror/src/conda-$1 version=${1#v} name
   if [[ ${LAB_BUILD:-0} == 1 ]] || ! command -v micromamba >/dev/null; then return 1; fi

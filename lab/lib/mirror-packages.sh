@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# Purpose: the package repositories of the mirror, in the layouts of the official ones.
-# Inputs:  variables of mirror.sh, which reads this file
-# Effect:  defines functions. Each makes one part of the mirror and does nothing where it exists.
+# Purpose: build the mirror's package repositories with the same layouts as the official ones.
+# Inputs:  variables of mirror.sh, which sources this file
+# Effect:  defines functions. Each skips what the mirror already has.
 # shellcheck disable=SC2154 # assigned in mirror.sh
 set -euo pipefail
 
@@ -11,7 +11,7 @@ signing_key() {
   gpg --homedir "$mirror/gnupg" --batch --armor --export >"$mirror/gnupg/public.asc"
 }
 
-# make_deb <folder> <name> <version> <depends> <staged root> [control extra]
+# make_deb <directory> <name> <version> <depends> <staged root> [control extra]
 make_deb() {
   local folder=$1 name=$2 version=$3 depends=$4 root=$5
   mkdir -p "$root/DEBIAN" "$folder/amd64"
@@ -26,7 +26,7 @@ make_deb() {
   rm -rf "$root"
 }
 
-# A flat repository: Packages and Release lie in the folder itself.
+# A flat repository: Packages and Release are in the directory itself.
 index_repository() { # <folder>
   (
     cd "$1"
@@ -74,8 +74,8 @@ kubernetes_debs() { # <version>
   ln -sfn "../../../$minor" "$mirror/deb/core:/stable:/$minor/deb"
 }
 
-# As the vendor's package has it: containerd, its shim and runc in one package,
-# and a config.toml that switches CRI off, which every installer must replace.
+# Matches the vendor's package: containerd, its shim and runc, plus a config.toml that disables CRI, which every installer must
+# replace.
 containerd_io() { # <version-revision> <root with usr/bin>
   local root=$2
   mkdir -p "$root/etc/containerd" "$root/usr/lib/systemd/system" "$root/DEBIAN"
@@ -86,8 +86,7 @@ containerd_io() { # <version-revision> <root with usr/bin>
     $'Provides: containerd, runc\nConflicts: containerd, runc\nReplaces: containerd, runc'
 }
 
-# Two versions, so that an upgrade of containerd can be tried: Debian's own build
-# and the current one.
+# Builds two versions, Debian's and the current one, so that containerd upgrades can be tested.
 containerd_debs() {
   local root=$mirror/build/containerd-root download=$mirror/build/debian-containerd old
   if [[ -s $mirror/deb/containerd/InRelease ]]; then return; fi
@@ -128,7 +127,7 @@ vendor_layout() { # <distribution> <suite>
   )
 }
 
-# What else lies at a well-known place: the CNI archive, and "what is stable now".
+# Other files at well-known URLs: the CNI archive and the stable version markers.
 well_known_files() {
   local folder=$mirror/github/containernetworking/plugins/releases/download/$cni_version version
   mkdir -p "$folder"

@@ -1,17 +1,16 @@
 # shellcheck shell=bash
-# Purpose: the Go programs of the mirror: downloaded where possible, else built from their modules.
-# Inputs:  variables of mirror.sh, which reads this file
-# Effect:  defines functions. Each makes one part of the mirror and does nothing where it exists.
+# Purpose: provide the mirror's Go binaries: downloaded if possible, otherwise built from their modules.
+# Inputs:  variables of mirror.sh, which sources this file
+# Effect:  defines functions. Each skips what the mirror already has.
 # shellcheck disable=SC2154 # assigned in mirror.sh
 set -euo pipefail
 
-with_sha256() { # <file>: the digest alone, as the official .sha256 files hold it
+with_sha256() { # <file>: writes only the digest, like the official .sha256 files
   sha256sum "$1" | cut -d' ' -f1 | tr -d '\n' >"$1.sha256"
 }
 
 # go_build <name> <flags> <module@version,…> <binary=package…>
-# Builds into build/<name>. A throw-away module requires the wanted ones, so that
-# replace directives inside them do no harm.
+# Builds into build/<name>. A temporary module depends on the given modules, so that their replace directives are ignored.
 go_build() {
   local name=$1 flags=$2 modules=$3 pair
   shift 3
@@ -53,8 +52,8 @@ etcd() { # <server version>
     etcdctl=$base/etcdctl/v3 etcdutl=$base/etcdutl/v3
 }
 
-# CoreDNS with the plugins a cluster's Corefile names; the full set would pull in
-# the SDKs of three clouds and take six times as long.
+# Builds CoreDNS with only the plugins that a cluster's Corefile uses. The full set needs three cloud SDKs and takes six times as
+# long to build.
 coredns() {
   coredns_with coredns errors log health ready kubernetes metrics forward cache loop reload loadbalance rewrite hosts template whoami
 }
@@ -94,8 +93,8 @@ metrics_server() {
     "$base@$metrics_server_version" metrics-server=$base/cmd/metrics-server
 }
 
-# Flannel's own program without the backends that need a cloud's SDK or a kernel module that machines of the lab lack; and
-# its CNI plugin from the module in which it lived before.
+# Builds Flannel without the backends that need a cloud SDK or a kernel module that lab machines lack. Its CNI plugin is built
+# from the module that originally contained it.
 flannel() {
   local base=github.com/flannel-io/flannel plugin=github.com/containernetworking/plugins/plugins/meta/flannel
   local source=$mirror/src/flannel module
@@ -115,7 +114,7 @@ pause() {
   gcc -static -Os -s -o "$mirror/build/pause/pause" "$lab/mirror/pause.c"
 }
 
-# An AWS on this machine: the Python package, in an environment of its own.
+# Installs moto, an AWS emulator, in a dedicated Python virtual environment.
 moto() {
   local home=$mirror/moto-$moto_version
   if [[ -x $home/bin/ready ]]; then return; fi

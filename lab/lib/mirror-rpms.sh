@@ -1,11 +1,11 @@
 # shellcheck shell=bash
-# Purpose: the mirror's packages once more as signed rpm repositories, in the layouts of the official ones.
-# Inputs:  variables of mirror.sh, which reads this file
+# Purpose: repackage the mirror's packages as signed RPM repositories with the same layouts as the official ones.
+# Inputs:  variables of mirror.sh, which sources this file
 # Effect:  defines functions
 # shellcheck disable=SC2154 # assigned in mirror.sh
 set -euo pipefail
 
-# make_rpm <folder> <name> <version> <lines of its header> [Debian package with its files]
+# make_rpm <directory> <name> <version> <spec header lines> [Debian package to take the files from]
 make_rpm() {
   local work=$mirror/build/rpm root=$mirror/build/rpm/root
   rm -rf "$work"
@@ -25,7 +25,7 @@ make_rpm() {
   rm -rf "$work"
 }
 
-# rpm_repository <folder> <Debian package…>
+# rpm_repository <directory> <Debian package…>
 rpm_repository() {
   local folder=$1 package name version header
   if [[ -s $folder/repodata/repomd.xml.key ]]; then return; fi
@@ -52,7 +52,7 @@ rpm_repositories() {
   done
   rpm_repository "$vendor/9/x86_64/stable" "$mirror"/deb/containerd/amd64/*.deb
   cp "$mirror/gnupg/public.asc" "$vendor/gpg"
-  # Of the distribution's own only the names: the plugin is in the image.
+  # Empty stubs for the distribution's packages. The versionlock plugin itself is in the image.
   if [[ ! -d $base/repodata || ! -e $base/x86_64/toolbox-0.1-1.x86_64.rpm ]]; then
     rm -rf "$base"
     make_rpm "$base" python3-dnf-plugin-versionlock 4.3.1 ''

@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Purpose: build a mirror of everything a kubeadm installer downloads, in the layout of the
-#          official download places: taken from them where they are reachable, else built from
-#          the Go module proxy and Debian packages.
-# Usage:   mirror.sh build [VERSION…]    make what is missing (resumes where it stopped)
-#          mirror.sh check [VERSION…]    success when nothing is missing
-#          mirror.sh aws                 what clusters on the lab's AWS need beyond that
-#          mirror.sh cloud               the same for its AWS and its Hetzner
-#          mirror.sh systems [VERSION…]  packages for hosts with another system than Debian 12
-#          mirror.sh cluster-api         its controllers
-#          mirror.sh servers VERSION…    only the API servers of these
-# Inputs:  as in settings.sh; LAB_JOBS: parallel compilations (default: all cores);
-#          LAB_BUILD=1: build even what could be downloaded
-# Effect:  the mirror in the cache folder. Runs as root.
+# Purpose: build a mirror of everything a kubeadm installer downloads, with the same layout as the
+#          official sites. Artifacts are downloaded if those sites are reachable, and otherwise built
+#          from the Go module proxy and Debian packages.
+# Usage:   mirror.sh build [VERSION…]    build the missing parts; resumes an interrupted build
+#          mirror.sh check [VERSION…]    succeed if nothing is missing
+#          mirror.sh aws                 add the parts for the emulated AWS
+#          mirror.sh cloud               add the parts for the emulated AWS and Hetzner Cloud
+#          mirror.sh systems [VERSION…]  add packages for operating systems other than Debian 12
+#          mirror.sh cluster-api         add the Cluster API controllers
+#          mirror.sh servers VERSION…    add only the API server binaries of these versions
+# Inputs:  see settings.sh; LAB_JOBS: parallel compilations (default: all cores);
+#          LAB_BUILD=1: build from source even if a download is available
+# Effect:  creates the mirror in the cache directory. Requires root.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
@@ -27,7 +27,7 @@ set -euo pipefail
 . "$lab/lib/mirror-images.sh"
 
 mirror=$cache
-# shellcheck disable=SC2034 # these are used by the files read above
+# shellcheck disable=SC2034 # these are used by the files sourced above
 {
   cni_version=v1.9.1
   containerd_version=v2.2.9
@@ -36,26 +36,25 @@ mirror=$cache
   metrics_server_version=v0.9.0
   node_cache_version=1.26.8
   flannel_version=v0.28.10
-  # The tag that flannel's own manifest names, of the same plugin at the last version in a public module.
+  # The tag in Flannel's manifest. The binary is the last version of the plugin that is in a public module.
   flannel_plugin_version=v1.9.1-flannel3
-  # The tag that the catalog names for Kubernetes 1.34, of the oldest patch in a public module.
+  # The catalog's tag for Kubernetes 1.34. The binary is the oldest patch version that is in a public module.
   aws_controller_version=v1.34.0 aws_controller_source=v1.34.3
-  # The tag that the catalog names, of a program of the lab's own.
+  # The catalog's tag. The binary is the lab's implementation.
   hetzner_controller_version=v1.34.0
-  # Tags that the catalog names, of the newest versions in public modules.
+  # The catalog's tags. The binaries are the newest versions that are in public modules.
   machine_controller_version=v1.66.2 machine_controller_source=v1.63.0
   system_manager_version=v1.11.3 system_manager_source=v1.11.0
   cluster_api_version=v1.13.6
   moto_version=5.2.7
-  # Servers are of the version that kubeadm's image tag names. Not every version of the tools is
-  # to be had as a module; a newer patch of the same minor is as good.
+  # etcd servers match the version in kubeadm's image tag. Not every version of the tools is available as a module, so a newer
+  # patch of the same minor version is used.
   declare -A etcd_tools=([v3.5]=v3.5.35 [v3.6]=v3.6.8)
   node_binaries=(kubeadm kubelet kubectl)
   control_plane_binaries=(kube-apiserver kube-controller-manager kube-scheduler kube-proxy)
 }
 
-# part <title> <command…>: runs it and keeps the time it took. Not in a condition, because that
-# would switch off errexit inside it.
+# part <title> <command…>: runs the command and records its duration. Do not call it in a condition, which disables errexit.
 part() {
   local title=$1 start=$SECONDS took
   shift
@@ -72,7 +71,7 @@ build() {
     go=$("$lab/lib/machine.sh" go)
     export PATH=${go%/*}:$PATH GOFLAGS="${GOFLAGS:-} -p=${LAB_JOBS:-$(nproc)}"
   fi
-  for version in "${versions[@]}"; do part "Kubernetes $version, 7 programs" kubernetes_binaries "$version"; done
+  for version in "${versions[@]}"; do part "Kubernetes $version, 7 binaries" kubernetes_binaries "$version"; done
   part "CNI plugins $cni_version" cni_plugins
   part "pause" pause
   part "CoreDNS $coredns_source" coredns
@@ -85,12 +84,12 @@ build() {
   for version in "${versions[@]}"; do part "apt repository of $version" kubernetes_debs "$version"; done
   part "apt repository of containerd.io" containerd_debs
   part "containerd.io in the vendor's layout" vendor_layout debian "$suite"
-  part "files at well-known places" well_known_files
-  part "registry program" registry_program
-  part "Debian base of images" base_image
+  part "files at well-known URLs" well_known_files
+  part "registry binary" registry_program
+  part "Debian base image" base_image
   for version in "${versions[@]}"; do part "etcd and images of $version" kubernetes_images "$version"; done
   part "other images" extra_images
-  # Signing has started an agent that would go on for ever.
+  # Signing starts a gpg-agent, which does not exit by itself.
   gpgconf --homedir "$mirror/gnupg" --kill gpg-agent
 }
 
@@ -106,7 +105,7 @@ other_systems() {
   gpgconf --homedir "$mirror/gnupg" --kill gpg-agent
 }
 
-# go_for <image…>: brings Go where one of them is still to be built.
+# go_for <image…>: sets up Go if any of the images still needs to be built.
 go_for() {
   local go image
   for image in "$@"; do
@@ -120,14 +119,14 @@ go_for() {
 
 aws() {
   go_for "$(aws_controller_image)"
-  part "AWS' cloud controller manager $aws_controller_source" aws_controller
+  part "AWS cloud controller manager $aws_controller_source" aws_controller
   part "moto $moto_version" moto
 }
 
 cloud() {
   aws
   go_for "$(hetzner_controller_image)" "$(machine_controller_image)" "$(system_manager_image)"
-  part "a cloud controller manager for the lab's Hetzner" hetzner_controller
+  part "cloud controller manager for the Hetzner emulator" hetzner_controller
   part "machine-controller $machine_controller_source" machine_controller
   part "operating-system-manager $system_manager_source" system_manager
 }
@@ -169,7 +168,7 @@ check() {
     if [[ ! -s $mirror/$file ]]; then missing+=("$file"); fi
   done
   if [[ ${#missing[@]} != 0 ]]; then
-    printf 'missing in the mirror: %s\n' "${missing[@]}"
+    printf 'missing from the mirror: %s\n' "${missing[@]}"
     return 1
   fi
 }

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Purpose: install or upgrade a cluster on lab hosts with plain kubeadm, one thing after the other, as a
-#          measure for how long it takes without an engine. Also the shortest example of what has to be done.
+# Purpose: install or upgrade a cluster on lab hosts sequentially with plain kubeadm, as a performance baseline.
+#          It is also a minimal example of the required steps.
 # Usage:   plain.sh install | upgrade
-# Inputs:  as in settings.sh; LAB_PREFIX, LAB_FIRST as given to "lab up 3 1"; LAB_KUBERNETES (1.34.3): the
-#          version that is installed or upgraded to
-# Effect:  a cluster on the hosts; prints the time of each part. The kubeconfig stays in the cache.
+# Inputs:  see settings.sh; LAB_PREFIX and LAB_FIRST as passed to "lab up 3 1"; LAB_KUBERNETES: the target
+#          version (default 1.34.3)
+# Effect:  installs or upgrades the cluster and prints the duration of each phase. The kubeconfig is kept in the cache.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
@@ -33,7 +33,7 @@ timed() { # TITLE COMMAND…
   local title=$1 start
   shift
   start=$(date +%s%3N)
-  # In the background, because a condition would switch off errexit inside the command.
+  # Run in the background, because a condition would disable errexit inside the command.
   "$@" >>"$log" 2>&1 </dev/null &
   wait $! || die "$title failed; see $log"
   start=$(($(date +%s%3N) - start))

@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# Purpose: a Kubernetes package repository that changes over time, as the real one does, beside the mirror's fixed one.
-# Usage:   repository.sh NAME create                  an empty repository with its own key; prints its URL
-#          repository.sh NAME publish VERSION [AS]    adds the mirror's packages of VERSION, relabelled AS another patch version
-#          repository.sh NAME expire SECONDS          the key expires in so many seconds
-#          repository.sh NAME extend [MINOR]          extends the key; only v1.NN serves the new copy if one is named
-#          repository.sh NAME replace                 signs everything with a new key
-#          repository.sh NAME rpms                    the same packages for dnf, signed with the current key
-#          repository.sh NAME remove
-# Inputs:  as in settings.sh
-# Effect:  files below deb/repositories/NAME (served) and repositories/NAME (the private key) of the cache.
+# Purpose: manage a Kubernetes package repository that, unlike the mirror's, changes over time as the real one does.
+# Usage:   repository.sh NAME create                  create an empty repository with a new key and print its URL
+#          repository.sh NAME publish VERSION [AS]    add the mirror's packages of VERSION, optionally as patch version AS
+#          repository.sh NAME expire SECONDS          make the key expire after SECONDS
+#          repository.sh NAME extend [MINOR]          extend the key; if MINOR (v1.NN) is given, only it serves the new copy
+#          repository.sh NAME replace                 sign everything with a new key
+#          repository.sh NAME rpms                    build the same packages for dnf, signed with the current key
+#          repository.sh NAME remove                  remove the repository
+# Inputs:  see settings.sh
+# Effect:  writes deb/repositories/NAME (served) and repositories/NAME (the private key) in the cache.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
@@ -35,7 +35,7 @@ new_key() {
   signing_key
 }
 
-set_expiry() { # as gpg takes it: seconds=30, 2y
+set_expiry() { # in gpg syntax: seconds=30, 2y
   local gpg=(gpg --homedir "$mirror/gnupg" --batch --quiet) fingerprint
   fingerprint=$("${gpg[@]}" --list-keys --with-colons | awk -F: '$1 == "fpr" {print $10}')
   "${gpg[@]}" --quick-set-expire "$fingerprint" "$1"
@@ -63,7 +63,7 @@ publish() { # VERSION [AS]
   mkdir -p "$directory/amd64"
   for name in kubeadm kubelet kubectl; do
     package=$cache/deb/$minor/amd64/${name}_$1-1.1_amd64.deb
-    [[ -s $package ]] || die "the mirror has no packages of $1; build them: lab mirror v$1"
+    [[ -s $package ]] || die "the mirror has no packages for $1. To build them, run: lab mirror v$1"
     if [[ $as == "$1" ]]; then
       ln -f "$package" "$directory/amd64/"
     else
@@ -72,12 +72,12 @@ publish() { # VERSION [AS]
     fi
   done
   ln -f "$cache/deb/$minor"/amd64/kubernetes-cni_*.deb "$directory/amd64/"
-  # The name only: the mirror cannot build crictl. As upstream, no other package depends on it.
+  # An empty stub, because the mirror cannot build crictl. As in the upstream repository, no other package depends on it.
   make_deb "$directory" cri-tools "${minor#v}.0-1.1" "" "$root"
   sign "$directory"
 }
 
-if [[ ${2:-} != @(create|remove|) && ! -d $mirror ]]; then die "there is no repository $1; create it: lab repository $1 create"; fi
+if [[ ${2:-} != @(create|remove|) && ! -d $mirror ]]; then die "repository $1 does not exist. To create it, run: lab repository $1 create"; fi
 case ${2:-} in
   create)
     rm -rf "$served"

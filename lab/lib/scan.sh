@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Purpose: say what of a cluster is on this host; run on the host itself, as root.
-# Inputs:  PACKAGES   look for packages, programs and repositories too, if not empty
-# Effect:  none; prints one finding a line, nothing on a clean host; exit code 1 if anything was found
+# Purpose: list the cluster state that is present on this host. Run it on the host as root.
+# Inputs:  PACKAGES   if not empty, also check for packages, binaries and repositories
+# Effect:  none. Prints one finding per line, and exits with code 1 if there are any.
 set -euo pipefail
 export LC_ALL=C
 
@@ -9,7 +9,7 @@ findings=$(
   for path in /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/cni /etc/cni/net.d /etc/kubeone /var/lib/kubeone /run/kubeone \
     /run/flannel /var/log/pods /var/log/containers /var/lib/containerd /run/containerd /etc/modules-load.d/kubeone.conf \
     /etc/sysctl.d/zzz-kubeone.conf /etc/systemd/journald.conf.d/kubeone.conf; do
-    # A disk of its own stays, empty.
+    # An empty mount point of a dedicated disk is expected to remain.
     if mountpoint -q "$path" && [[ -z $(find "$path" -mindepth 1 -print -quit) ]]; then continue; fi
     if [[ -e $path ]]; then echo "file $path"; fi
   done
@@ -26,7 +26,7 @@ findings=$(
   done
   ip -o link show | awk -F': ' '{sub(/@.*/, "", $2); print $2}' | { grep -E '^(cni0|flannel|cilium|lxc_health|lxc[0-9a-f]{10}|cali|vxlan|weave|kube|nodelocal)' || true; } |
     sed 's/^/interface /'
-  # The lab's manifests have Kubernetes' usual range for pods.
+  # The lab's manifests use the default pod subnet.
   ip route show root 10.244.0.0/16 | sed 's/^/route /'
   find /run/netns -name 'cni-*' -printf 'network namespace %p\n' 2>/dev/null || true
   for program in iptables-nft iptables-legacy ip6tables-nft ip6tables-legacy; do

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Purpose: serve the mirror to lab hosts: files over HTTP, images as a registry, and both with TLS
-#          under the public names.
+# Purpose: serve the mirror to lab hosts: files over HTTP, images from a registry, and both over TLS
+#          under their public names.
 # Usage:   serve.sh up | down | network-down | status
-# Inputs:  as in settings.sh
-# Effect:  two background processes (ids in run/*.pid of the cache) that listen on all addresses of
-#          this machine, and the container <network>-front at .2 of the lab's network; two rules of
-#          iptables. "up" leaves what runs as it is. "down" refuses while hosts of this network exist;
-#          "network-down" takes front, network and rules away and leaves the processes.
+# Inputs:  see settings.sh
+# Effect:  starts two background processes (PIDs in run/*.pid in the cache) that listen on all addresses of
+#          this machine, and the proxy container <network>-front at .2 in the lab's network. Adds two iptables
+#          rules. "up" does not restart running services. "down" fails while the network has hosts.
+#          "network-down" removes the proxy, the network and the rules, but does not stop the processes.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
@@ -22,8 +22,8 @@ http: {addr: ":$registry_port"}
 YAML
 }
 
-# Images go in under their path without the registry's name, so that the same registry serves as a
-# mirror of several and as the one of an air gap.
+# Images are pushed without their registry name, so that one registry can both mirror several registries and act as an air-gapped
+# registry.
 load_images() {
   local archive reference targets said=
   mkdir -p "$state/pushed"
@@ -37,7 +37,7 @@ load_images() {
       */*) targets=("$reference") ;;
       *) targets=("library/$reference") ;;
     esac
-    # kubeadm asks for coredns/coredns in its default registry, and for coredns in any other.
+    # kubeadm pulls coredns/coredns from its default registry, and coredns from any other registry.
     case ${targets[0]} in
       coredns/coredns:*) targets+=("${targets[0]#*/}") ;;
     esac
@@ -46,7 +46,7 @@ load_images() {
   done
 }
 
-# An authority of the lab's own; hosts of the lab trust it, nothing else does.
+# Creates the lab's CA, which only lab hosts trust, and the proxy's certificate.
 certificates() {
   local tls=$cache/tls names
   names=$(well_known_names | awk '{printf "%sDNS:%s", (NR > 1 ? "," : ""), $1}')
@@ -64,7 +64,7 @@ certificates() {
   fi
 }
 
-certified() { # CERTIFICATE: whether it holds for every public name
+certified() { # CERTIFICATE: whether it is valid for every public name
   local name
   if [[ ! -s $1 ]]; then return 1; fi
   while read -r name _; do
@@ -87,9 +87,9 @@ front_config() {
   printf 'backend cloud\n  server cloud %s.1:%s\n' "$subnet_prefix" "$cloud_port"
 }
 
-# Where a cluster's services and pods live by default. What a host sends there before its kube-proxy
-# knows the way must not leave the lab: a gateway that answers for every address would keep an API
-# server's connection to an aggregated API for ever.
+# The default Service and pod subnets. Traffic that a host sends there before kube-proxy has installed its rules must not leave
+# the lab: a gateway that accepts connections to any address would keep an API server's connection to an aggregated API open
+# indefinitely.
 cluster_ranges=(10.96.0.0/12 10.244.0.0/16)
 
 cluster_traffic() { # keep or free
@@ -117,7 +117,7 @@ network_down() {
   cluster_traffic free
 }
 
-# A front that another checkout started may know fewer names. It reads its files again without dropping a connection.
+# A proxy started from another checkout may lack some names. It reloads its configuration without dropping connections.
 teach_names() {
   local name
   while read -r name _; do
@@ -143,7 +143,7 @@ start_front() {
     lab/base:1 /usr/sbin/haproxy -W -db -f /etc/haproxy/lab.cfg >/dev/null
 }
 
-# Only what hosts may read is served: the cache also holds keys.
+# Serve only the directories that hosts may read, because the cache also contains keys.
 public_folder() {
   local name
   mkdir -p "$cache/public"
@@ -166,7 +166,7 @@ up() {
 down() {
   local hosts
   hosts=$(docker ps -aq --filter network="$network" --filter label=lab=host | wc -l)
-  if ((hosts > 0)); then die "$hosts hosts still use the mirror; remove them first (lab list)"; fi
+  if ((hosts > 0)); then die "$hosts hosts still use the mirror. Remove them first; to list them, run: lab list"; fi
   network_down
   stop_process registry
   stop_process http

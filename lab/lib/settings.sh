@@ -1,15 +1,15 @@
 # shellcheck shell=bash
-# Purpose: the settings that all parts of the lab share, and the few functions they all need.
-# Inputs:  LAB_CACHE          where mirror, keys and state lie   (default /var/cache/kubeone-lab)
-#          LAB_NETWORK        name of the Docker network         (default lab)
-#          LAB_SUBNET         its addresses, a /24               (default 172.30.0.0/24)
-#          LAB_SYSTEMS        what new hosts run, in turn: bookworm, trixie, jammy, noble, dnf (default bookworm)
-#          LAB_CLOUD_IMAGE    image of a host with cloud-init    (default lab/host:bookworm-cloud)
-#          LAB_HTTP_PORT      files are served here              (default 8880)
-#          LAB_REGISTRY_PORT  images are served here             (default 5000)
-#          LAB_CLOUD_PORT     the lab's Hetzner Cloud answers here (default 8890)
+# Purpose: settings and functions shared by all lab scripts.
+# Inputs:  LAB_CACHE          directory for the mirror, keys and state (default /var/cache/kubeone-lab)
+#          LAB_NETWORK        name of the Docker network               (default lab)
+#          LAB_SUBNET         subnet of the network, a /24             (default 172.30.0.0/24)
+#          LAB_SYSTEMS        systems for new hosts, assigned in turn: bookworm, trixie, jammy, noble, dnf (default bookworm)
+#          LAB_CLOUD_IMAGE    image for hosts with cloud-init          (default lab/host:bookworm-cloud)
+#          LAB_HTTP_PORT      port of the file server                  (default 8880)
+#          LAB_REGISTRY_PORT  port of the image registry               (default 5000)
+#          LAB_CLOUD_PORT     port of the Hetzner Cloud emulator       (default 8890)
 # Effect:  none; defines variables and functions.
-# shellcheck disable=SC2034 # used by the scripts that read this file
+# shellcheck disable=SC2034 # used by the scripts that source this file
 
 lab=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 cache=${LAB_CACHE:-/var/cache/kubeone-lab}
@@ -34,12 +34,12 @@ die() {
   exit 1
 }
 
-# alive NAME: whether the background process NAME of this lab runs.
+# alive NAME: succeeds if the lab's background process NAME is running.
 alive() {
   [[ -s $state/$1.pid ]] && kill -0 "$(<"$state/$1.pid")" 2>/dev/null
 }
 
-# start_process NAME COMMAND…: in the background, its id in NAME.pid, its output in NAME.log.
+# start_process NAME COMMAND…: starts a background process, with its PID in NAME.pid and its output in NAME.log.
 start_process() {
   local name=$1
   shift
@@ -62,27 +62,27 @@ stop_process() { # NAME
   rm -f "$state/$1.pid"
 }
 
-# until_true SECONDS WHAT COMMAND…: waits for a condition, and fails when it does not come true.
+# until_true SECONDS WHAT COMMAND…: waits for the command to succeed, and fails on timeout.
 until_true() {
   local deadline=$((SECONDS + $1)) what=$2
   shift 2
   until "$@" >/dev/null 2>&1; do
     if ((SECONDS >= deadline)); then
-      printf 'lab: waited in vain for: %s\n' "$what" >&2
+      printf 'lab: timed out waiting for %s\n' "$what" >&2
       return 1
     fi
     sleep 0.2
   done
 }
 
-# locked NAME COMMAND…: one at a time on this machine; says so when it has to wait.
+# locked NAME COMMAND…: runs the command under a machine-wide lock, and prints a message if it has to wait.
 locked() {
   local name=$1
   shift
   mkdir -p "$state"
   (
     if ! flock -n 9; then
-      say "another lab command is busy with: $name; waiting for it"
+      say "waiting for another lab command to release the $name lock"
       flock 9
     fi
     "$@"
@@ -93,7 +93,7 @@ well_known_names() {
   grep -vE '^(#|$)' "$lab/lib/well-known-names.txt"
 }
 
-# containers_of PREFIX: names of this lab's hosts and balancers with that prefix label.
+# containers_of PREFIX: prints the names of this lab's hosts and load balancers with the given prefix label.
 containers_of() {
   docker ps -a --filter network="$network" --filter "label=lab.prefix=$1" --format '{{.Names}}' | sort -V
 }

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Purpose: bring the Temporal server's program once, where the client's local mode looks for it, in the version that
-#          the client's go.mod names; with "server" also the server and its tool for PostgreSQL that docker-compose.yml
-#          runs as images, in the same version, for tests.
-# Inputs:  $1: nothing or "server"; XDG_CACHE_HOME, PATH, GOPROXY; LAB_CACHE as in settings.sh
-# Effect:  prints the path of the program: the cached one, else the one on PATH, else the official release with its
-#          checksum, else built from the Go module proxy (some minutes; what was compiled is kept when it is broken off).
+# Purpose: install the Temporal binary where the client's local mode expects it, in the version from the client's
+#          go.mod. With "server", build the same version of the server and its PostgreSQL schema tool for tests;
+#          docker-compose.yml runs these as images.
+# Inputs:  $1: empty or "server"; XDG_CACHE_HOME, PATH, GOPROXY; LAB_CACHE (see settings.sh)
+# Effect:  prints the path of the binary. Tries the cache, PATH, the official release (checksum verified), and finally a
+#          build from the Go module proxy, which takes several minutes and resumes if it is interrupted.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
@@ -24,27 +24,27 @@ machine() {
   esac
 }
 
-download() { # VERSION: into the work folder
+download() { # VERSION: into the work directory
   local archive expected releases=https://github.com/temporalio/cli/releases/download/v$1
   archive=temporal_cli_$1_linux_$(machine).tar.gz
   curl -fsSL --connect-timeout 5 -o "$work/checksums.txt" "$releases/checksums.txt" || return 1
   curl -fsSL -o "$work/$archive" "$releases/$archive" || return 1
   expected=$(awk -v file="$archive" '$2 == file {print $1}' "$work/checksums.txt")
   if [[ -z $expected || $(sha256sum "$work/$archive") != "$expected "* ]]; then
-    say "the archive from $releases has another checksum than published there" >&2
+    say "checksum mismatch for the archive from $releases" >&2
     return 1
   fi
   tar -C "$work" -xzf "$work/$archive" temporal
 }
 
-build() { # NAME PACKAGE: into the work folder
+build() { # NAME PACKAGE: into the work directory
   local go
   go=$("$lab/lib/machine.sh" go) || return 1
   cp "$go_mod" "$work/go.mod"
   (cd "$work" && CGO_ENABLED=0 GOFLAGS=-buildvcs=false "$go" build -mod=mod -ldflags='-s -w' -o "$1" "$2") >&2
 }
 
-# alone_in FOLDER: one at a time, with a work folder beside the results that is gone afterwards.
+# alone_in DIRECTORY: locks the directory and creates a work directory in it, which is removed on exit.
 alone_in() {
   mkdir -p "$1"
   exec 9>"$1/temporal.lock"
@@ -53,7 +53,7 @@ alone_in() {
   trap 'rm -rf "$work"' EXIT
 }
 
-current() { # PROGRAM
+current() { # BINARY
   [[ -x $1 && $("$1" --version) == *"Server $(version_of go.temporal.io/server),"* ]]
 }
 
@@ -63,7 +63,7 @@ bring_program() { # PATH
   mv "$work/temporal" "$1"
 }
 
-bring_server() { # FOLDER
+bring_server() { # DIRECTORY
   local name version
   version=$(version_of go.temporal.io/server)
   if [[ -x $1/temporal-server && $("$1/temporal-server" --version) == *"$version"* ]]; then return; fi

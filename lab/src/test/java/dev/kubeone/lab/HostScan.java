@@ -34,7 +34,8 @@ final class HostScan {
         var lines = ended.output().lines().toList();
         // Check the exit code against the output, so that an aborted scan is not mistaken for a clean host.
         if (ended.code() != (lines.isEmpty() ? 0 : 1)) {
-            throw new AssertionError("the scan of " + host + " exited with code " + ended.code() + ":\n" + ended.output());
+            throw new AssertionError(
+                    "the scan of " + host + " exited with code " + ended.code() + ":\n" + ended.output());
         }
         return lines;
     }

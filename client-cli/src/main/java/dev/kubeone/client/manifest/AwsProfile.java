@@ -68,7 +68,7 @@ final class AwsProfile {
                     .orElseThrow(() -> failure(file, "the file is larger than 1 MB", null));
             return new String(content, StandardCharsets.UTF_8).lines().toList();
         } catch (IOException cause) {
-            throw failure(file, "the file is not readable (" + cause.getClass().getSimpleName() + ")", cause);
+            throw failure(file, "could not read the file (" + cause.getClass().getSimpleName() + ")", cause);
         }
     }
 

@@ -93,7 +93,7 @@ public final class CredentialCheck {
                             null));
             return new String(content, StandardCharsets.UTF_8);
         } catch (IOException cause) {
-            var why = "the file is not readable (" + cause.getClass().getSimpleName() + ")";
+            var why = "could not read the file (" + cause.getClass().getSimpleName() + ")";
             throw failure("read the credentials", file, why, "check the path passed to --credentials", cause);
         }
     }

@@ -43,7 +43,7 @@ final class StateFile {
         } catch (IOException unreadable) {
             throw TerraformSource.failure(
                     file.toString(),
-                    "the file is not readable",
+                    "could not read the file",
                     "fix its permissions, or pass another source to -t",
                     unreadable);
         }

@@ -63,7 +63,7 @@ public final class TerraformSource {
                     .orElseThrow(
                             () -> failure(name, "the file is larger than " + LARGEST / 1_000_000 + " MB", HINT, null));
         } catch (IOException cause) {
-            throw failure(name, "the file is not readable (" + cause.getClass().getSimpleName() + ")", HINT, cause);
+            throw failure(name, "could not read the file (" + cause.getClass().getSimpleName() + ")", HINT, cause);
         }
     }
 

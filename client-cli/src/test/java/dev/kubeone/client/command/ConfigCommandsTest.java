@@ -203,7 +203,7 @@ final class ConfigCommandsTest {
                 .isEqualTo(21);
         assertThat(run("config", "diff", "old.yaml", "version.yaml", "-t", "outputs.json"))
                 .isEqualTo(15);
-        assertThat(err()).contains("there is no such file");
+        assertThat(err()).contains("no such file");
         write("outputs.json", "{\"kubeone_api\": {\"value\": {\"endpoint\": \"api.example.com\"}}}");
         forget();
         assertThat(run("config", "diff", "old.yaml", "version.yaml", "-t", "outputs.json"))

@@ -37,7 +37,7 @@ final class CredentialCheckTest {
         var hetzner = provider(null, new Hetzner("", null), null);
 
         assertThatThrownBy(() -> CredentialCheck.require(hetzner, Map.of(), bare))
-                .hasMessageContaining("credentials of hetzner")
+                .hasMessageContaining("credentials for hetzner")
                 .hasMessageContaining("HCLOUD_TOKEN");
         assertThatCode(() -> CredentialCheck.require(hetzner, Map.of("HCLOUD_TOKEN", "t"), bare))
                 .doesNotThrowAnyException();

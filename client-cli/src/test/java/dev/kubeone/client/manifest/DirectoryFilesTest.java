@@ -198,7 +198,7 @@ class DirectoryFilesTest {
         var source = ManifestSource.of("in/kubeone.yaml", folder);
         var packed = source.load().files();
         assertThatThrownBy(() -> source.fitting(packed, 1_000_000))
-                .hasMessageContaining("1000000 fit")
+                .hasMessageContaining("exceeds the limit of 1000000")
                 .hasMessageContaining("helmReleases[");
     }
 

@@ -118,6 +118,6 @@ class ProviderSecretsTest {
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("the profile work has no aws_access_key_id");
         assertThatThrownBy(() -> ProviderSecrets.of(provider("aws", "csiConfig: ''"), Map.of(), nowhere))
-                .hasMessageContaining("cannot be read");
+                .hasMessageContaining("could not read the file");
     }
 }

@@ -102,7 +102,7 @@ final class TerraformSourceTest {
         program("terraform", "echo hunter2; echo 'Error: Backend initialization required' >&2; exit 1");
 
         assertThatThrownBy(() -> read("tf"))
-                .hasMessageContaining("ended with 1: Error: Backend initialization required")
+                .hasMessageContaining("exited with code 1: Error: Backend initialization required")
                 .message()
                 .doesNotContain("hunter2");
     }

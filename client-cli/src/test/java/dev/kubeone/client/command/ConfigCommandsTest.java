@@ -342,7 +342,10 @@ final class ConfigCommandsTest {
                 .isEqualTo(2);
         assertThat(run("config", "images")).isEqualTo(2);
         assertThat(err())
-                .contains("Kubernetes 1.2.3 is not supported", "cannot be combined with --manifest", "missing subcommand: expected list")
+                .contains(
+                        "Kubernetes 1.2.3 is not supported",
+                        "cannot be combined with --manifest",
+                        "missing subcommand: expected list")
                 .doesNotContain("kubeone.yaml:");
     }
 

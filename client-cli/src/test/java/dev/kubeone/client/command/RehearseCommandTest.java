@@ -43,7 +43,8 @@ final class RehearseCommandTest extends CommandCase {
         assertThat(run("rehearse", "--from", "yesterday")).isEqualTo(2);
         assertThat(err()).contains("--from must be a version such as 1.33.13, not 'yesterday'");
         assertThat(run("rehearse", "--at", "tonight")).isEqualTo(2);
-        assertThat(err()).contains("--at must be a timestamp with a UTC offset, such as 2026-11-28T22:00:00Z, not 'tonight'");
+        assertThat(err())
+                .contains("--at must be a timestamp with a UTC offset, such as 2026-11-28T22:00:00Z, not 'tonight'");
         assertThat(rehearsed).isEmpty();
     }
 }

@@ -78,7 +78,7 @@ class TemplateSecretsTest {
         for (var name : List.of("customSecrets", "addonParams")) {
             assertThatThrownBy(() -> of(Map.of(name, "mark3r")))
                     .isInstanceOf(OperatorException.class)
-                    .hasMessageContaining(name + " is not YAML")
+                    .hasMessageContaining(name + " is not a YAML map")
                     .hasMessageNotContaining("mark3r");
         }
         var addon = new Addons.Addon("restic", Map.of("password", "q"), false, false, List.of());

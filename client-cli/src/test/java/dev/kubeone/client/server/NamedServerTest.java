@@ -86,8 +86,11 @@ final class NamedServerTest {
                         Map.of(FILE, "DIR/temporal.toml", "TEMPORAL_PROFILE", "half"),
                         "profile \"half\" has no address"),
                 arguments(Map.of(FILE, "DIR/temporal.toml", "TEMPORAL_PROFILE", "tls"), "missing.pem"),
-                arguments(Map.of("TEMPORAL_TLS_SERVER_CA_CERT_PATH", "DIR/ca.pem"), "TLS is configured without an address"),
-                arguments(Map.of("TEMPORAL_TLS_CLIENT_KEY_PATH", "DIR/key.pem"), "TLS is configured without an address"));
+                arguments(
+                        Map.of("TEMPORAL_TLS_SERVER_CA_CERT_PATH", "DIR/ca.pem"),
+                        "TLS is configured without an address"),
+                arguments(
+                        Map.of("TEMPORAL_TLS_CLIENT_KEY_PATH", "DIR/key.pem"), "TLS is configured without an address"));
     }
 
     @ParameterizedTest

@@ -48,7 +48,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A component is a folder: {@code catalog/components/trace-collector} of these tests, and nothing else in any code. */
+/**
+ * Adding a component requires only a directory, here {@code catalog/components/trace-collector}, and no code changes.
+ */
 class AddedComponentTest {
     private static final String ID = "cluster/ApplyComponent/trace-collector";
     private static final String IMAGE = "quay.io/traces/collector:v1";

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An apply is the union of what is missing, whatever that is. */
+/** An apply combines all pending changes in one plan. */
 class ApplyOnSimulatedHostsTest {
     private static final RunOptions ALL = RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class));
 
@@ -53,7 +53,7 @@ class ApplyOnSimulatedHostsTest {
         plan(RunKind.INSTALL, without(small)).steps().forEach(step -> run(small, step, 1));
     }
 
-    /** The same without metrics-server. */
+    /** Returns the manifest with metrics-server disabled. */
     private static KubeOneCluster without(KubeOneCluster manifest) {
         return manifest.toBuilder()
                 .features(FeaturesBuilder.builder()
@@ -114,7 +114,7 @@ class ApplyOnSimulatedHostsTest {
                         blocker -> assertThat(blocker.next()).contains("apply upgrades the cluster and adds the host"));
     }
 
-    /** Workers that an upgrade has not reached are moved by an upgrade, with a drain, and never as if they had drifted. */
+    /** Workers that an upgrade did not reach are drained and upgraded. They are never treated as drift. */
     @Test
     void anUpgradeThatEndedBeforeTheWorkersIsGoneOnWith() {
         var manifest = without(ExampleCluster.named("demo", "1.34.4", 1));
@@ -156,7 +156,7 @@ class ApplyOnSimulatedHostsTest {
 
     private void run(KubeOneCluster manifest, PlannedStep step, long fence) {
         if (step.name().equals("CheckWorkloads")) {
-            // It rests for seconds between its looks, and has a test of its own.
+            // This step pauses for seconds between checks and is tested separately.
             return;
         }
         var target = manifest.hosts().stream()

@@ -40,7 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is changed in the manifest of a cluster that runs is done, refused, or warned of. What is no longer managed stays as it is. */
+/**
+ * A change to the manifest of a running cluster is applied, refused or reported as a warning. Settings that are no
+ * longer managed remain unchanged.
+ */
 class ChangedManifestTest {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final String MANIFEST = """
@@ -133,7 +136,7 @@ class ChangedManifestTest {
                 .manifest();
     }
 
-    /** Maps and lists by their parts; null takes a field out. */
+    /** Merges maps and lists recursively. A null value removes the field. */
     private static JsonNode merged(JsonNode base, JsonNode change) {
         if (base instanceof ObjectNode map && change instanceof ObjectNode) {
             change.properties().forEach(field -> {

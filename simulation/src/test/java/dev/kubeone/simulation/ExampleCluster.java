@@ -35,7 +35,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 
-/** Three control planes, a worker and a pod network: what tests install on simulated hosts. */
+/** The cluster that tests install on simulated hosts: three control plane nodes, a worker and a pod network. */
 public final class ExampleCluster {
     private static final Taint CONTROL_PLANE = new Taint("node-role.kubernetes.io/control-plane", "", "NoSchedule");
     private static final String POD_NETWORK = """
@@ -57,7 +57,7 @@ public final class ExampleCluster {
         return named(name, Map.of(), "");
     }
 
-    /** Three control planes and so many workers, at a version. */
+    /** Returns a cluster with three control plane nodes and the given version and number of workers. */
     public static KubeOneCluster named(String name, String version, int workers) {
         var one = named(name);
         var hosts = IntStream.rangeClosed(1, workers)
@@ -69,7 +69,7 @@ public final class ExampleCluster {
                 .build();
     }
 
-    /** One of many clusters at a time: its hosts and its endpoint have a network of their own, one of 256. */
+    /** Returns a cluster whose hosts and endpoint use one of 256 separate networks, for tests with many clusters. */
     public static KubeOneCluster apart(String name, int network) {
         var one = named(name);
         var prefix = "198.19." + network + ".";
@@ -136,12 +136,12 @@ public final class ExampleCluster {
                 .build();
     }
 
-    /** The addons folder as a client packs it: a pod network. */
+    /** Returns the addons directory with a pod network, packed as a client packs it. */
     public static FileBundle addons() {
         return addons("");
     }
 
-    /** The same with more objects behind the pod network. */
+    /** Returns the addons directory with additional objects after the pod network. */
     public static FileBundle addons(String more) {
         try (var bytes = new ByteArrayOutputStream()) {
             try (var gzip = new GZIPOutputStream(bytes)) {
@@ -178,7 +178,7 @@ public final class ExampleCluster {
                 .build();
     }
 
-    /** Of the networks that are set aside for documentation and for benchmarks: up to 65,000 hosts. */
+    /** Uses the ranges reserved for documentation and benchmarks, which allow up to 65,000 hosts. */
     private static String address(int n) {
         return n < 240 ? "192.0.2." + (10 + n) : "198.18." + n / 250 + "." + (1 + n % 250);
     }

@@ -95,7 +95,7 @@ class InstallOnSimulatedHostsTest {
         assertThat(plan().steps().map(step -> step.id() + ": " + step.reason())).isEmpty();
     }
 
-    /** As older versions left clusters: with a provider in the manifest and nothing of it in the cluster. */
+    /** Clusters created by older versions have a provider in the manifest but none of its components. */
     @Test
     void nodesThatRegisteredWithoutTheControllerMeetItLater() {
         plan().steps().forEach(this::run);

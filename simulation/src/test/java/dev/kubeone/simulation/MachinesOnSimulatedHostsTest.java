@@ -50,7 +50,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Machines of MachineDeployments in whole runs: made, scaled, rolled to another version, explained, taken away. */
+/** Tests creating, scaling, upgrading, diagnosing and deleting the machines of MachineDeployments in complete runs. */
 class MachinesOnSimulatedHostsTest {
     private static final RunOptions ALL = RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class));
 

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The steps that keep an upgrade safe, on hosts that are models. */
+/** Tests the safety steps of an upgrade on simulated hosts. */
 class SafetyStepsTest {
     private static final Map<String, String> PATIENT = Map.of(
             "NODE", "w-1",

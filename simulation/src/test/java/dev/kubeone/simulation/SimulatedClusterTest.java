@@ -231,7 +231,7 @@ class SimulatedClusterTest {
                 .orElseThrow();
     }
 
-    /** Stands still until it is set forward. */
+    /** A clock that only advances manually. */
     private static final class SetClock extends Clock {
         private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -232,7 +232,7 @@ class SimulatedJobTest {
         Files.move(fresh, folder.resolve("faults/cp-1.yaml"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** As a workflow does: again and again while the host is away. */
+    /** Retries while the host is unreachable, as a workflow does. */
     private JobResult retried(SimulatedWorld world) throws TimeoutException {
         var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
         while (System.nanoTime() < deadline) {

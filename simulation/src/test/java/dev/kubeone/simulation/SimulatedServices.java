@@ -9,11 +9,11 @@ import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.steps.step.StepServices;
 import java.nio.file.Path;
 
-/** What steps use in tests on simulated hosts. */
+/** Creates step services for tests on simulated hosts. */
 final class SimulatedServices {
     private SimulatedServices() {}
 
-    /** For steps that keep no snapshots. */
+    /** For steps that do not store snapshots. */
     static StepServices of(SimulatedWorld world) {
         return of(world, new SnapshotDirectory(Path.of("target", "no-snapshots")));
     }

@@ -28,9 +28,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How many bytes of a history a host costs. The figures are printed, and stand in docs/performance.md. */
+/** Measures the history size per host. The figures are printed and documented in docs/performance.md. */
 class SizesTest {
-    /** What is the same on all hosts, and said once: files, configurations, policies. */
+    /** Data that all hosts share and that is stored once: files, configurations and policies. */
     private static final int ONCE = 16_000;
 
     private static final int PLAN_OF_A_HOST = 1_200;

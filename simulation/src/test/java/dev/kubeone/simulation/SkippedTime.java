@@ -4,7 +4,7 @@ import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A time that passes only where somebody pauses, and then at once. */
+/** A virtual clock that advances instantly on each pause and never otherwise. */
 final class SkippedTime implements StepTime {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 

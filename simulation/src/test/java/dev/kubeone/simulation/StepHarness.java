@@ -40,17 +40,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Proves of each step of a plan, in its order, on simulated hosts: its job is cut off in its middle; it is run again and
- * ends; what it was needed for is not needed any more; run once more it changes nothing.
+ * Verifies the steps of a plan in order on simulated hosts. Each step must complete when it is retried after its job
+ * was interrupted, must then be absent from the next plan, and must change nothing when it runs again.
  */
 final class StepHarness {
     private static final String FIRST = "run-1";
     private static final Duration BOOT = Duration.ofSeconds(60);
 
-    /** A model is a node for as long as its host is. */
+    /** A simulated node exists for as long as its host does. */
     private static final String MODELS_CANNOT = "RemoveNode";
 
-    /** What they prepare is still to come when they have ended: needed until then. */
+    /** These steps prepare for later steps, so they remain in the plan after they finish. */
     private static final Set<String> NEEDED_UNTIL_LATER = Set.of(
             "DrainNode", "FindVersion", "PrefetchUpgrade", "PullImages", "RecordFiles", "SnapshotEtcd", "UncordonNode");
 
@@ -66,12 +66,12 @@ final class StepHarness {
         this.world = new SimulatedWorld(folder, time, JobTimes.OF_MODELS);
     }
 
-    /** The names of all steps that were proven. */
+    /** Returns the names of all verified steps. */
     Set<String> proven() {
         return proven;
     }
 
-    /** Runs a plan to its end and proves each step the first time that it comes. */
+    /** Runs a plan to completion and verifies each step on its first occurrence. */
     void prove(RunKind kind, KubeOneCluster manifest) {
         runs++;
         var run = FIRST + runs;
@@ -98,14 +98,14 @@ final class StepHarness {
                     .as("needed behind " + step.id())
                     .doesNotContain(step.id());
         }
-        // A job of the same run is answered from the ledger; another run starts it once more.
+        // Within the same run, the ledger returns the job's result. A different run starts the job again.
         var again = scripted ? run + "-again" : run;
         assertThat(run(manifest, step, again, fence).changed())
                 .as("a second " + step.id() + " changes something")
                 .isFalse();
     }
 
-    /** The host reboots when half of the job is over. */
+    /** Reboots the host halfway through the job. */
     private void cutOff(KubeOneCluster manifest, PlannedStep step, String run, int fence) {
         var host =
                 world.host(SimulatedHost.key(step.host(), target(manifest, step).publicAddress()));

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every step leaves alone what is right, and goes on where it was cut off. */
+/** Every step is idempotent and resumes after an interruption. */
 class StepHarnessTest {
-    /** Needed by no plan of the three below. Most change what models know nothing of. */
+    /** Steps that none of the three plans below contains. Most of them change state that is not simulated. */
     private static final Set<String> NOT_YET = Set.of(
             "ApplyHelmRelease",
             "ApplyMachineDeployment",

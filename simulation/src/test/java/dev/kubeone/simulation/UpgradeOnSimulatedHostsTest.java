@@ -77,7 +77,9 @@ class UpgradeOnSimulatedHostsTest {
         assertThat(plan(RunKind.INSTALL, after).nothingToDo()).isTrue();
     }
 
-    /** Wherever a run is broken off, the plan of the next one holds only what is left, and that is enough. */
+    /**
+     * After an interruption at any point, the next plan contains only the remaining steps and completes the upgrade.
+     */
     @Test
     void anUpgradeThatWasBrokenOffAnywhereIsFinishedByTheNext() {
         var steps = plan(RunKind.UPGRADE, after).steps().toList();
@@ -109,7 +111,7 @@ class UpgradeOnSimulatedHostsTest {
         assertThat(plan(RunKind.INSTALL, far).nothingToDo()).isTrue();
     }
 
-    /** Wherever a run over several releases is broken off, the plan of the next one goes on there. */
+    /** After an upgrade across several releases is interrupted at any point, the next plan resumes from there. */
     @Test
     void anUpgradeOverThreeMinorsIsPlannedAgainFromWhereItWasBrokenOff() {
         var steps = plan(RunKind.UPGRADE, far).steps().toList();
@@ -136,7 +138,7 @@ class UpgradeOnSimulatedHostsTest {
         assertThat(plan(RunKind.UPGRADE, far).nothingToDo()).isTrue();
     }
 
-    /** What moves where, in order. */
+    /** Lists the host and target version of each upgrade step, in order. */
     private static List<String> moves(List<PlannedStep> steps) {
         return steps.stream()
                 .filter(step ->
@@ -187,7 +189,7 @@ class UpgradeOnSimulatedHostsTest {
 
     private StepResult run(String run, long fence, KubeOneCluster manifest, PlannedStep step) {
         if (step.name().equals("CheckWorkloads")) {
-            // It rests for seconds between its looks, and has a test of its own.
+            // This step pauses for seconds between checks and is tested separately.
             return new StepResult(false, "left out", 0);
         }
         var input = StepInputBuilder.builder()
@@ -214,7 +216,7 @@ class UpgradeOnSimulatedHostsTest {
                 .orElseGet(manifest::leader);
     }
 
-    /** Runs of these kinds follow one another. */
+    /** Fences increase in the order in which these kinds of runs occur. */
     private static long fence(RunKind kind) {
         return switch (kind) {
             case INSTALL -> 1;

@@ -30,7 +30,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Dependencies point one way, and a step is one class and one line. */
+/** Enforces the direction of dependencies, and that a step consists of one class and one registration. */
 class ArchitectureTest {
     private static final JavaClasses PRODUCT = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -68,7 +68,7 @@ class ArchitectureTest {
                         "org.yaml.snakeyaml.."));
     }
 
-    /** Deciding needs no client of anything: whoever plans can be tested with values alone. */
+    /** Planning needs no client library, so it can be tested with plain values. */
     @Test
     void stepsTouchNoClientLibrary() {
         holds(noClasses()
@@ -167,7 +167,7 @@ class ArchitectureTest {
                         "dev.kubeone.activities..", "dev.kubeone.steps..", "dev.kubeone.hosts..", "io.fabric8.."));
     }
 
-    /** Planning decides from its arguments alone. A step's {@code run} may do all of this; its class is not covered. */
+    /** Planning depends only on its arguments. Step classes are exempt because {@code run} may have side effects. */
     @Test
     void planningIsPure() {
         var planning = resideInAnyPackage(
@@ -207,7 +207,10 @@ class ArchitectureTest {
         holds(slices().matching("dev.kubeone.(**)").should().beFreeOfCycles());
     }
 
-    /** Other code waits through one of these, which tests can speed up. A wait with a timeout counts: it can be a sleep. */
+    /**
+     * All other code waits through these classes, which tests can speed up. Timed waits count because they can act as
+     * sleeps.
+     */
     @Test
     void nobodySleeps() {
         var waiting = PRODUCT.stream()

@@ -23,14 +23,14 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 
-/** A headless Chromium with one page, told what to do over its DevTools protocol, in real time. */
+/** A headless Chromium with one page, controlled in real time over the DevTools protocol. */
 final class Browser implements AutoCloseable {
     private static final Path PROGRAM = Path.of("/usr/bin/chromium");
     private static final Pattern LISTENING = Pattern.compile("DevTools listening on (ws://\\S+)");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /** Alone on the machine and quiet: it asks nobody but the page. */
+    /** Options that disable background traffic, so that the browser only requests the page. */
     private static final List<String> ALWAYS = List.of(
             PROGRAM.toString(),
             "--headless=new",
@@ -68,7 +68,7 @@ final class Browser implements AutoCloseable {
         session = attached.path("sessionId").asText();
     }
 
-    /** The browser, or the test is skipped, saying so where nobody can miss it. */
+    /** Starts the browser, or skips the test with a prominent message if Chromium is not installed. */
     static Browser in(Path folder) {
         if (!Files.isExecutable(PROGRAM)) {
             var message = "SKIPPED: there is no " + PROGRAM + "; nobody has looked at the Web UI";
@@ -90,7 +90,7 @@ final class Browser implements AutoCloseable {
         return found[0];
     }
 
-    /** Opens a page and returns when all these words can be read on it. */
+    /** Opens a page and waits until it displays all these strings. */
     void open(String url, String... words) {
         ask(session, "Page.navigate", Map.of("url", url));
         Awaitility.await(url + " with " + List.of(words))
@@ -98,7 +98,7 @@ final class Browser implements AutoCloseable {
                 .until(() -> List.of(words).stream().allMatch(text()::contains));
     }
 
-    /** What a person can read on the page; the Web UI shows Markdown in frames of their own. */
+    /** Returns the visible text of the page, including the iframes in which the Web UI renders Markdown. */
     String text() {
         var expression = """
                 [document, ...Array.from(document.querySelectorAll('iframe'), frame => frame.contentDocument)]
@@ -137,14 +137,14 @@ final class Browser implements AutoCloseable {
     @Override
     public void close() {
         socket.abort();
-        // They write into the profile until they end.
+        // Child processes write to the profile until they exit.
         var children = process.descendants().toList();
         Processes.kill(process);
         children.forEach(ProcessHandle::destroyForcibly);
         children.forEach(child -> child.onExit().join());
     }
 
-    /** What the browser says, put together from its parts. */
+    /** Reassembles the browser's messages from WebSocket frames. */
     private static final class Answers implements WebSocket.Listener {
         private final BlockingQueue<String> whole = new ArrayBlockingQueue<>(10_000);
         private final StringBuilder part = new StringBuilder();
@@ -160,7 +160,7 @@ final class Browser implements AutoCloseable {
             return CompletableFuture.completedStage(null);
         }
 
-        /** The answer with this id; events in between are of no interest. */
+        /** Returns the response with this ID and discards the events before it. */
         JsonNode to(int id) {
             try {
                 while (true) {

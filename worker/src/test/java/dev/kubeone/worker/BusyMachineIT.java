@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * A busy worker is not a dead one: many hosts at once while other processes burn every core. {@code -Dkubeone.hosts=100}
- * takes more of them.
+ * A busy worker must not be treated as lost. Installs many hosts in parallel while other processes saturate every core.
+ * Use {@code -Dkubeone.hosts=100} to test more hosts.
  */
 @Isolated("it measures time")
 class BusyMachineIT {
@@ -40,7 +40,7 @@ class BusyMachineIT {
         }
     }
 
-    /** Activities that timed out, failed, or began more than once. */
+    /** Returns the activities that timed out, failed or started more than once. */
     private static List<String> unwanted(Site site, WorkflowExecution run) {
         return site.client().fetchHistory(run.getWorkflowId(), run.getRunId()).getEvents().stream()
                 .filter(event -> event.hasActivityTaskTimedOutEventAttributes()

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A field that the list of gaps does not name is carried out, so somebody who carries something out must ask for it. Who
- * reads, checks, compares, copies or writes manifests does not count.
+ * Every manifest field that is not listed as a gap is implemented, so implementation code must read it. Code that only
+ * parses, validates, compares, copies or writes manifests does not count.
  */
 class CarriedOutTest {
     private static final Pattern ONLY_READS = Pattern.compile(
@@ -44,7 +44,7 @@ class CarriedOutTest {
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("dev.kubeone");
 
-    /** Fields whose effect is not that somebody asks for them. */
+    /** Fields that take effect without their accessor being called. */
     private static final Map<String, String> ELSEWHERE = Map.of(
             "apiVersion", "the reader decides by it",
             "kind", "the reader decides by it",
@@ -54,7 +54,7 @@ class CarriedOutTest {
             "clusterNetwork.kubeProxy.iptables", "is what kube-proxy does without ipvs",
             "operatingSystemManager.enableNonRootDeviceOwnership", "the template of its component gives the flag");
 
-    /** {@code MachineDeployments} copies these as a tree, and its golden file names them. */
+    /** {@code MachineDeployments} copies these fields as a tree, and its golden file covers them. */
     private static final String WORKER_SETS = "dynamicWorkers[].";
 
     @Test
@@ -64,7 +64,7 @@ class CarriedOutTest {
         Set<String> carriedOut = new HashSet<>(accessors.keySet());
         carriedOut.removeIf(path -> Gaps.cover(path) || UpstreamFields.ignored(path) || ELSEWHERE.containsKey(path));
         carriedOut.removeIf(path -> path.startsWith(WORKER_SETS));
-        // Components of the catalog name the field that asks for them: WantedComponents looks it up in the manifest.
+        // Each catalog component declares the field that enables it, and WantedComponents looks it up in the manifest.
         var wanted = ComponentCatalog.bundled().components().stream()
                 .flatMap(component -> component.conditions().stream())
                 .map(Condition::field)
@@ -98,7 +98,10 @@ class CarriedOutTest {
         }
     }
 
-    /** Whether a template of the component that is wanted by the block around a field, or of one it needs, names it. */
+    /**
+     * Returns whether the field is used in a template of the component that its enclosing block enables, or of a
+     * dependency.
+     */
     private static boolean isInATemplate(String path) {
         var name = "." + path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         return ComponentCatalog.bundled().components().stream()
@@ -111,7 +114,7 @@ class CarriedOutTest {
                 .anyMatch(template -> template.toLowerCase(Locale.ROOT).contains(name));
     }
 
-    /** Whether the method is called by one that carries something out, or by one that such a method calls. */
+    /** Returns whether implementation code calls the accessor, directly or indirectly. */
     private static boolean isAskedFor(JavaCodeUnit accessor) {
         Set<JavaCodeUnit> seen = new HashSet<>(List.of(accessor));
         seen.addAll(ownMethods(accessor));
@@ -135,7 +138,7 @@ class CarriedOutTest {
         return false;
     }
 
-    /** A record's own methods need no accessor. */
+    /** A record's methods can read the field without the accessor. */
     private static Set<JavaCodeUnit> ownMethods(JavaCodeUnit accessor) {
         return accessor.getOwner().getField(accessor.getName()).getAccessesToSelf().stream()
                 .map(access -> access.getOrigin())

@@ -5,8 +5,8 @@ import java.util.Set;
 /**
  * One kill -9.
  *
- * @param steps whose turn it was
- * @param killedMs when the victim was dead, in epoch milliseconds
- * @param backMs from when on a new worker polled, or the server answered for the run again
+ * @param steps the steps that the kill targeted
+ * @param killedMs when the process died, in epoch milliseconds
+ * @param backMs when a new worker started polling, or when the server served the run again
  */
 record Crash(Set<String> steps, long killedMs, long backMs) {}

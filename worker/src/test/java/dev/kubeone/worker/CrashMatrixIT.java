@@ -35,18 +35,18 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * The worker is killed (kill -9) where it hurts, again and again within one run, and started again at once. The run must
- * end, and no job on a host may run twice.
+ * Repeatedly kills the worker (kill -9) at critical points of one run and restarts it immediately. The run must finish,
+ * and no job on a host may run twice.
  *
- * <p>Each kind of step is hit once at its end and once in its middle; kinds that end together share a kill. {@code
- * -Dkubeone.crash=all} kills at every single end of a step instead, which takes minutes.
+ * <p>Each kind of step is hit once at its end and once in its middle. Kinds that finish together share a kill. With
+ * {@code -Dkubeone.crash=all}, the worker is killed at the end of every step instead, which takes minutes.
  */
 @Execution(CONCURRENT)
 @Isolated("it measures time")
 class CrashMatrixIT {
     private static final boolean ALL = "all".equals(System.getProperty("kubeone.crash"));
 
-    /** Steps that are jobs on hosts, so that they have a middle that the ledger shows. */
+    /** Steps that run as jobs on hosts, so the ledger shows when they are in progress. */
     private static final Set<String> JOBS = Set.of(
             "PrepareOs",
             "ConfigureRepositories",
@@ -61,8 +61,8 @@ class CrashMatrixIT {
             "CheckPodNetwork");
 
     /**
-     * Steps that only a manifest with releases, certificates, credentials, machines or features of the API server, or a drift,
-     * plans.
+     * Steps that are planned only for drift, or for a manifest with releases, certificates, credentials, machines or
+     * API server features.
      */
     private static final Set<String> OF_OTHER_CLUSTERS = Set.of(
             "ApplyMachineDeployment",
@@ -133,7 +133,7 @@ class CrashMatrixIT {
         }
     }
 
-    /** Helm waits for a pod that becomes ready only after the kill, and the test plays its kubelet. */
+    /** Helm waits for a pod that becomes ready only after the kill. The test simulates the kubelet. */
     @Test
     @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
     void killedInsideARealHelmInstallAndUpgrade(@TempDir Path folder, @TempDir Path apiFolder) throws IOException {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** A real Temporal server on a free loopback port, whose database outlives it. */
+/** A real Temporal server on a free loopback port, with a database that persists across restarts. */
 final class DevServer implements TestServer {
     private final Path program;
     private final Path folder;
@@ -34,9 +34,9 @@ final class DevServer implements TestServer {
     }
 
     /**
-     * Starts one, or skips the test, saying so where nobody can miss it.
+     * Starts a server, or skips the test with a prominent message if the binary is not found.
      *
-     * @param options more of the server
+     * @param options additional server options
      */
     static DevServer started(Path folder, List<String> options) {
         var program = program();
@@ -72,7 +72,7 @@ final class DevServer implements TestServer {
         return "127.0.0.1:" + port;
     }
 
-    /** Where a browser finds the Web UI. */
+    /** Returns the URL of the Web UI. */
     String webUi() {
         return "http://127.0.0.1:" + uiPort;
     }
@@ -120,8 +120,8 @@ final class DevServer implements TestServer {
     }
 
     /**
-     * Below the range from which a kernel takes the ports of outgoing connections: while a server is away, a client that
-     * connects again and again can be given the server's own port, connect to itself, and so keep the server out.
+     * Picks a port below the ephemeral range. Otherwise, while the server is down, a reconnecting client could be
+     * assigned the server's port, connect to itself and prevent the server from binding.
      */
     static int freePort() {
         while (true) {
@@ -129,7 +129,7 @@ final class DevServer implements TestServer {
             try (var socket = new ServerSocket(port)) {
                 return socket.getLocalPort();
             } catch (BindException e) {
-                // Taken; the next one is tried.
+                // The port is in use. Try another one.
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -7,17 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 
-/** All that is known of simulated hosts and their cluster, without when it was and which run it was. */
+/** The complete state of the simulated hosts and their cluster, without timestamps and run IDs. */
 final class EndState {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private EndState() {}
 
-    /** @param world folder of the models */
+    /** @param world the simulation directory */
     static String of(Path world) throws IOException {
         try (var files = Files.walk(world)) {
             return files.filter(file -> file.toString().endsWith(".json"))
-                    // Fences are the times at which runs began.
+                    // Fences are the start times of runs.
                     .filter(file -> !file.getParent().endsWith("fences"))
                     .map(file -> timeless(world.relativize(file) + " " + text(file)))
                     .sorted()
@@ -29,7 +29,7 @@ final class EndState {
         try {
             var content = JSON.readTree(Files.readString(file));
             if (content instanceof ObjectNode object) {
-                // One for each join, by its digest.
+                // Each join adds one token, keyed by its digest.
                 object.remove("tokens");
             }
             return content.toString();

@@ -29,12 +29,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The whole crash matrix of an upgrade of three control planes and three workers: kill -9 at every single step, just
- * before it, in its middle, at its end and just after it; of the worker, and of the Temporal server with its database
- * file. One run for each moment, every step of which is hit once; steps that run side by side share a kill.
+ * The full crash matrix for an upgrade of three control plane nodes and three workers. The worker, or the Temporal
+ * server with its database file, is killed (kill -9) just before, during, at the end of and just after every step.
+ * There is one run per moment, in which every step is hit once. Parallel steps share a kill.
  *
- * <p>Each run must end as one that nothing disturbed: every step done, the same state of the hosts, nothing left for a
- * second upgrade. No job may run twice. What a crash costs once the victim is back: see {@link LostTime}.
+ * <p>Each run must have the same result as an undisturbed run: all steps done, identical host state, and nothing to do
+ * for a second upgrade. No job may run twice. {@link LostTime} measures the time that a crash costs after the restart.
  */
 @Execution(CONCURRENT)
 @Tag("long")
@@ -42,10 +42,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EveryStepCrashIT {
     private static final double SPEED = 10;
 
-    /** So much later than given to the workers does a step touch its host, as over a network that is far away. */
+    /** The delay between dispatching a step and its first host access, which simulates network latency. */
     private static final int FAR_MS = 300;
 
-    /** So long do the shortest jobs take, that a busy machine sees the middle of each. */
+    /** The minimum job duration, so that the test can observe each job in progress on a busy machine. */
     private static final int SHORTEST_MS = 1500;
 
     private static final Map<Victim, List<Long>> LOST = new ConcurrentHashMap<>();

@@ -26,7 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.awaitility.Awaitility;
 
-/** A cluster's schedule on a real server, and what its firings ended with. */
+/** Creates a cluster's schedule on a real server and reads the results of its scheduled runs. */
 final class Firings {
     private Firings() {}
 
@@ -35,7 +35,7 @@ final class Firings {
                 site, new RunRequest(manifest, ExampleCluster.addons(), true, false, "schedule", RunOptions.NONE));
     }
 
-    /** The run that the latest firing has started. */
+    /** Returns the run that the schedule started most recently. */
     static WorkflowExecution latestRun(Site site) {
         return site.client()
                 .listExecutions("WorkflowType = 'ReconcileWorkflow'")
@@ -44,7 +44,7 @@ final class Firings {
                 .getExecution();
     }
 
-    /** One that fires every two seconds. */
+    /** Creates a schedule that triggers every two seconds. */
     static ScheduleHandle schedule(Site site, RunRequest run) {
         var cluster = run.manifest().name();
         var client = ScheduleClient.newInstance(
@@ -74,14 +74,14 @@ final class Firings {
                 ScheduleOptions.newBuilder().build());
     }
 
-    /** Waits until so many firings are over. */
+    /** Waits until this many scheduled runs have finished. */
     static void await(Site site, int wanted) {
         Awaitility.await(wanted + " firings")
                 .atMost(Duration.ofSeconds(90))
                 .until(() -> results(site).size() >= wanted);
     }
 
-    /** What firings that are over ended with, the latest first. */
+    /** Returns the results of finished scheduled runs, newest first. */
     static List<String> results(Site site) {
         return site.client()
                 .listExecutions("WorkflowType = 'ScheduledReconcileWorkflow'")

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** Gates of the manifest through the whole line: the shop that is asked is a real HTTP server, hosts are models. */
+/** End-to-end test of manifest gates, with a real HTTP server as the shop and simulated hosts. */
 @Tag("slow")
 @Execution(CONCURRENT)
 class GatesSimulatedIT {
@@ -108,7 +108,7 @@ class GatesSimulatedIT {
         return server;
     }
 
-    /** The service is asked through the simulated API, the shop over loopback. */
+    /** The service is queried through the simulated API, and the shop over loopback. */
     private static KubeOneCluster wanted(String shop) {
         var gates = new UpgradeGates(
                 2,

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Follows a run's history on the server; no worker needs to be there for that. */
+/** Follows a run's history on the server. Does not require a worker. */
 final class HistoryTail {
     private static final int PATIENCE_SECONDS = 60;
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -41,7 +41,7 @@ final class HistoryTail {
         return over;
     }
 
-    /** Types of the activities that completed since the last call; waits for news. */
+    /** Waits for new events and returns the types of the activities that completed since the last call. */
     List<String> completed() {
         var completed = new ArrayList<String>();
         for (var event : news()) {
@@ -59,7 +59,7 @@ final class HistoryTail {
     /**
      * Waits until an activity of this type has completed.
      *
-     * @param seen types of those that have; grows
+     * @param seen the types of completed activities; this method adds to it
      */
     void await(Set<String> seen, String type) {
         while (!seen.contains(type)) {
@@ -71,18 +71,18 @@ final class HistoryTail {
     }
 
     /**
-     * What became of a step: it was given to the workers, or it completed.
+     * An event for a step that was scheduled or completed.
      *
-     * @param step its id, as in the plan
+     * @param step the step ID in the plan
      */
     record StepNews(String step, boolean completed, long atMs) {}
 
-    /** What became of steps since the last call; waits for news of the run. */
+    /** Waits for new events and returns the step events since the last call. */
     List<StepNews> steps() {
         return stepNews(news(), stepIds);
     }
 
-    /** @param known ids of steps by the event that gave them to the workers; learns more of them */
+    /** @param known step IDs by the ID of the event that scheduled them; this method adds to it */
     static List<StepNews> stepNews(List<HistoryEvent> events, Map<Long, String> known) {
         var news = new ArrayList<StepNews>();
         for (var event : events) {
@@ -108,7 +108,7 @@ final class HistoryTail {
         return Timestamps.toMillis(event.getEventTime());
     }
 
-    /** "" for an activity that is no step of a plan. */
+    /** Returns "" for an activity that is not a plan step. */
     private static String stepId(HistoryEvent scheduled) {
         var input = scheduled.getActivityTaskScheduledEventAttributes().getInput();
         if (input.getPayloadsCount() == 0) {
@@ -132,7 +132,7 @@ final class HistoryTail {
                 .setNextPageToken(page)
                 .build();
         try {
-            // A server that was killed is waited for.
+            // Wait for a killed server to restart.
             var response = Awaitility.await()
                     .ignoreExceptionsMatching(HistoryTail::away)
                     .pollDelay(Duration.ZERO)

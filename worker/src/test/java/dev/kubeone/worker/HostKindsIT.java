@@ -59,7 +59,7 @@ class HostKindsIT {
         }
     }
 
-    /** No sshd listens at port 1 of this machine. */
+    /** No sshd listens on local port 1. */
     private static KubeOneCluster unreachable(String name) {
         var manifest = ExampleCluster.named(name);
         var host = manifest.leader().toBuilder()

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The whole line, only the hosts are models. */
+/** End-to-end test of an install on simulated hosts. */
 class InstallSimulatedIT {
     /**
-     * Jobs on hosts of an install of three control planes and a worker: six to prepare each, four memberships, four
-     * records, four checks.
+     * The number of host jobs in an install of three control plane nodes and a worker: six preparation jobs per host,
+     * four to initialize or join, four to record files and four checks.
      */
     static final int JOBS = 4 * 6 + 4 + 4 + 4;
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What simulated hosts wrote down about their jobs. */
+/** Reads the job records of simulated hosts. */
 final class Journals {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -25,7 +25,7 @@ final class Journals {
         this.world = world;
     }
 
-    /** Lines of the journal, by host, without their times. */
+    /** Returns the journal lines by host, without timestamps. */
     Map<String, List<String>> lines() {
         var lines = new TreeMap<String, List<String>>();
         for (var host : list(world.resolve("hosts"))) {
@@ -40,13 +40,13 @@ final class Journals {
     }
 
     /**
-     * The last attempt of a job, by a host's ledger.
+     * The last attempt of a job, according to the host's ledger.
      *
-     * @param host folder of the host
-     * @param id made of the run's id and the step's
+     * @param host the host's directory
+     * @param id derived from the run ID and the step ID
      */
     record Job(Path host, String id, String name, long startedAtMs, long endsAtMs) {
-        /** Well before its end, so that whoever sees it can still do something to it. */
+        /** Returns whether the job is running with enough time left for the test to interrupt it. */
         boolean inItsMiddle() {
             var now = System.currentTimeMillis();
             return now > startedAtMs && now < startedAtMs + (endsAtMs - startedAtMs) * 8 / 10;
@@ -69,12 +69,12 @@ final class Journals {
                 started + entry.get("durationMs").asLong());
     }
 
-    /** Names of jobs that are somewhere in the middle just now. */
+    /** Returns the names of the jobs that are in progress. */
     List<String> runningNow() {
         return jobs().stream().filter(Job::inItsMiddle).map(Job::name).toList();
     }
 
-    /** Each job started once and succeeded once, and there were so many of them. */
+    /** Asserts the number of jobs, and that each started once and succeeded once. */
     void assertEachJobRanOnce(int jobs) {
         var started = new ArrayList<String>();
         var ended = new ArrayList<String>();

@@ -26,7 +26,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Addons of 5 MB, more than a Temporal server takes at once: they are installed, and signed as all requests are. */
+/** Installs 5 MB of addons, which exceeds the Temporal payload limit, with a signed request. */
 class LargeAddonsIT {
     private static final int DEFINITIONS = 50;
     private static final int BYTES_EACH = 100_000;
@@ -90,7 +90,9 @@ class LargeAddonsIT {
                 .build();
     }
 
-    /** Descriptions of fields are most of a CustomResourceDefinition; these cannot be compressed below a half. */
+    /**
+     * Field descriptions make up most of a CustomResourceDefinition. These cannot be compressed below half their size.
+     */
     static FileBundle addons() {
         var random = new Random(1);
         var text = new StringBuilder();

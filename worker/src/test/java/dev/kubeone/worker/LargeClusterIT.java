@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Five hundred hosts are planned without a store for large payloads, and while somebody waits for it. */
+/** Plans 500 hosts without a store for large payloads, fast enough for interactive use. */
 @Isolated("it measures time")
 class LargeClusterIT {
     private static final int HOSTS = 500;

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * An upgrade that goes on in new histories again and again, as one of hundreds of hosts does, with a worker that checks who
- * asks and that is killed in each of them.
+ * Tests an upgrade that repeatedly continues as new, as an upgrade of hundreds of hosts does. The worker verifies
+ * signatures and is killed in each history.
  */
 @Tag("slow")
 @Execution(CONCURRENT)
 @Isolated("it measures time")
 class LongRunIT {
-    /** Of an upgrade of six hosts: several hundred. */
+    /** An upgrade of six hosts has several hundred events. */
     private static final List<String> SHORT_HISTORIES =
             List.of("--dynamic-config-value", "limit.historyCount.suggestContinueAsNew=100");
 
@@ -57,7 +57,7 @@ class LongRunIT {
         }
     }
 
-    /** The histories that it had, each of which has lost a worker. */
+    /** Kills a worker in each history of the run and returns the run IDs of the histories. */
     private static Set<String> killedInEachHistory(Site site, WorkflowExecution run) {
         var parts = new TreeSet<String>();
         for (var next = Optional.of(run); next.isPresent(); next = site.next(next.get())) {

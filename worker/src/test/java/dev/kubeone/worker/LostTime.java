@@ -14,20 +14,19 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * What a crash costs once the victim is back. Its own absence is not in it: the clock starts when the new worker polls,
- * or when the killed server answers for the run again. For each step that had been given to workers and had not
- * completed when the victim died, it adds up
+ * Measures the time that a crash costs, excluding the downtime itself. The clock starts when the new worker polls, or
+ * when the restarted server serves the run again. For each step that was scheduled but not completed at the time of
+ * the crash, the cost is the sum of:
  *
  * <ol>
- *   <li>the time until the step is worked on again, if its attempt died with the worker;
- *   <li>the time from its end, by the worker's log, until the server has it in the history;
- *   <li>the time from there until the run has taken it up and told what is next.
+ *   <li>the time until the step is retried, if its attempt died with the worker;
+ *   <li>the time from its completion in the worker's log until the server records it in the history;
+ *   <li>the time from then until the run has processed the result and scheduled the next work.
  * </ol>
  *
- * What the step's own work takes is not in it, as that is no loss; nor is it taken off that a job went on on its host
- * meanwhile. The crash has cost what the step with the greatest sum has lost. Where nothing was under way, it is the
- * time until the run goes on. A step that was hit again before it was worked on again tells nothing about the crash
- * before.
+ * The duration of the step's work is not included, and job progress on the host during the downtime is not subtracted.
+ * The cost of a crash is the largest sum of any step. If no step was in progress, it is the time until the run
+ * continues. A step that was hit again before its retry does not count toward the earlier crash.
  */
 final class LostTime {
     private final Map<String, Span> steps = new TreeMap<>();
@@ -51,7 +50,7 @@ final class LostTime {
                 .forEach(event -> takenUp.add(HistoryTail.millis(event)));
     }
 
-    /** Milliseconds lost by each crash that tells. */
+    /** Returns the milliseconds lost by each crash that could be measured. */
     List<Long> of(List<Crash> crashes) {
         var lost = new ArrayList<Long>();
         for (var n = 0; n < crashes.size(); n++) {
@@ -107,7 +106,7 @@ final class LostTime {
                 .findFirst();
     }
 
-    /** Says how it was, for those who read the build's log. */
+    /** Prints the statistics to the build log. */
     static void print(String what, Collection<Long> lost) {
         var sorted = lost.stream().sorted().toList();
         if (sorted.isEmpty()) {

@@ -12,16 +12,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Manifests of Kubernetes objects are read by a parser, and by nothing else. */
+/** Kubernetes manifests must be read with a parser, never with regular expressions. */
 class ManifestsAreParsedTest {
-    /** Whoever handles objects: they have no use for patterns. */
+    /** Matches code that handles objects and therefore must not use regular expressions. */
     private static final Pattern HANDLES_OBJECTS = Pattern.compile(
             "\\bKubeObject\\b|package dev\\.kubeone\\.(catalog\\.(objects|components)|steps\\.addons);");
 
     private static final Pattern MATCHES =
             Pattern.compile("java\\.util\\.regex|\\.(matches|replaceAll|replaceFirst)\\((?!\\()");
 
-    /** A pattern for a field of an object, be it in whatever class. */
+    /** Matches a regular expression for an object field, in any class. */
     private static final Pattern FIELD_BY_PATTERN =
             Pattern.compile("compile\\(\\s*\"[^\"]*\\b(apiVersion|kind|image|metadata)[\"'\\[\\]?]*(\\\\\\\\s\\*)?:");
 
@@ -37,7 +37,7 @@ class ManifestsAreParsedTest {
         return sources;
     }
 
-    /** A template is no YAML before a worker renders it; the client reads off what it can. */
+    /** A template is not valid YAML until a worker renders it, so the client extracts what it can from the text. */
     private static final Set<String> OF_TEMPLATES = Set.of("TemplateText.java", "TemplateFunctions.java");
 
     private static List<Path> sources(Path folder) throws IOException {

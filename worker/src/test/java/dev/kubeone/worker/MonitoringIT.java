@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** A worker seen from outside, by a real Prometheus and the files that operators are given. */
+/** Monitors a worker with a real Prometheus and the configuration files that are shipped to operators. */
 @Execution(CONCURRENT)
 class MonitoringIT {
     private static final Pattern METRIC = Pattern.compile("\\bkubeone_[a-z_]+");
 
-    /** Models have neither connections nor certificates. */
+    /** Simulated hosts have no connections or certificates. */
     private static final Set<String> OF_REAL_HOSTS =
             Set.of("kubeone_ssh_connections", "kubeone_certificate_end_timestamp_seconds");
 
@@ -88,7 +88,7 @@ class MonitoringIT {
         return names(Prometheus.get("http://" + address + "/metrics").body());
     }
 
-    /** Metrics that alerts and dashboard need, less those of hosts that are machines. */
+    /** Returns the metrics that the alerts and the dashboard use, except those that require real hosts. */
     private static Set<String> asked() throws IOException {
         var asked = names(Files.readString(Prometheus.FILES.resolve("alerts.yml"))
                 + Files.readString(Prometheus.FILES.resolve("dashboard.json")));

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run tells over a real webhook that is away at first, with a worker that dies before it is back. */
+/**
+ * Tests run notifications with a real webhook that is initially unavailable and a worker that dies before it recovers.
+ */
 class NoticesIT {
     private final List<JsonNode> taken = new CopyOnWriteArrayList<>();
     private final AtomicInteger refused = new AtomicInteger();
@@ -89,7 +91,7 @@ class NoticesIT {
     @Test
     void aWebhookThatIsAwayHoldsNoRun(@TempDir Path folder) throws IOException {
         away = true;
-        // The notice goes by itself, and still has to prove who began its run.
+        // The notification is sent independently of the run, but must still prove who started the run.
         var owner = TestSigner.in(folder.resolve("owner"));
         Files.createDirectories(folder.resolve("state"));
         Files.writeString(folder.resolve("state/allowed_signers"), owner.line("owner@example.org", ""));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The compiler looks for nulls in packages that are marked; see the options of NullAway in pom.xml. */
+/** The compiler checks nullness only in marked packages. See the NullAway options in pom.xml. */
 class NullMarkedTest {
     private static final Path PROJECT = Path.of("..");
 

@@ -16,18 +16,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What differs by OS family stands in the family's folder: no code and no script for any host names one. */
+/**
+ * OS-specific details belong in the family's directory. Java code and generic host scripts must not refer to a family.
+ */
 class OsFamilyNamesTest {
     private static final Path CHECKOUT = Path.of("..");
     private static final List<String> MODULES =
             List.of("catalog", "model", "hosts", "workflows", "steps", "activities", "worker", "client-cli");
-    /** Programs and folders of families, beside the package managers that the catalog names. */
+    /** Family-specific binaries and directories, in addition to the package managers in the catalog. */
     private static final List<String> TOOLS =
             List.of("dpkg", "rpm", "yum", "zypper", "versionlock", "update-ca-certificates", "update-ca-trust");
 
     @Test
     void codeNamesNoFamilyAndNoPackageManager() {
-        // An example of a value, in a manifest or in documentation, decides nothing.
+        // Example values in a manifest or in documentation do not affect behavior.
         var name = Pattern.compile("(?<!like\\()(?<!: )\"(" + words(Stream.empty()) + ")\"");
         assertThat(MODULES)
                 .flatExtracting(module -> lines(
@@ -68,7 +70,7 @@ class OsFamilyNamesTest {
         return Stream.concat(own, more).distinct().map(Pattern::quote).collect(Collectors.joining("|"));
     }
 
-    /** Where such lines stand. */
+    /** Returns the locations of the matching lines. */
     private static List<String> lines(Path folder, String suffix, Predicate<String> wanted) {
         try (var files = Files.walk(folder)) {
             return files.filter(file -> file.toString().endsWith(suffix))

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A real PostgreSQL on a free loopback port, with a user "temporal" who may do everything. */
+/** A real PostgreSQL server on a free loopback port, with the superuser "temporal". */
 final class Postgres implements AutoCloseable {
     static final String USER = "temporal";
     static final String PASSWORD = "of-a-test";
@@ -24,7 +24,7 @@ final class Postgres implements AutoCloseable {
         this.folder = folder;
     }
 
-    /** Empty where none is installed. */
+    /** Returns empty if PostgreSQL is not installed. */
     static Optional<Postgres> started() {
         return programs().map(programs -> {
             var postgres = new Postgres(programs, ownFolder());
@@ -44,7 +44,7 @@ final class Postgres implements AutoCloseable {
         });
     }
 
-    /** As Debian lays them out: the newest version's. */
+    /** Returns the binary directory of the newest version, assuming the Debian layout. */
     private static Optional<Path> programs() {
         var versions = Path.of("/usr/lib/postgresql");
         if (!Files.isDirectory(versions)) {
@@ -59,7 +59,10 @@ final class Postgres implements AutoCloseable {
         }
     }
 
-    /** One that its user can reach: folders of tests are for their owner alone, and PostgreSQL refuses to run as root. */
+    /**
+     * Creates a directory that the postgres user can access. Test directories are private to their owner, and
+     * PostgreSQL refuses to run as root.
+     */
     private static Path ownFolder() {
         try {
             var folder = Files.createTempDirectory("kubeone-postgres-");
@@ -85,13 +88,13 @@ final class Postgres implements AutoCloseable {
         return folder.resolve("data").toString();
     }
 
-    /** Returns when it takes connections. */
+    /** Returns when the server accepts connections. */
     void start() {
         var options = "-h 127.0.0.1 -p " + port + " -k " + folder;
         run("pg_ctl", "-D", data(), "-w", "-l", folder.resolve("server.log").toString(), "-o", options, "start");
     }
 
-    /** At once, as a crash would: the next start recovers from the log of writes. */
+    /** Stops the server immediately, as in a crash. The next start recovers from the write-ahead log. */
     void crash() {
         run("pg_ctl", "-D", data(), "-w", "-m", "immediate", "stop");
     }

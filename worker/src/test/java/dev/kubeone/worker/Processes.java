@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Processes of tests, by their handle. */
+/** Starts and stops test processes. */
 final class Processes {
     private Processes() {}
 
@@ -16,7 +16,7 @@ final class Processes {
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        // What the developer's shell says about Temporal and us is not about this test.
+        // Ignore the Temporal and KubeOne variables of the developer's shell.
         builder.environment().keySet().removeIf(name -> name.startsWith("TEMPORAL_") || name.startsWith("KUBEONE_"));
         builder.environment().putAll(environment);
         try {
@@ -27,11 +27,11 @@ final class Processes {
     }
 
     /**
-     * Runs a command to its end.
+     * Runs a command to completion.
      *
-     * @param log gets what it says
-     * @return what the log holds then
-     * @throws AssertionError with that, if it fails or takes longer than a minute
+     * @param log receives the command's output
+     * @return the content of the log
+     * @throws AssertionError with the log, if the command fails or takes longer than a minute
      */
     static String run(Path log, Map<String, String> environment, String... command) {
         var process = start(log, environment, command);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** An installation as docs/production.md describes it: server on PostgreSQL, two workers, large payloads in S3. */
+/** Tests the setup described in docs/production.md: a server on PostgreSQL, two workers and large payloads in S3. */
 @Execution(CONCURRENT)
 class ProductionIT {
     private static final String KEY = "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVowMTIzNDU=\n";
@@ -30,7 +30,7 @@ class ProductionIT {
     @BeforeEach
     void startStore() throws Exception {
         store = new S3Server(Files.createDirectories(folder.resolve("store")));
-        // Of this process, which is a client.
+        // Credentials for this process, which acts as the client.
         System.setProperty("aws.accessKeyId", S3Server.ID);
         System.setProperty("aws.secretAccessKey", S3Server.SECRET);
     }

@@ -27,9 +27,9 @@ final class Prometheus implements AutoCloseable {
     private final Process process;
 
     /**
-     * Starts one, or skips the test, saying so where nobody can miss it.
+     * Starts Prometheus, or skips the test with a prominent message if it is not installed.
      *
-     * @param target what it scrapes, host and port
+     * @param target the host and port to scrape
      */
     Prometheus(Path folder, String target) {
         var program = Path.of(System.getenv().getOrDefault("KUBEONE_PROMETHEUS", "/usr/bin/prometheus"));
@@ -57,7 +57,7 @@ final class Prometheus implements AutoCloseable {
                 "--web.listen-address=127.0.0.1:" + port);
     }
 
-    /** What an expression gives now. */
+    /** Runs an instant query. */
     JsonNode query(String expression) {
         var answer = get("http://127.0.0.1:" + port + "/api/v1/query?query="
                 + URLEncoder.encode(expression, StandardCharsets.UTF_8));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** Five workers in batches of one, two and two; a workload breaks while the second batch is worked on. */
+/** Upgrades five workers in batches of one, two and two. A workload fails during the second batch. */
 @Execution(CONCURRENT)
 @Tag("slow")
 class RegressionAtBatchTwoIT {
@@ -50,7 +50,7 @@ class RegressionAtBatchTwoIT {
                             || state(status, "cluster/CheckWorkloads/batch-2") == StepState.RUNNING);
             assertThat(state(held, "cluster/CheckWorkloads/batch-1")).isEqualTo(StepState.DONE);
 
-            // Three looks in a row that found everything well would be over long before.
+            // Three consecutive successful checks would finish much sooner.
             var later = Awaitility.await("the gate to hold for longer than it takes to pass")
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> site.journals().lines(), lines -> gateHeldMs(site.status(run)) > 15_000);

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rehearsal through the whole line, beside a cluster that is there. */
+/** End-to-end test of a rehearsal for an existing cluster. */
 class RehearseIT {
 
     @Test

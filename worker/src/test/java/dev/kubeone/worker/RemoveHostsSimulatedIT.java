@@ -18,7 +18,7 @@ import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts leave a cluster and come back, through the whole line; only the hosts are models. */
+/** End-to-end test of removing simulated hosts from a cluster and adding them again. */
 class RemoveHostsSimulatedIT {
     private static final KubeOneCluster WHOLE = ExampleCluster.named("demo", "1.34.4", 2);
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** Workers in batches through the whole line; only the hosts are models. */
+/** End-to-end test of upgrading simulated workers in batches. */
 @Tag("slow")
 @Execution(CONCURRENT)
 class RolloutSimulatedIT {

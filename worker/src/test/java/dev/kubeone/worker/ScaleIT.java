@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * What a host costs: clusters of growing size on simulated hosts, and many small ones at once. Prints a table and leaves it
- * with a plot in {@code target/scale}. {@code -Dkubeone.scale=10,50} sets the sizes.
+ * Measures the cost per host for simulated clusters of increasing size, and for many small clusters in parallel. Prints
+ * a table and writes it with a plot to {@code target/scale}. {@code -Dkubeone.scale=10,50} sets the sizes.
  */
 @Tag("long")
 @Isolated("it measures time")
@@ -40,9 +40,9 @@ class ScaleIT {
     private Path folder;
 
     /**
-     * @param workerMs processor time of the worker
-     * @param serverMs processor time of the Temporal server
-     * @param again attempts beyond the first
+     * @param workerMs CPU time of the worker
+     * @param serverMs CPU time of the Temporal server
+     * @param again the number of retries
      */
     record Figures(
             String what,
@@ -133,7 +133,7 @@ class ScaleIT {
         }
     }
 
-    /** A long run continues as new: all its executions. */
+    /** Returns all executions of a run, because a long run continues as new. */
     private static Stream<WorkflowExecution> parts(Site site, WorkflowExecution last) {
         return site.client()
                 .listExecutions("WorkflowId = '" + last.getWorkflowId() + "'")

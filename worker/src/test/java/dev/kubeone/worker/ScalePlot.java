@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** What a host costs by the size of its cluster, as a small picture: flat lines mean that cost grows with the hosts only. */
+/** Plots the cost per host against the cluster size. A flat line means that the total cost grows linearly. */
 final class ScalePlot {
     private static final int WIDTH = 640;
     private static final int HEIGHT = 260;

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A schedule on a real server: beside no other run, through the death of the server, with a clean cluster in peace. */
+/**
+ * Tests a schedule on a real server. It never overlaps another run, survives a server crash, and does not change a
+ * cluster without drift.
+ */
 class ScheduleIT {
     private static final String HELD = "not started: another run holds demo";
 
@@ -41,7 +44,7 @@ class ScheduleIT {
             Firings.await(site, 3);
             assertThat(Firings.results(site)).containsOnly("nothing to do");
 
-            // A firing holds the cluster for a moment like any other run.
+            // A scheduled run briefly locks the cluster, like any other run.
             var upgrade = new AtomicReference<WorkflowExecution>();
             Awaitility.await("an upgrade to start")
                     .ignoreException(WorkflowExecutionAlreadyStarted.class)

@@ -30,7 +30,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Secrets that a run really uses are in nothing that it leaves behind. */
+/** The secrets that a run uses must not appear in any history, log or file that it leaves behind. */
 class SecretsIT {
     private static final String PASSWORD = "marker-password-7f3a";
     private static final String INLINE = "marker-inline-password-c24e";
@@ -105,7 +105,7 @@ class SecretsIT {
             machineController: {deploy: true}
             """;
 
-    /** An object of an addon that holds whatever secrets a template can have. */
+    /** An addon object that uses every kind of secret available to templates. */
     private static final String TEMPLATE = """
             ---
             apiVersion: v1
@@ -146,7 +146,7 @@ class SecretsIT {
                     .build();
             var credentials = Map.of(FileBundle.CLOUD_CONTROLLER, sealed(key, "{\"HCLOUD_TOKEN\":\"" + TOKEN + "\"}"));
             var run = site.start(manifest, ExampleCluster.addons().withCredentials(credentials));
-            // Done only if the password could be resolved: the job on the host asks for it.
+            // The run succeeds only if the password was resolved, because the job on the host requires it.
             var ended = site.result(run, 90);
             assertThat(ended.state()).as(String.valueOf(ended.failure())).isEqualTo(RunState.DONE);
 
@@ -167,7 +167,7 @@ class SecretsIT {
         }
     }
 
-    /** Every field of a manifest that may hold a secret holds one, whether this version uses it or not. */
+    /** Every manifest field that can contain a secret has one, even if this version does not use the field. */
     @Test
     void norIsAnySecretThatAManifestMayHold(@TempDir Path folder) throws IOException {
         try (var site = new Site(folder, 50, Map.of())) {
@@ -198,7 +198,7 @@ class SecretsIT {
         }
     }
 
-    /** A controller manager that somebody else brings gets its credentials from the product. */
+    /** The product also provides credentials to a user-managed cloud controller manager. */
     private static CloudProvider provider(String cloudConfig) {
         return CloudProviderBuilder.builder()
                 .hetzner(new CloudProvider.Hetzner("", null))
@@ -251,7 +251,7 @@ class SecretsIT {
         return Base64.getEncoder().encodeToString(("puller:" + password).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The text, and behind it whatever in it is base64: payloads of histories are. */
+    /** Returns the text followed by its decoded base64 strings, because history payloads are base64-encoded. */
     private static String decoded(String text) {
         var all = new StringBuilder(text);
         BASE64.matcher(text).results().forEach(found -> {
@@ -266,7 +266,7 @@ class SecretsIT {
         return all.toString();
     }
 
-    /** Packed files are gzip. */
+    /** Packed files are gzip-compressed. */
     private static String text(byte[] bytes) {
         try (var unpacked = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
             return new String(unpacked.readAllBytes(), StandardCharsets.ISO_8859_1);

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * The server binary of docker-compose.yml on PostgreSQL, as processes that a test can kill. The lab's ComposeIT tests the
- * compose file itself.
+ * Runs the server binary from docker-compose.yml on PostgreSQL, as processes that a test can kill. The lab's ComposeIT
+ * tests the compose file itself.
  */
 final class ServerOnPostgres implements TestServer {
     private static final String SERVER = "temporal-server";
@@ -59,7 +59,7 @@ final class ServerOnPostgres implements TestServer {
         }
     }
 
-    /** Starts both, or skips the test and says what is missing. */
+    /** Starts PostgreSQL and the server, or skips the test and reports what is missing. */
     static ServerOnPostgres started(Path folder) {
         var programs =
                 DevServer.program().map(Path::getParent).filter(each -> Files.isExecutable(each.resolve(SERVER)));
@@ -75,7 +75,7 @@ final class ServerOnPostgres implements TestServer {
         return server;
     }
 
-    /** By the script that docker-compose.yml runs. */
+    /** Uses the same script as docker-compose.yml. */
     private void makeSchema() {
         script(
                 "schema.sh",

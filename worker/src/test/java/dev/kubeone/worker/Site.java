@@ -40,8 +40,8 @@ import java.util.concurrent.TimeoutException;
 import org.awaitility.Awaitility;
 
 /**
- * A real Temporal server, a worker in its own process with simulated hosts, and a client. With {@code
- * -Dkubeone.histories=FOLDER} the histories of the runs are kept there, for the replay test of the workflows.
+ * A real Temporal server, a separate worker process with simulated hosts, and a client. With {@code
+ * -Dkubeone.histories=DIR}, run histories are saved to that directory for the workflow replay test.
  */
 final class Site implements AutoCloseable {
     private final Path folder;
@@ -61,17 +61,17 @@ final class Site implements AutoCloseable {
         this(folder, speed, more, Optional.empty());
     }
 
-    /** @param signer of this client's requests; without one the worker checks none */
+    /** @param signer signs this client's requests; if empty, the worker does not verify signatures */
     Site(Path folder, double speed, Map<String, String> more, Optional<Signer> signer) {
         this(folder, speed, more, signer, List.of());
     }
 
-    /** @param serverOptions more of the Temporal server */
+    /** @param serverOptions additional options for the Temporal server */
     Site(Path folder, double speed, Map<String, String> more, Optional<Signer> signer, List<String> serverOptions) {
         this(folder, speed, more, signer, DevServer.started(folder, serverOptions));
     }
 
-    /** @param server that runs; it is closed with this */
+    /** @param server a running server, which is closed with this site */
     Site(Path folder, double speed, Map<String, String> more, Optional<Signer> signer, TestServer server) {
         this.folder = folder;
         this.server = server;
@@ -93,7 +93,7 @@ final class Site implements AutoCloseable {
         }
     }
 
-    /** Workers that are started from now on run this class of the tests. */
+    /** Sets the test class that subsequently started workers use as their main class. */
     void useWorker(Class<?> main) {
         mainClass = Optional.of(main);
     }
@@ -102,12 +102,12 @@ final class Site implements AutoCloseable {
         startWorker(Map.of());
     }
 
-    /** @param more variables of this worker alone */
+    /** @param more additional environment variables for this worker only */
     void startWorker(Map<String, String> more) {
         startWorker(more, mainClass.isPresent() ? WorkerArchive.withTests() : WorkerArchive.options());
     }
 
-    /** @param options of its JVM, the class path among them */
+    /** @param options JVM options, including the class path */
     void startWorker(List<String> options) {
         startWorker(Map.of(), options);
     }
@@ -126,30 +126,30 @@ final class Site implements AutoCloseable {
         worker = Processes.start(workerLog(), own, command.toArray(String[]::new));
     }
 
-    /** As a service manager ends it; returns when it has. */
+    /** Stops the worker gracefully, as a service manager does, and waits for it to exit. */
     void endWorker() {
         worker.destroy();
         Awaitility.await("the worker to end").atMost(Duration.ofSeconds(60)).until(() -> !worker.isAlive());
     }
 
-    /** kill -9, and a new one at once. */
+    /** Kills the worker (kill -9) and immediately starts a new one. */
     void replaceWorker() {
         replaceWorker(Map.of());
     }
 
-    /** @param more variables of the new one alone */
+    /** @param more additional environment variables for the new worker only */
     void replaceWorker(Map<String, String> more) {
         Processes.kill(worker);
         startWorker(more);
     }
 
-    /** Lets the worker go on, out of reach of {@link #replaceWorker}; what is started next is beside it. */
+    /** Keeps the current worker running alongside the next one, so that {@link #replaceWorker} does not kill it. */
     Process keepWorker() {
         beside.add(worker);
         return worker;
     }
 
-    /** Waits until the worker that was started last polls. */
+    /** Waits until the most recently started worker is polling. */
     void awaitWorker() {
         Awaitility.await("worker " + started + " to poll")
                 .pollInterval(Duration.ofMillis(10))
@@ -157,7 +157,7 @@ final class Site implements AutoCloseable {
                 .until(() -> Files.readString(workerLog()).split(" polls queue ", -1).length > started);
     }
 
-    /** Waits until the server answers for a run. */
+    /** Waits until the server responds to requests for a run. */
     void awaitServer(WorkflowExecution run) {
         Awaitility.await("the server to answer for " + run.getWorkflowId())
                 .pollInterval(Duration.ofMillis(20))
@@ -178,7 +178,7 @@ final class Site implements AutoCloseable {
                 });
     }
 
-    /** The history in which a run went on after this one, if it did. */
+    /** Returns the execution that continued this one, if any. */
     Optional<WorkflowExecution> next(WorkflowExecution part) {
         var events =
                 client().fetchHistory(part.getWorkflowId(), part.getRunId()).getEvents();
@@ -191,7 +191,7 @@ final class Site implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** What workers wrote down about the steps of a run. */
+    /** Returns the workers' step logs for a run. */
     StepLogs logs(RunStatus run) {
         return new StepLogs(folder.resolve("state/runs").resolve(run.cluster()).resolve(run.runId()));
     }
@@ -200,7 +200,7 @@ final class Site implements AutoCloseable {
         return server;
     }
 
-    /** What an operator types: {@code temporal …}, about this server. Returns what it says. */
+    /** Runs {@code temporal …} against this server and returns its output. */
     String temporal(String... command) {
         var log = folder.resolve("temporal.log");
         var words = new ArrayList<>(List.of(DevServer.program().orElseThrow().toString()));
@@ -229,20 +229,20 @@ final class Site implements AutoCloseable {
         return new HistoryTail(connection, run);
     }
 
-    /** @throws io.temporal.client.WorkflowExecutionAlreadyStarted if a run holds the cluster */
+    /** @throws io.temporal.client.WorkflowExecutionAlreadyStarted if the cluster is locked by another run */
     WorkflowExecution start(KubeOneCluster manifest) {
         var install = client().newWorkflowStub(InstallWorkflow.class, options(manifest));
         return WorkflowClient.start(install::install, request(manifest));
     }
 
-    /** @param files what comes with the manifest */
+    /** @param files the files that accompany the manifest */
     WorkflowExecution start(KubeOneCluster manifest, FileBundle files) {
         var install = client().newWorkflowStub(InstallWorkflow.class, options(manifest));
         return WorkflowClient.start(
                 install::install, new RunRequest(manifest, files, true, false, "tester@test", RunOptions.NONE));
     }
 
-    /** What an install would do; nothing is held meanwhile. */
+    /** Plans an install without locking the cluster. */
     RunStatus plan(KubeOneCluster manifest) {
         var options = WorkflowOptions.newBuilder(options(manifest))
                 .setWorkflowId(Names.planWorkflow(manifest.name(), "1"))
@@ -252,7 +252,7 @@ final class Site implements AutoCloseable {
                         new RunRequest(manifest, ExampleCluster.addons(), false, true, "tester@test", RunOptions.NONE));
     }
 
-    /** One that waits for the approval of its plan. */
+    /** Starts an install that waits for approval of its plan. */
     WorkflowExecution startUnapproved(KubeOneCluster manifest) {
         var install = client().newWorkflowStub(InstallWorkflow.class, options(manifest));
         return WorkflowClient.start(
@@ -291,7 +291,7 @@ final class Site implements AutoCloseable {
         return new RunRequest(manifest, ExampleCluster.addons(), true, false, "tester@test", options);
     }
 
-    /** Waits for a run's end; a state that only a person ends is an end, too. */
+    /** Waits for a run to finish and returns its final status, even if it did not succeed. */
     RunStatus result(WorkflowExecution run, int seconds) {
         try {
             return pinned(run).getResult(seconds, TimeUnit.SECONDS, RunStatus.class);
@@ -306,12 +306,12 @@ final class Site implements AutoCloseable {
         return pinned(run).query("status", RunStatus.class);
     }
 
-    /** Whether the server has the run's end; no worker is asked. */
+    /** Returns whether the server reports the run as closed. Does not query a worker. */
     boolean closed(WorkflowExecution run) {
         return pinned(run).describe().getStatus() != WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING;
     }
 
-    /** This run and no later one: what a signed decision must be about. */
+    /** Returns a stub for exactly this run, which a signed decision requires. */
     WorkflowStub pinned(WorkflowExecution run) {
         var target = WorkflowTargetOptions.newBuilder()
                 .setWorkflowId(run.getWorkflowId())
@@ -320,7 +320,7 @@ final class Site implements AutoCloseable {
         return client().newUntypedWorkflowStub(target, Optional.empty());
     }
 
-    /** A run that finds everything as it should be proves that the one before left nothing undone. */
+    /** Runs the install again. If there is nothing to do, the previous run was complete. */
     RunState secondRun(KubeOneCluster manifest) {
         return result(start(manifest), 60).state();
     }

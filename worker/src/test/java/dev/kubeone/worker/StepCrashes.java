@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/** Kills the worker or the server again and again within one run, once for each step. */
+/** Repeatedly kills the worker or the server during one run, once for each step. */
 final class StepCrashes {
     enum Victim {
         WORKER,
@@ -32,17 +32,17 @@ final class StepCrashes {
     }
 
     enum Moment {
-        /** The server has given the step to the workers; on its host nothing has begun. */
+        /** The server has dispatched the step, but nothing has started on the host. */
         BEFORE,
-        /** Its job runs on the host; of a step without a job: it has been begun. */
+        /** The step's job is running on the host. For a step without a job, the step has started. */
         MIDDLE,
-        /** Its job has ended on the host, and nobody was told. Of steps with a job only. */
+        /** The job has finished on the host, but its result is not reported yet. Applies only to steps with a job. */
         ENDED,
-        /** The server has its result, and may have given out the next. */
+        /** The server has recorded the result and may have dispatched the next step. */
         AFTER
     }
 
-    /** Of one run with all its kills, on a busy machine. */
+    /** The time limit for one run, including all kills, on a busy machine. */
     private static final Duration LONGEST = Duration.ofMinutes(30);
 
     private final Site site;
@@ -58,7 +58,7 @@ final class StepCrashes {
         this.victim = victim;
     }
 
-    /** Ids of steps whose turn it was. */
+    /** Returns the IDs of the steps that were targeted. */
     Set<String> hit() {
         return hit;
     }
@@ -67,7 +67,7 @@ final class StepCrashes {
         return crashes;
     }
 
-    /** How many of the jobs that were hit were where they should be, by their hosts' ledgers. */
+    /** Counts the jobs that were hit at the intended moment, according to their hosts' ledgers. */
     long inTime(Moment moment, RunStatus status) {
         var jobs = site.journals().jobs();
         return crashes.stream()
@@ -85,7 +85,7 @@ final class StepCrashes {
         return nowMs < job.endsAtMs() ? Moment.MIDDLE : Moment.ENDED;
     }
 
-    /** Returns when the run is over. */
+    /** Returns when the run has finished. */
     void at(Moment moment) {
         switch (moment) {
             case BEFORE -> onNews(false);
@@ -124,7 +124,7 @@ final class StepCrashes {
         }
     }
 
-    /** Whoever is in its middle at the kill has been hit, also those that nobody had seen there before. */
+    /** Every step in progress at the time of the kill counts as hit, even if it was not observed earlier. */
     private void killInTheMiddle(RunStatus planned) {
         if (inTheMiddle(planned, System.currentTimeMillis()).isEmpty()) {
             return;
@@ -146,7 +146,7 @@ final class StepCrashes {
         return turn;
     }
 
-    /** Nobody can write down a job's end while its host's door is shut: so who follows the job cannot report it. */
+    /** While a host's lock is held, the end of its job cannot be recorded, so the worker cannot report it. */
     private void killAtTheEnd(RunStatus planned) {
         var doors = new HashMap<Path, FileChannel>();
         var turn = new TreeSet<String>();
@@ -176,7 +176,7 @@ final class StepCrashes {
         }
     }
 
-    /** Steps that were not hit yet and whose jobs run. */
+    /** Returns the steps with running jobs that have not been hit yet. */
     private Set<String> running(RunStatus planned, long atMs) {
         var jobs = site.journals().jobs();
         return steps(planned)

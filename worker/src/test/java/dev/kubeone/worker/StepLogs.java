@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What workers wrote down about the steps of one run, whoever of them it was. */
+/** Reads the step logs of one run, across all workers. */
 final class StepLogs {
     private static final Pattern ATTEMPT = Pattern.compile("attempt \\d+ of .*");
 
@@ -20,12 +20,12 @@ final class StepLogs {
         this.folder = folder;
     }
 
-    /** When each attempt began, in epoch milliseconds. */
+    /** Returns the start time of each attempt, in epoch milliseconds. */
     List<Long> attempts(String step) {
         return moments(step, ATTEMPT);
     }
 
-    /** When an attempt was done and its result about to be reported. */
+    /** Returns the times at which an attempt finished and was about to report its result. */
     List<Long> done(String step) {
         return moments(step, Pattern.compile("done: .*"));
     }

@@ -1,16 +1,16 @@
 package dev.kubeone.worker;
 
-/** A real Temporal server of a test, which can be killed and comes back with all it knew. */
+/** A real Temporal server for tests that can be killed and restarted without losing state. */
 interface TestServer extends AutoCloseable {
     String address();
 
-    /** Returns before it answers. */
+    /** Returns before the server is ready. */
     void start();
 
-    /** As a power cut would. */
+    /** Kills the server without a graceful shutdown. */
     void kill();
 
-    /** @throws AssertionError with what it said, if it has ended by itself */
+    /** @throws AssertionError with the server's output, if it has exited unexpectedly */
     void mustRun();
 
     @Override

@@ -4,13 +4,13 @@ import dev.kubeone.sealing.SigningKey;
 import dev.kubeone.workflows.trust.Signer;
 import java.nio.file.Path;
 
-/** Somebody with a key of their own. */
+/** A test user with a signing key. */
 record TestSigner(String who, SigningKey key) implements Signer {
     static TestSigner in(Path file) {
         return new TestSigner("claims@test", SigningKey.in(file));
     }
 
-    /** As a line of {@code allowed_signers}. */
+    /** Returns this user's line for {@code allowed_signers}. */
     String line(String principal, String options) {
         return principal + " " + options + key.publicLine() + "\n";
     }

@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
-/** Takes traces as a collector of OpenTelemetry does, over HTTP on a free loopback port, and keeps their bytes. */
+/** A fake OpenTelemetry collector that receives traces over HTTP on a free loopback port and stores their bytes. */
 final class TraceReceiver implements AutoCloseable {
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private final HttpServer server;
@@ -27,7 +27,7 @@ final class TraceReceiver implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** Names and attributes of spans stand in it as they are. */
+    /** Returns the received bytes, which contain span names and attributes as plain text. */
     String received() {
         return received.toString(StandardCharsets.UTF_8);
     }

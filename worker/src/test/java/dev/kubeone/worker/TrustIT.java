@@ -47,8 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /**
- * Who can merely reach the Temporal server can make no worker touch a host or tell a secret: neither without a signature,
- * nor with one that was made for something else, nor with one that was used.
+ * Access to the Temporal server is not enough to make a worker access a host or reveal a secret. Requests are refused
+ * if their signature is missing, was created for another request, or was already used.
  */
 @Execution(CONCURRENT)
 class TrustIT {
@@ -116,7 +116,7 @@ class TrustIT {
         assertThat(site.journals().jobs()).isEmpty();
     }
 
-    /** One run serves for all three: its secrets, its header and its history. */
+    /** One run covers three checks: its secrets, its header and its history. */
     @Test
     void theOwnersRunEndsAndNeitherItsHeaderNorAResetOfItStartsAnother() throws Exception {
         var run = site.start(ExampleCluster.named("demo"));
@@ -224,7 +224,7 @@ class TrustIT {
                 .build();
     }
 
-    /** What a run was started with, header and all, sent once more by hand. */
+    /** Replays the start request of a run, including its header. */
     private WorkflowStub again(WorkflowExecution run, String id, String type) throws Exception {
         var started = site.client()
                 .fetchHistory(run.getWorkflowId(), run.getRunId())

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** Two workers share the work of one run, and one of them is enough to end it. */
+/** Two workers share one run, and a single worker is enough to finish it. */
 @Tag("slow")
 @Execution(CONCURRENT)
 class TwoWorkersIT {
@@ -47,7 +47,7 @@ class TwoWorkersIT {
         }
     }
 
-    /** Processes that carried out its activities. */
+    /** Returns the identities of the workers that ran the activities. */
     private static Set<String> hands(Site site, WorkflowExecution run) {
         return site.client().fetchHistory(run.getWorkflowId(), run.getRunId()).getEvents().stream()
                 .filter(HistoryEvent::hasActivityTaskStartedEventAttributes)

@@ -11,17 +11,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** The worker is killed (kill -9) within an upgrade over two minor releases, and started again at once. */
+/** Kills the worker (kill -9) during an upgrade across two minor releases and restarts it immediately. */
 @Execution(CONCURRENT)
 @Tag("slow")
 class UpgradeOverTwoReleasesIT {
     /**
-     * What an upgrade over two releases starts beside that over one: each is found on each host; to the first, three to fetch
-     * and kubeadm on each control plane.
+     * The additional jobs of an upgrade across two releases. Each release is looked up on each host. For the
+     * intermediate release, each control plane node runs three download jobs and kubeadm.
      */
     private static final int THROUGH_ANOTHER = 6 * 2 + 3 * 4;
 
-    /** The worker dies when the first control plane has come to each of two releases, and again right after that. */
+    /**
+     * The worker is killed when the first control plane node reaches each of the two releases, and again right after.
+     */
     @Test
     void killedInTheMiddleOfEachReleaseOnTheWay(@TempDir Path folder) {
         try (var site = new Site(folder, 25)) {

@@ -2,9 +2,9 @@ package dev.kubeone.worker;
 
 import java.util.Set;
 
-/** What is known of an upgrade's steps from outside. */
+/** Expected properties of an upgrade's steps. */
 final class UpgradeSteps {
-    /** Steps that are jobs on hosts, so that they have a middle that the ledger shows. */
+    /** Steps that run as jobs on hosts, so the ledger shows when they are in progress. */
     static final Set<String> JOBS = Set.of(
             "ConfigureRepositories",
             "UpgradeKubeadm",
@@ -14,15 +14,15 @@ final class UpgradeSteps {
             "UpgradeKubelet",
             "RecordFiles");
 
-    /** Of an install of three control planes and three workers: six to prepare each, six memberships, records, checks. */
+    /** Jobs of a six-host install. Each host has six to prepare it, and one each to join, record files and check. */
     static final int INSTALLED = 6 * 6 + 6 + 6 + 6;
 
-    /** Of its upgrade: on each host three to fetch, kubeadm, the kubelet and the record. */
+    /** Jobs of the upgrade. Each host has three downloads, and one job each for kubeadm, the kubelet and the record. */
     static final int UPGRADED = 6 * 6;
 
     private UpgradeSteps() {}
 
-    /** @param step id, such as {@code cp-1/UpgradeKubelet} */
+    /** @param step a step ID, such as {@code cp-1/UpgradeKubelet} */
     static boolean isJob(String step) {
         return JOBS.contains(step.split("/")[1]);
     }

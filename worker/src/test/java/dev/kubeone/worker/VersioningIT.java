@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** A newer build of the worker takes over while an upgrade runs, as docs/production.md describes it. */
+/** Rolls out a newer worker build during an upgrade, as described in docs/production.md. */
 @Execution(CONCURRENT)
 @Tag("slow")
 class VersioningIT {
@@ -70,7 +70,7 @@ class VersioningIT {
         }
     }
 
-    /** What docs/production.md tells an operator to type. */
+    /** Runs the command from docs/production.md. */
     private static void makeCurrent(Site site, String build) {
         Awaitility.await("the server to know build " + build)
                 .atMost(Duration.ofSeconds(30))
@@ -91,7 +91,7 @@ class VersioningIT {
         return events(site, run).anyMatch(HistoryEvent::hasWorkflowTaskStartedEventAttributes);
     }
 
-    /** Builds that told what a run does next. */
+    /** Returns the builds that completed the run's workflow tasks. */
     private static List<String> builds(Site site, WorkflowExecution run) {
         return events(site, run)
                 .filter(HistoryEvent::hasWorkflowTaskCompletedEventAttributes)
@@ -102,7 +102,7 @@ class VersioningIT {
                 .toList();
     }
 
-    /** Processes that carried out its activities. */
+    /** Returns the identities of the workers that ran the activities. */
     private static List<String> hands(Site site, WorkflowExecution run) {
         return events(site, run)
                 .filter(HistoryEvent::hasActivityTaskStartedEventAttributes)

@@ -28,13 +28,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a person sees of a run who has only a browser. Pictures stay in {@code target/web-ui}. */
+/** Tests how a run appears in the Web UI. Screenshots are saved to {@code target/web-ui}. */
 class WebUiIT {
     private static final Path PICTURES = Path.of("target/web-ui");
     private static final String DETAILS = "/user-metadata";
     private static final String PENDING = "/pending-activities";
 
-    /** As the client links to it: the Web UI itself decides which of its views comes first. */
+    /** The URL that the client links to. The Web UI chooses the default view. */
     private static final String FIRST = "";
 
     @Test
@@ -98,7 +98,7 @@ class WebUiIT {
                 "⚠ stopped: upgrade the kubelet");
     }
 
-    /** Nobody is left out: what fails on a worker is asked about. */
+    /** Disables quarantine, so that a failure on a worker requires a decision. */
     private static KubeOneCluster wanted() {
         var policy = UpgradePolicy.DEFAULT.toBuilder().failureBudget("0").build();
         return ExampleCluster.named("demo", "1.34.4", 1).toBuilder()
@@ -126,7 +126,7 @@ class WebUiIT {
     /** The views of a run's page. */
     private record Look(Browser browser, DevServer server, WorkflowExecution run) {
 
-        /** Takes a picture when all these words can be read. */
+        /** Takes a screenshot once the page displays all these strings. */
         void at(String picture, String view, String... words) {
             browser.open(page() + view, words);
             browser.picture(PICTURES.resolve(picture + ".png"));

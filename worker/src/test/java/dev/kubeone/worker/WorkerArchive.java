@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the JVM has loaded for a worker (class data sharing), kept for all that tests start: each then starts with half the work.
- * The JVM takes classes of jars only, as Maven's build has them; elsewhere workers start without.
+ * A class data sharing archive for all workers that tests start, which halves their startup work. The JVM archives only
+ * classes from JAR files, as in the Maven build. Otherwise, workers start without the archive.
  */
 final class WorkerArchive {
     private static final String WHOLE_CLASS_PATH =
@@ -23,12 +23,12 @@ final class WorkerArchive {
 
     private WorkerArchive() {}
 
-    /** The options of a worker's JVM. */
+    /** Returns the JVM options for a worker. */
     static List<String> options() {
         return FILE == null ? classPath("-Xshare:auto") : classPath("-XX:SharedArchiveFile=" + FILE);
     }
 
-    /** The options of a JVM that also needs the tests' classes, and so cannot use the archive. */
+    /** Returns the options for a JVM that also needs the test classes and therefore cannot use the archive. */
     static List<String> withTests() {
         return List.of("-cp", WHOLE_CLASS_PATH);
     }

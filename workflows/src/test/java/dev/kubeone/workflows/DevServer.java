@@ -19,7 +19,7 @@ public final class DevServer implements AutoCloseable {
     private final List<String> options;
     private Process process;
 
-    /** @param options more of the server, such as {@code --dynamic-config-value} */
+    /** @param options additional server options, such as {@code --dynamic-config-value} */
     public DevServer(Path program, Path folder, String... options) throws IOException {
         this.options = List.of(options);
         this.program = program;
@@ -27,7 +27,7 @@ public final class DevServer implements AutoCloseable {
         start();
     }
 
-    /** The program: {@code KUBEONE_TEMPORAL}, else on PATH, else in our cache folder. */
+    /** Finds the binary in {@code KUBEONE_TEMPORAL}, on the PATH or in the cache directory, in that order. */
     public static Optional<Path> program() {
         var named = System.getenv("KUBEONE_TEMPORAL");
         if (named != null && !named.isBlank()) {
@@ -70,7 +70,7 @@ public final class DevServer implements AutoCloseable {
                 .start();
     }
 
-    /** As a power cut would. */
+    /** Kills the server without a graceful shutdown. */
     public void kill() throws InterruptedException {
         process.destroyForcibly();
         if (!process.waitFor(10, TimeUnit.SECONDS)) {

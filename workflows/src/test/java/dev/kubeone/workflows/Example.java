@@ -36,11 +36,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A manifest, hosts and steps to test with. */
+/** An example manifest, hosts and steps for tests. */
 public final class Example {
     private Example() {}
 
-    /** A cluster with control planes cp-1… and workers w-1…; the second control plane is the leader if there is one. */
+    /** Returns a cluster with control plane nodes cp-1… and workers w-1…. If cp-2 exists, it is the leader. */
     public static KubeOneCluster manifest(String name, int controlPlanes, int workers) {
         return KubeOneClusterBuilder.builder()
                 .apiVersion("kubeone.k8c.io/v1beta2")
@@ -115,7 +115,7 @@ public final class Example {
         return HostFacts.unreachable(host.displayName(), null);
     }
 
-    /** A step "Name" of a host: id "cp-1/Name", at most two attempts. */
+    /** Returns a host step with an ID such as "cp-1/Name" and at most two attempts. */
     public static PlannedStep step(String host, String name) {
         return step(host, name, new StepPolicy(60, 2, false, false));
     }

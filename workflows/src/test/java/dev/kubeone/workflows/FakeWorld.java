@@ -51,8 +51,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Hosts made of memory: wants the steps it is given, remembers those that ran, and plans what is left. Steps fail or
- * block as a test tells them.
+ * An in-memory fake of the activities. It records which of the configured steps have run and plans the remaining ones.
+ * Tests can make steps fail or block.
  */
 public final class FakeWorld implements ObservationActivities {
     private final List<Stage> wanted = new CopyOnWriteArrayList<>();
@@ -67,36 +67,36 @@ public final class FakeWorld implements ObservationActivities {
     private final AtomicInteger running = new AtomicInteger();
     private final AtomicInteger mostRunning = new AtomicInteger();
 
-    /** "start cp-1/A", "end cp-1/A" in the order in which they happened. */
+    /** Entries such as "start cp-1/A" and "end cp-1/A", in chronological order. */
     public final List<String> log = Collections.synchronizedList(new CopyOnWriteArrayList<>());
 
     public final List<StepInput> inputs = new CopyOnWriteArrayList<>();
     public final List<HostRequest> looks = new CopyOnWriteArrayList<>();
     public final List<RunNotice> told = new CopyOnWriteArrayList<>();
 
-    /** Ids of the workflows that sent them. */
+    /** The IDs of the workflows that sent the notifications. */
     public final List<String> tellers = new CopyOnWriteArrayList<>();
 
-    /** Whether there is somebody to tell. */
+    /** Whether a notification receiver is configured. */
     public volatile boolean tells;
 
-    /** Whether that somebody takes nothing. */
+    /** Whether the receiver rejects all notifications. */
     public volatile boolean deaf;
 
     public final List<List<String>> remembered = new CopyOnWriteArrayList<>();
 
-    /** What plans find, and what only those find that are made when a step has ended. */
+    /** Findings of every plan. {@link #foundLater} is added only after a step has finished. */
     public final List<Finding> found = new CopyOnWriteArrayList<>();
 
     public final List<Finding> foundLater = new CopyOnWriteArrayList<>();
 
-    /** Whether a host that does not answer stops a plan, as guards do. */
+    /** Whether an unreachable host blocks a plan, as guards do. */
     public volatile boolean needsEveryHost;
 
-    /** So many workers are lost over looks at hosts from now on. */
+    /** The number of upcoming host observations that fail because the worker is lost. */
     public final AtomicInteger workersToLose = new AtomicInteger();
 
-    // --- what a test says
+    // --- test setup
 
     public FakeWorld wants(String stage, Lane... lanes) {
         wanted.add(Stage.of(stage, List.of(lanes)));
@@ -108,7 +108,7 @@ public final class FakeWorld implements ObservationActivities {
         return this;
     }
 
-    /** Workers in batches, the gate "cluster/Gate-n" behind each. */
+    /** Adds batches of workers, each followed by the gate "cluster/Gate-n". */
     public FakeWorld wantsBatches(Rollout how, Lane... lanes) {
         rollout = how;
         var gate = Example.step("cluster", "Gate", new StepPolicy(60, 1, false, false));
@@ -116,7 +116,7 @@ public final class FakeWorld implements ObservationActivities {
         return this;
     }
 
-    /** The plan's workers that the run goes on without from its start. */
+    /** Quarantines a worker in the plan, so that the run excludes it from the start. */
     public void quarantines(String host) {
         quarantined.put(
                 host, new Failure(FailureKind.HOST_UNREACHABLE, "look", host, "it does not answer", "see to it"));
@@ -126,17 +126,17 @@ public final class FakeWorld implements ObservationActivities {
         blockers.add(blocker);
     }
 
-    /** The next attempts of the step fail in these ways. */
+    /** Makes the next attempts of the step fail with these kinds of failure. */
     public void fails(String stepId, FailureKind... kinds) {
         failures.computeIfAbsent(stepId, id -> new ArrayDeque<>()).addAll(List.of(kinds));
     }
 
-    /** When the step has failed for the first time, that many looks at the host are not answered. */
+    /** After the step first fails, the host is unreachable for this many observations. */
     public void isSilentAfter(String stepId, String host, int looks) {
         silentAfter.put(stepId, () -> silent.putIfAbsent(host, new AtomicInteger(looks)));
     }
 
-    /** The step, or the observation of the host, waits in the middle until {@link #open}. */
+    /** Blocks the step, or the observation of the host, until {@link #open} is called. */
     public void holds(String stepId) {
         gates.put(stepId, new CountDownLatch(1));
     }
@@ -149,7 +149,7 @@ public final class FakeWorld implements ObservationActivities {
         return mostRunning.get();
     }
 
-    // --- what a worker does
+    // --- activities
 
     @Override
     public WorkerFacts observeWorker() {
@@ -198,7 +198,7 @@ public final class FakeWorld implements ObservationActivities {
                 .filter(host -> needsEveryHost && !host.reachable())
                 .map(host -> Blocker.of("HostReachable", host.host(), "it does not answer", "check it"))
                 .toList();
-        // Without a batch there is nothing that a gate could be behind.
+        // Gates are planned only if a batch remains.
         var batches = left.stream().anyMatch(stage -> stage.part().kind() == Part.Kind.BATCH);
         var stages = left.stream()
                 .filter(stage -> batches || stage.part().kind() != Part.Kind.GATE)
@@ -254,7 +254,9 @@ public final class FakeWorld implements ObservationActivities {
         return new MachinesAnswer(List.of());
     }
 
-    /** All that a worker registers: an object cannot be dynamic and have activities of its own. */
+    /**
+     * Returns the objects to register. They are separate because a dynamic activity cannot also have typed activities.
+     */
     public Object[] activities() {
         return new Object[] {this, (DynamicActivity) this::execute};
     }

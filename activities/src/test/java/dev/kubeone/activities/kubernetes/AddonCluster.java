@@ -71,9 +71,9 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
     /**
      * A manifest with its files.
      *
-     * @param addons manifests by their path in the addons folder
-     * @param settings further fields of the manifest's {@code addons}
-     * @param releases entries of {@code helmReleases}, each with the files of its chart; none for a repository's
+     * @param addons manifests by their path in the addons directory
+     * @param settings additional fields of the manifest's {@code addons}
+     * @param releases entries of {@code helmReleases}, each with its chart files; empty for a chart from a repository
      */
     record Wanted(Map<String, String> addons, String settings, Map<String, Map<String, String>> releases) {
         static final Wanted NOTHING = new Wanted(Map.of(), "", Map.of());
@@ -88,7 +88,7 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
             return new Wanted(addons, fields, releases);
         }
 
-        /** A release in the namespace of its name. */
+        /** Adds a release in a namespace of the same name. */
         Wanted release(String name, String fields, String... objects) {
             return release(name, fields, Map.of("templates/objects.yaml", String.join("\n---\n", objects)));
         }
@@ -168,7 +168,7 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
         return messages;
     }
 
-    /** One attempt of each step. */
+    /** Runs one attempt of each step. */
     String run(Planned plan, String run, Progress progress) {
         var manifest = plan.wanted().manifest();
         var messages = new ArrayList<String>();
@@ -189,7 +189,10 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
         return String.join("\n", messages);
     }
 
-    /** Forgets all addons and releases. Deletes the objects of addons, which a later one of the same name would find. */
+    /**
+     * Removes the records of all addons and releases. Also deletes addon objects, so that a later addon with the same
+     * name does not find them.
+     */
     void forget() {
         for (var set : new ApiReading(client).facts().components()) {
             SetMembers.of(client, new ApplySet(client, set).kinds())

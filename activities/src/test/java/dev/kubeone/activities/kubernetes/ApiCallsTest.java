@@ -25,7 +25,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator reads where the API server is not trusted. */
+/** Error messages for an untrusted API server certificate. */
 class ApiCallsTest {
     @Test
     void aCertificateOfAnotherAuthorityIsToldInASentence(@TempDir Path folder) throws Exception {

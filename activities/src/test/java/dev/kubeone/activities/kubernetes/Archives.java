@@ -15,14 +15,14 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 public final class Archives {
     private Archives() {}
 
-    /** A chart beside the manifest, as it is sent to the worker. */
+    /** Returns a local chart in the form that is sent to the worker. */
     public static String chart(Map<String, String> files) {
         var all = new TreeMap<>(Map.of("demo/Chart.yaml", "apiVersion: v2\nname: demo\nversion: 1.0.0\n"));
         files.forEach((path, text) -> all.put("demo/" + path, "---\n" + text));
         return "data:application/gzip;base64," + Base64.getEncoder().encodeToString(of(all));
     }
 
-    /** A gzipped tar; the same files give the same bytes. */
+    /** Returns a reproducible gzipped tar archive. */
     static byte[] of(Map<String, String> files) {
         var bytes = new ByteArrayOutputStream();
         try (var tar = new TarArchiveOutputStream(new GZIPOutputStream(bytes))) {

@@ -8,7 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A chart repository on loopback with versions of one chart, whose only object says which version and value made it. */
+/**
+ * A loopback repository with several versions of one chart. The chart's only object records the chart version and a
+ * value.
+ */
 final class ChartRepository implements AutoCloseable {
     private final HttpServer server;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that just registered: the controllers take taints away while we set ours. */
+/** Updates a newly registered node while controllers concurrently remove its taints. */
 @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
 class ConflictRetryIT {
     private static final String NODE = "cp-1";
@@ -60,7 +60,7 @@ class ConflictRetryIT {
         }
     }
 
-    /** As a controller sets them: all at once, and the one that is always there. */
+    /** Replaces the whole taint list, as a controller does. One taint is always included. */
     private static void taints(KubernetesClient client, String first) {
         client.nodes()
                 .withName(NODE)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What kubeadm keeps in a cluster, and what people made of it. */
+/** Tests kubeadm's addons in a cluster, including changes by users. */
 @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
 class Fabric8KubeadmAddonsIT {
     private static final Map<String, Object> WANTED =
@@ -48,7 +48,7 @@ class Fabric8KubeadmAddonsIT {
                 spec: {containers: [{name: kube-proxy, image: kube-proxy}]}
             """;
 
-    /** As "kubectl expose" makes it, which gives it any address. */
+    /** The Service as "kubectl expose" creates it, with an arbitrary address. */
     private static final String MADE_ANEW = """
             apiVersion: v1
             kind: Service
@@ -81,7 +81,7 @@ class Fabric8KubeadmAddonsIT {
     static void start() throws Exception {
         server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder);
         client = server.client();
-        // The API server creates it a moment after it is ready.
+        // The API server creates the Service shortly after it becomes ready.
         Awaitility.await("the Service of the API")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> client.services()
@@ -123,7 +123,7 @@ class Fabric8KubeadmAddonsIT {
                 .create();
     }
 
-    /** Fields that a manifest names are brought into kube-proxy's configuration, and what people wrote there stays. */
+    /** Fields from the manifest are merged into the kube-proxy configuration, and user-set fields are preserved. */
     @Test
     void whatTheManifestNamesIsBroughtAndTheRestStays() {
         var settings = new KubeProxySettings(client);

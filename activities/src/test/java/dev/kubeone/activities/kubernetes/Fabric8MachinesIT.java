@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** MachineDeployments in a real API server with the definitions of machine-controller, whose part the test plays. */
+/**
+ * Tests MachineDeployments against a real API server with the machine-controller CRDs. The test simulates the
+ * controller.
+ */
 @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
 class Fabric8MachinesIT {
     @TempDir
@@ -128,7 +131,7 @@ class Fabric8MachinesIT {
                                         + " 1.34.4}}, status: " + status + "}")));
     }
 
-    /** What machine-controller writes where it goes on trying. */
+    /** Creates the event that machine-controller emits while it retries. */
     private static void event(String message) {
         client.resource(new EventBuilder()
                         .withNewMetadata()

@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the client sends is what the manifest says. */
+/** The objects that the client sends must match the manifest. */
 class Fabric8ObjectsTest {
 
     private static List<HasMetadata> typed(String manifests) {
@@ -23,7 +23,7 @@ class Fabric8ObjectsTest {
         }
     }
 
-    /** Nobody is asked. */
+    /** The client never sends a request. */
     private static KubernetesClient client() {
         var config = new ConfigBuilder(Config.empty())
                 .withMasterUrl("http://127.0.0.1:1")

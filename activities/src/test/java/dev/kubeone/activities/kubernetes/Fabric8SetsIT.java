@@ -32,10 +32,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a real API server makes of sets of objects. */
+/** Tests applying and pruning object sets against a real API server. */
 @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
 class Fabric8SetsIT {
-    /** Of which the API server is; {@code lab/lab mirror-servers} brings others. */
+    /** The API server version. Use {@code lab/lab mirror-servers} to download other versions. */
     private static final String RELEASE = System.getProperty("kubeone.release", LoopbackApiServer.RELEASE);
 
     private static final String DEFINITION = """
@@ -116,7 +116,7 @@ class Fabric8SetsIT {
         assertThat(new ApiReading(client).facts().components()).doesNotContain("shop");
     }
 
-    /** As "kubectl expose" does with what it exposes. */
+    /** Copies the labels to a new object, as "kubectl expose" does. */
     private static void copyWithLabels(String name, String copy) {
         var labels = client.configMaps()
                 .inNamespace("default")
@@ -135,7 +135,7 @@ class Fabric8SetsIT {
                 .create();
     }
 
-    /** An apply that would change nothing is told from the last one; the server is asked about all others. */
+    /** An unchanged object is detected from the last apply. All other objects need a server-side dry run. */
     @Test
     void theServerIsAskedWhatAnApplyWouldDoOnlyWhereSomethingDiffers() {
         apply("asked", deployment("nginx:1", "--a", "--b"));
@@ -193,7 +193,7 @@ class Fabric8SetsIT {
                 """.replace("IMAGE", image).replace("ARGUMENTS", String.join(", ", arguments)));
     }
 
-    /** What the API server counts of itself. */
+    /** Reads the number of dry runs from the API server's metrics. */
     private static long dryRuns() {
         return client.raw("/metrics")
                 .lines()
@@ -202,7 +202,7 @@ class Fabric8SetsIT {
                 .sum();
     }
 
-    /** KubeOne marks with a label of its own what it prunes. */
+    /** KubeOne uses a different label to mark the objects that it prunes. */
     @Test
     void objectsThatKubeoneAppliedAreMembers() {
         for (var name : List.of("stays", "goes")) {
@@ -310,13 +310,13 @@ class Fabric8SetsIT {
             assertThat(differences(set.name(), set.objects())).as(set.name()).isEmpty();
         });
 
-        // The last first: classes of snapshots go before their definition.
+        // Remove in reverse order, so that snapshot classes are deleted before their CRD.
         for (var n = components.size() - 1; n >= 0; n--) {
             remove(components.get(n).name());
         }
     }
 
-    /** What a component says more of. */
+    /** The kubeadm Deployment that a component extends. */
     private static Deployment ofKubeadm() {
         return new DeploymentBuilder()
                 .withNewMetadata()

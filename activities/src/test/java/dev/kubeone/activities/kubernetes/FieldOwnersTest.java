@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The API server remembers who set what; a person who decides about a field is told. */
+/** The API server tracks field managers, which are reported to the operator who decides about a field. */
 class FieldOwnersTest {
     private static final String DEPLOYMENT = """
             apiVersion: apps/v1

@@ -37,7 +37,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Interrupted and failing releases, with a real API server and Helm's library. The test plays controllers and kubelets. */
+/**
+ * Tests interrupted and failing releases with a real API server and the Helm library. The test simulates controllers
+ * and kubelets.
+ */
 @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
 class HelmReleasesIT {
     private static final String WAIT = "wait: true, timeout: 2m";
@@ -86,7 +89,7 @@ class HelmReleasesIT {
             this(cluster.plan(wanted), "run-1");
         }
 
-        /** As a worker does when it shuts down. */
+        /** Interrupts the attempt, as a worker does on shutdown. */
         void interrupt() {
             thread.interrupt();
             soon().until(task::isDone);
@@ -139,7 +142,7 @@ class HelmReleasesIT {
                 """.formatted(event, deletePolicy));
     }
 
-    /** Waits until the object exists with another UID than this one, and returns that. */
+    /** Waits until the object exists with a different UID, and returns the new UID. */
     private static String awaitNew(String object, String uid) {
         return soon().until(() -> cluster.uids(object).get(0), now -> !now.equals(uid) && !now.equals("deleted"));
     }
@@ -243,7 +246,7 @@ class HelmReleasesIT {
     @Test
     void aRevisionOfAnotherHelmClientIsAwaitedAndNamed() throws Exception {
         cluster.apply(NOTHING.release("held", "", configMap("held", "a")));
-        // As the helm binary stores it: with the labels of the previous revision, and under its own name.
+        // The helm binary stores a revision with the previous revision's labels and with "helm" as field manager.
         var pending = new SecretBuilder(newest("held"))
                 .withNewMetadata()
                 .withNamespace("held")

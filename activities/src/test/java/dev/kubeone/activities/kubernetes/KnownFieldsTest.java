@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An API server refuses a field that Kubernetes does not have; here it is found without one. */
+/** Detects unknown fields, which an API server would reject, without running an API server. */
 class KnownFieldsTest {
     private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
 
-    /** Leaves out what the types of Kubernetes have no place for. */
+    /** Omits fields that the Kubernetes types do not declare. */
     private static final JsonMapper KNOWN = JsonMapper.builder()
             .annotationIntrospector(new JacksonAnnotationIntrospector() {
                 private static final long serialVersionUID = 1;

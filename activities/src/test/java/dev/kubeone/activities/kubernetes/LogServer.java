@@ -10,11 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 
-/** Stands in for the kubelet of a node on loopback: every container has the same log. */
+/** A fake kubelet on loopback that returns the same log for every container. */
 final class LogServer implements AutoCloseable {
     private final HttpsServer server;
 
-    /** @param folder of a {@link LoopbackApiServer}, whose certificate it uses */
+    /** @param folder the directory of the {@link LoopbackApiServer} whose certificate is reused */
     LogServer(Path folder, String log) throws IOException, GeneralSecurityException {
         var keys = SSLUtils.keyManagers(
                 null,
@@ -37,7 +37,7 @@ final class LogServer implements AutoCloseable {
         server.start();
     }
 
-    /** The status of the node. */
+    /** Returns a node status that points to this server. */
     String nodeStatus() {
         return "{addresses: [{type: InternalIP, address: 127.0.0.1}], daemonEndpoints: {kubeletEndpoint: {Port: "
                 + server.getAddress().getPort() + "}}}";

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.TreeSet;
 import org.awaitility.Awaitility;
 
-/** A real API server with a real etcd on loopback, of the programs that the lab's mirror has. No nodes, no controllers. */
+/**
+ * Runs a real API server and etcd on loopback, using binaries from the lab's mirror. There are no nodes or controllers.
+ */
 final class LoopbackApiServer implements AutoCloseable {
-    /** What the lab's mirror always has. */
+    /** The version that the lab's mirror always contains. */
     static final String RELEASE = "1.34.3";
 
     private static final String TOKEN = "token-of-a-test";
@@ -34,7 +36,7 @@ final class LoopbackApiServer implements AutoCloseable {
 
     /**
      * @param release version with a leading v
-     * @param folder its own, for all data
+     * @param folder a dedicated directory for all data
      */
     LoopbackApiServer(String release, Path folder) throws IOException {
         this.folder = folder;

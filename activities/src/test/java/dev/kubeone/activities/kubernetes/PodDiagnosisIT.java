@@ -37,8 +37,8 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Pods and other objects of a real API server that are not well, with what schedulers, kubelets and controllers report of them;
- * the test plays these.
+ * Tests the diagnosis of unhealthy pods and other objects against a real API server. The test simulates the reports of
+ * schedulers, kubelets and controllers.
  */
 @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
 class PodDiagnosisIT {
@@ -278,7 +278,7 @@ class PodDiagnosisIT {
                 .containsKey("newest");
     }
 
-    /** The API server asks no kubelet on loopback. */
+    /** The API server does not connect to a kubelet on loopback. */
     private static String addressOfThisMachine() throws SocketException {
         return NetworkInterface.networkInterfaces()
                 .flatMap(NetworkInterface::inetAddresses)
@@ -314,7 +314,7 @@ class PodDiagnosisIT {
     }
 
     private static Optional<String> trouble(String name) {
-        // The API server tells full seconds.
+        // API server timestamps have a resolution of one second.
         return new PodDiagnosis(client, Duration.ofSeconds(-1)).of("default", selector(name));
     }
 
@@ -326,7 +326,7 @@ class PodDiagnosisIT {
         return pod(name, more, "", status);
     }
 
-    /** @param node that it is scheduled to, or "" */
+    /** @param node the node that the pod is scheduled to, or "" */
     private static Pod pod(String name, String more, String node, String status) {
         var pod = client.resource(yaml(
                         "{apiVersion: v1, kind: Pod, metadata: {name: " + name + ", namespace: default, labels: {app: "
@@ -338,7 +338,7 @@ class PodDiagnosisIT {
         return client.resource(pod).updateStatus();
     }
 
-    /** Without the first line it would be taken for JSON. */
+    /** Adds a document marker, because the text would otherwise be parsed as JSON. */
     private static <T> T yaml(String text, Class<T> type) {
         return Serialization.unmarshal("---\n" + text, type);
     }

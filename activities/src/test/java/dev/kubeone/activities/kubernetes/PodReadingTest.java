@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is read of a PodDisruptionBudget, much of which the API server may leave out. */
+/** Tests reading a PodDisruptionBudget, many of whose fields the API server may omit. */
 class PodReadingTest {
     private static final String SINCE = "2030-01-02T03:04:05Z";
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pods of checks in a real API server; the test says what a kubelet would. */
+/** Tests probe pods against a real API server. The test simulates the kubelet. */
 @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
 class ProbePodsIT {
     @Test

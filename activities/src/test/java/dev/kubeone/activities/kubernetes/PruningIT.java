@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What pruning deletes, keeps and hands over, with a real API server and Helm's library. */
+/** Tests which objects pruning deletes, keeps or transfers, with a real API server and the Helm library. */
 @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
 class PruningIT {
     private static final String DELETED = "deleted";

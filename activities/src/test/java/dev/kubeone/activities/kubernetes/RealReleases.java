@@ -17,17 +17,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives simulated clusters the Helm releases of a real API server, so that a worker runs Helm's library. */
+/** Backs the Helm releases of simulated clusters with a real API server, so that a worker runs the Helm library. */
 public final class RealReleases {
     private RealReleases() {}
 
-    /** Starts an API server, and returns it for the test to close. */
+    /** Starts an API server. The caller must close it. */
     public static Server start(Path folder) throws IOException {
         var server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder);
         return new Server(server, server.client());
     }
 
-    /** The API server, with what a test reads and changes in it. */
+    /** The API server, with helpers to read and change its objects. */
     public static final class Server implements AutoCloseable {
         private final LoopbackApiServer server;
         private final KubernetesClient client;
@@ -54,7 +54,7 @@ public final class RealReleases {
                     .map(pod -> pod.getMetadata().getUid());
         }
 
-        /** As a kubelet does. */
+        /** Marks the pod as ready, as a kubelet does. */
         public void reportReady(String namespace, String pod) {
             client.pods()
                     .inNamespace(namespace)
@@ -72,10 +72,10 @@ public final class RealReleases {
         }
     }
 
-    /** The same clusters, with their releases in the API server of this kubeconfig. */
+    /** Wraps the simulated clusters so that their releases are stored in the API server of this kubeconfig. */
     public static ClusterApis in(ClusterApis simulated, String kubeconfig) {
         var config = Config.fromKubeconfig(kubeconfig);
-        // Workers sign in with a certificate, so Helm is not given a token that was read from a kubeconfig.
+        // Workers authenticate with a certificate, so a token that was read from a kubeconfig is not passed to Helm.
         config.setOauthToken(config.getAutoOAuthToken());
         var client = new KubernetesClientBuilder().withConfig(config).build();
         return new ClusterApis() {

@@ -40,7 +40,7 @@ class TimeLimitTest {
         }
     }
 
-    /** The socket is left open; it closes itself when nobody holds it any more. */
+    /** The socket is left open and is closed on garbage collection. */
     @SuppressWarnings("resource")
     private static Socket answerHalf(ServerSocket server) {
         try {

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** kubeadm replaces CoreDNS's Deployment whole at an upgrade: what people set there has to be known before. */
+/** kubeadm replaces the whole CoreDNS Deployment during an upgrade, so user-set fields must be read beforehand. */
 class UnmanagedFieldsTest {
     private static final String COREDNS = """
             apiVersion: apps/v1

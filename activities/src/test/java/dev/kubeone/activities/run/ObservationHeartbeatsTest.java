@@ -73,14 +73,14 @@ class ObservationHeartbeatsTest {
         }
     }
 
-    /** An activity that is none of {@link ObservationActivities}. */
+    /** An activity that is not part of {@link ObservationActivities}. */
     @ActivityInterface
     public interface Other {
-        /** Whether a heartbeat was sent meanwhile. */
+        /** Returns whether a heartbeat was sent while the activity ran. */
         boolean other();
     }
 
-    /** Observes the API until a heartbeat was sent. */
+    /** Blocks the API observation until a heartbeat is sent. */
     private final class Observing implements ObservationActivities {
         @Override
         public ClosedPorts observeConnections(ConnectionsRequest request) {

@@ -52,7 +52,7 @@ class ReconnectingStepTest {
                         HostException.class, e -> assertThat(e.kind()).isEqualTo(HostException.Kind.UNREACHABLE));
         assertThat(time.now()).isBetween(until, until.plusSeconds(1));
 
-        // A person has it tried again: that is waited for anew.
+        // A retry by an operator starts a new waiting period.
         assertThat(absences.until("demo/w-1", time.now())).isAfter(until.plusSeconds(590));
     }
 
@@ -93,7 +93,7 @@ class ReconnectingStepTest {
         }
     }
 
-    /** One host that does not answer before that moment. */
+    /** A host that is unreachable until the given time. */
     private final class AwayUntil implements Hosts, HostSession {
         private final Instant back;
 

@@ -4,7 +4,7 @@ import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Passes only while somebody waits, and then at once. */
+/** A virtual clock that advances instantly on each pause and never otherwise. */
 final class SkippedTime implements StepTime {
     private long nanos;
 

@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A line to a server on this machine that breaks where a test says so, and hears what is asked. */
+/** A TCP proxy to a local server that records requests and drops connections on demand. */
 final class FaultyLine implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final ServerSocket door;
@@ -35,13 +35,13 @@ final class FaultyLine implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + door.getLocalPort());
     }
 
-    /** The next so many connections that send as much are cut there. */
+    /** Drops the next {@code times} connections after they have sent this many bytes. */
     void cutSending(long bytes, int times) {
         afterSent = bytes;
         cuts.set(times);
     }
 
-    /** The next so many connections that are answered as much are cut there. */
+    /** Drops the next {@code times} connections after they have received this many bytes. */
     void cutAnswers(long bytes, int times) {
         afterAnswered = bytes;
         cuts.set(times);
@@ -51,7 +51,7 @@ final class FaultyLine implements AutoCloseable {
         return done.get();
     }
 
-    /** The first bytes of all that was sent in one piece: heads of requests are among them. */
+    /** Returns the first bytes of each chunk that was sent, which include the request headers. */
     List<String> heard() {
         return heard;
     }
@@ -65,7 +65,7 @@ final class FaultyLine implements AutoCloseable {
                 threads.execute(() -> copy(server, client, false));
             }
         } catch (IOException e) {
-            // The door is closed: the test is over, or the server is.
+            // The socket is closed because the test has finished or the server has stopped.
         }
     }
 
@@ -74,7 +74,7 @@ final class FaultyLine implements AutoCloseable {
                 to) {
             pump(from.getInputStream(), to.getOutputStream(), sending);
         } catch (IOException e) {
-            // The other direction has ended.
+            // The other direction was closed.
         }
     }
 

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
-/** The store that client and worker share on different machines, as their environment names it. */
+/**
+ * Tests the payload store that clients and workers on different machines share, configured by environment variables.
+ */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
 class PayloadsInS3Test {
     private static final StorageDriverStoreContext DEMO = new StorageDriverStoreContext() {

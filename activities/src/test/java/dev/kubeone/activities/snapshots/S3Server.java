@@ -13,7 +13,7 @@ import org.jclouds.blobstore.BlobStoreContext;
 import org.jclouds.blobstore.domain.StorageMetadata;
 import org.jclouds.blobstore.options.ListContainerOptions;
 
-/** A server of the S3 protocol in this process, with one bucket that lies in a folder. */
+/** An in-process S3 server with one bucket that is backed by a directory. */
 public final class S3Server {
     public static final String BUCKET = "snapshots";
     public static final String ID = "worker";
@@ -34,7 +34,7 @@ public final class S3Server {
                 .blobStore(blobs())
                 .endpoint(URI.create("http://127.0.0.1:0"))
                 .awsAuthentication(AuthenticationType.AWS_V2_OR_V4, ID, SECRET)
-                .ignoreUnknownHeaders(true) // it stores as it is told, and does not encrypt
+                .ignoreUnknownHeaders(true) // accept encryption headers without encrypting
                 .build();
         server.start();
     }
@@ -53,7 +53,7 @@ public final class S3Server {
                 .toList();
     }
 
-    /** How many uploads have begun and not ended. */
+    /** Returns the number of incomplete multipart uploads. */
     int unfinished() {
         return blobs().listMultipartUploads(BUCKET).size();
     }

@@ -119,7 +119,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
         assertThat(server.unfinished()).isZero();
     }
 
-    /** What a worker that was killed in the middle leaves. */
+    /** A worker that is killed during an upload leaves these objects behind. */
     @Test
     void unfinishedUploadsAndContentsWithoutARecordGoWithTheNextSnapshot() throws Exception {
         var parts = new S3Parts(
@@ -153,7 +153,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
                 .hasMessageNotContaining("marker");
     }
 
-    /** Found at the moment of use, the way every AWS program finds them. */
+    /** Credentials are resolved on use, through the standard AWS provider chain. */
     @Test
     void credentialsComeFromTheSdksOwnChain() {
         System.setProperty("aws.accessKeyId", S3Server.ID);

@@ -35,7 +35,7 @@ class SerializedSnapshotsTest {
             store.keep(snapshot("b", digest), sink -> sink.write(CONTENT));
         });
         await(asked);
-        // Without its turn the second is over now, and has removed what the first has written.
+        // Without serialization, the second call would have finished and removed the first call's files.
         assertThatThrownBy(() -> second.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         goOn.countDown();
 

@@ -17,14 +17,14 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What every store promises. */
+/** Contract tests for all snapshot stores. */
 abstract class SnapshotStoreContract {
     static final byte[] CONTENT = "every secret of the cluster".getBytes(StandardCharsets.UTF_8);
 
-    /** The store of this test; the same one however often it is asked for. */
+    /** Returns the store under test. Every call returns the same store. */
     abstract SnapshotStore store();
 
-    /** Names of all that lies in the store for a cluster, listed or not. */
+    /** Returns the names of all stored files of a cluster, including those that the store does not list. */
     abstract Iterable<String> files(String cluster) throws IOException;
 
     @Test
@@ -38,7 +38,7 @@ abstract class SnapshotStoreContract {
         assertThat(read.toByteArray()).isEqualTo(CONTENT);
     }
 
-    /** 40 MB and one byte: more than one part, and the last one is small. */
+    /** 40 MB plus one byte requires several parts, with a small last part. */
     @Test
     void aLargeContentComesInPiecesAndReadsTheSame() throws Exception {
         Content large = SnapshotStoreContract::large;

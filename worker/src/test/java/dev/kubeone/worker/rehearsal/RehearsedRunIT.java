@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** Rehearsals of three control planes and three workers; a whole server with a time that is skipped. */
+/** Rehearses runs on three control plane nodes and three workers, using a complete server with time skipping. */
 @Execution(CONCURRENT)
 class RehearsedRunIT {
     private static final Components COMPONENTS = new Components(new HelmTemplates());
@@ -89,7 +89,8 @@ class RehearsedRunIT {
                         "Upgrade workers, batch 3 of 3",
                         "Check workloads after batch 3 of 3",
                         "Check the cluster",
-                        // CoreDNS is spread over nodes again: an upgrade restores its Deployment as kubeadm has it.
+                        // CoreDNS is spread across nodes again, because an upgrade resets its Deployment to kubeadm's
+                        // version.
                         "Reconcile addons",
                         "Check the deployed components");
         assertThat(rehearsal.stages())
@@ -99,7 +100,7 @@ class RehearsedRunIT {
         assertThat(rehearsal.waits())
                 .anySatisfy(wait -> assertThat(wait.what()).contains("check that workloads are available"));
         assertThat(rehearsal.questions()).extracting(Question::asks).containsExactly("approval of the plan");
-        // Its models' control planes take more than half a minute each, one after another.
+        // The simulated control plane nodes are upgraded sequentially and take over 30 seconds each.
         assertThat(rehearsal.durationMs()).isBetween(minutes(3), minutes(30));
         assertThat(rehearsal.windowMs()).isZero();
     }
@@ -169,7 +170,7 @@ class RehearsedRunIT {
                         "approval: Upgrade workers, batch 2 of 2");
     }
 
-    /** The URL is one that nobody answers: a rehearsal asks nothing outside of itself. */
+    /** The URL is unreachable, which verifies that a rehearsal makes no external requests. */
     @Test
     void gatesOfTheManifestAreAmongTheWaits() {
         var gates = new UpgradeGates(
@@ -234,7 +235,7 @@ class RehearsedRunIT {
         assertThat(rehearsal.stages()).flatExtracting(RehearsedStage::steps).hasSizeGreaterThan(30);
     }
 
-    /** The plan is that of the cluster as it was seen, and what the models begin with fits to it. */
+    /** The plan is based on the observed cluster, and the simulated hosts start in a matching state. */
     @Test
     void anUpgradeThatWasBrokenOffIsRehearsedFromWhereItIs() {
         var manifest = cluster();

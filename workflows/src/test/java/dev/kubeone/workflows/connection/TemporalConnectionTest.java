@@ -199,7 +199,7 @@ class TemporalConnectionTest {
                     .blockingStub()
                     .withDeadlineAfter(60, TimeUnit.SECONDS)
                     .getSystemInfo(GetSystemInfoRequest.getDefaultInstance()));
-            // So long that a client which doubles its pauses would sleep for seconds.
+            // Wait long enough that exponential backoff would reach several seconds.
             Awaitility.await()
                     .during(Duration.ofSeconds(8))
                     .atMost(Duration.ofSeconds(10))
@@ -211,7 +211,7 @@ class TemporalConnectionTest {
         }
     }
 
-    /** An environment in which no profile of this machine shows. */
+    /** Returns an environment that hides this machine's Temporal profiles. */
     private Map<String, String> environment(String... pair) {
         var none = withoutSettings().toString();
         return pair.length == 0

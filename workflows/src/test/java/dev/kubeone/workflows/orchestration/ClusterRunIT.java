@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What only a real server can show: the lock, recovery of workers and of the server itself, listings. */
+/** Tests behavior that requires a real server: locking, recovery of workers and the server, and listing runs. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterRunIT {
     private static final StepPolicy SKIPPABLE = new StepPolicy(60, 1, true, false);
@@ -304,7 +304,7 @@ class ClusterRunIT {
                 .until(condition);
     }
 
-    /** Keeps the run's history for the replay test when asked to: {@code KUBEONE_RECORD_HISTORIES=<folder>}. */
+    /** Saves the run's history for the replay test if {@code KUBEONE_RECORD_HISTORIES=<directory>} is set. */
     private void record(String cluster, String name) throws IOException {
         var target = System.getenv("KUBEONE_RECORD_HISTORIES");
         if (target != null && !target.isBlank()) {

@@ -247,7 +247,10 @@ class ClusterRunTest {
         });
     }
 
-    /** Also for their workflows: the test server's time stands still for good if a run ends before one of them. */
+    /**
+     * Also waits for the notification workflows. The test server's clock stops permanently if a run finishes before
+     * them.
+     */
     private void awaitNotices(FakeWorld world, int count) {
         Awaitility.await().until(() -> world.told.size() == count);
         world.tellers.forEach(workflow ->
@@ -562,7 +565,7 @@ class ClusterRunTest {
                 .hasMessageContaining(sentence);
     }
 
-    /** One run in a world of its own, on a queue of its own. */
+    /** A run with a dedicated fake world and task queue. */
     private final class Run {
         private final String id = "t" + COUNT.incrementAndGet();
         private final int workers;
@@ -627,7 +630,7 @@ class ClusterRunTest {
             return seen.get(seen.size() - 1);
         }
 
-        /** The end of a run, which closes to Temporal as what it is. */
+        /** Waits for the run to finish and checks that its Temporal status matches its state. */
         RunStatus end() {
             var status = closed();
             assertThat(untyped().describe().getStatus())

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Long runs, on a server that finds histories long from 60 events on: it is one run to whoever asks. */
+/** Tests long runs on a server that suggests continue-as-new after 60 events. Clients must still see a single run. */
 class ContinuationIT {
     private static final String LONG = "limit.historyCount.suggestContinueAsNew=60";
 

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Workflow code must do the same each time it is replayed; these rules find what would not. */
+/** Workflow code must behave identically on every replay. These rules detect nondeterministic code. */
 class DeterminismTest {
     private static final Map<String, ArchRule> RULES = Map.of(
             "no I/O, threads, clocks or random numbers",
@@ -114,7 +114,7 @@ class DeterminismTest {
                         && access.getTarget().getName().matches(method));
     }
 
-    /** Everything workflow code must not do. */
+    /** Violates every rule for workflow code. */
     @SuppressWarnings("unused")
     private static final class Planted {
         private Optional<String> field = Optional.empty();

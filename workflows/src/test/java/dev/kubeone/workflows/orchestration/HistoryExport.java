@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Writes the history of a run to a file that {@link ReplayTest} replays from then on.
+ * Exports the history of a run to a file for {@link ReplayTest}.
  *
  * <p>{@code ./mvnw -q -pl workflows test-compile exec:java -Dexec.classpathScope=test
  * -Dexec.mainClass=dev.kubeone.workflows.orchestration.HistoryExport -Dexec.args="127.0.0.1:7233 cluster/demo

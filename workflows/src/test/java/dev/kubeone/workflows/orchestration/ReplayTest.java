@@ -31,8 +31,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs of earlier versions must go on in this one: every history in {@code src/test/resources/histories} is replayed.
- * {@link HistoryExport} adds one.
+ * Replays every history in {@code src/test/resources/histories} to verify that runs started by earlier versions can
+ * continue in this one. Use {@link HistoryExport} to add a history.
  */
 class ReplayTest {
     private static final Path HISTORIES = Path.of("src", "test", "resources", "histories");
@@ -98,13 +98,13 @@ class ReplayTest {
                 .setWorkflowClientOptions(WorkflowClientOptions.newBuilder()
                         .setDataConverter(WorkflowJson.dataConverter())
                         .build())
-                // As in a worker: decisions that were signed leave a mark in the history.
+                // Use the worker's interceptor, because signed decisions leave a marker in the history.
                 .setWorkerFactoryOptions(WorkerFactoryOptions.newBuilder()
                         .setWorkerInterceptors(RequestCheck.none())
                         .build())
                 .build();
         try (var environment = TestWorkflowEnvironment.newInstance(options)) {
-            // The first history loads the classes of the SDK, which takes over a second on a busy machine.
+            // The first history loads the SDK classes, which takes over a second on a busy machine.
             var patient = WorkerOptions.newBuilder()
                     .setDefaultDeadlockDetectionTimeout(30_000)
                     .build();
@@ -127,7 +127,7 @@ class ReplayTest {
         void check(String json) throws Exception;
     }
 
-    /** The install with a change that breaks runs in flight: a timer before the first look. */
+    /** An install with a change that breaks in-flight runs: a timer before the first observation. */
     public static final class PausingFirst extends ClusterRunWorkflow implements InstallWorkflow {
         @WorkflowInit
         public PausingFirst(RunRequest request) {

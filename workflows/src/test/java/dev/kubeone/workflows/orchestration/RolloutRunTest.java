@@ -59,7 +59,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Workers in batches, and where a person or the time of day holds a run. */
+/** Tests worker batches, approvals and maintenance windows. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RolloutRunTest {
     private static final DateTimeFormatter TIME_OF_DAY =
@@ -342,7 +342,7 @@ class RolloutRunTest {
                 .isLessThan(Duration.ofMinutes(10).toMillis());
     }
 
-    /** Of five workers, w-3 is gone when its turn comes, and for so many looks after that. */
+    /** Returns five workers, of which w-3 is unreachable during its batch and for this many observations afterward. */
     private static FakeWorld awayAtBatchTwo(int looks) {
         var world = workers(5, "2", 1);
         world.fails("w-3/A", FailureKind.HOST_UNREACHABLE, FailureKind.HOST_UNREACHABLE, FailureKind.HOST_UNREACHABLE);
@@ -404,7 +404,7 @@ class RolloutRunTest {
         assertThat(world.log).isEmpty();
     }
 
-    /** So many workers with two steps each. */
+    /** Returns the given number of workers with two steps each. */
     private static FakeWorld workers(int workers, String maxUnavailable, int failureBudget) {
         return batches(new FakeWorld(), workers, maxUnavailable, failureBudget);
     }
@@ -442,7 +442,7 @@ class RolloutRunTest {
                 .hasMessageContaining(sentence);
     }
 
-    /** One upgrade in a world of its own, on a queue of its own. */
+    /** An upgrade with a dedicated fake world and task queue. */
     private final class Run {
         private final String id = "r" + COUNT.incrementAndGet();
         private final UpgradeWorkflow stub;
@@ -458,7 +458,7 @@ class RolloutRunTest {
         Run(FakeWorld world, UpgradePolicy policy, ApproveEach... approveEach) {
             var factory = WorkerFactory.newInstance(environment.getWorkflowClient());
             factories.add(factory);
-            // As of our workers: else a cancel reaches an activity after most of the heartbeat timeout.
+            // As in production. Otherwise, a cancellation reaches an activity only near the heartbeat timeout.
             var worker = factory.newWorker(
                     id,
                     WorkerOptions.newBuilder()

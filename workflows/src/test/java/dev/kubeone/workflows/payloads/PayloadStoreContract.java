@@ -7,7 +7,7 @@ import dev.kubeone.model.failure.OperatorException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** What runs rely on, whatever the store is. */
+/** Contract tests for all payload stores. */
 abstract class PayloadStoreContract {
     private static final PayloadStore.Key KEY = new PayloadStore.Key("cluster/demo", "ab".repeat(32));
     private static final byte[] BYTES = "what is too large".getBytes(StandardCharsets.UTF_8);

@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# Purpose: make the package repositories of Kubernetes and containerd known to apt.
+# Purpose: configure the apt repositories for Kubernetes and containerd.
 # Inputs:  KUBERNETES_REPOSITORY   flat repository of the minor release, "" if binaries are used
 #          CONTAINERD_REPOSITORY   base of the vendor's repositories
 #          OS_ID                   of the host
-#          KUBERNETES_LIST, CONTAINERD_LIST   contents of the source lists; "" where the host has such a source already
-#          PRESENT_LISTS           files with these sources, separated by spaces
-# Effect:  keyrings and lists of ours where the host has none; package lists refreshed if anything changed
+#          KUBERNETES_LIST, CONTAINERD_LIST   contents of the source lists; "" if the host already has the source
+#          PRESENT_LISTS           files that contain pre-existing sources, separated by spaces
+# Effect:  managed keyrings and source lists, unless the host has the sources; package lists refreshed if anything changed
 
-# list <name> <content> <url of the signing key>: one of ours, and its key whenever it changes. Apt reads no sources at all
-# where two name the same address with different keys, so ours goes where the host has its own.
+# list <name> <content> <signing key URL>: writes a managed source list and fetches its key whenever the list changes. apt
+# rejects all sources if two have the same URL with different keys, so the managed list is removed if the host has its own.
 list() {
   local path=/etc/apt/sources.list.d/kubeone-$1.list key=/etc/apt/keyrings/kubeone-$1.gpg armored
   if [[ -z $2 ]]; then
@@ -23,7 +23,7 @@ list() {
   refresh=true
 }
 
-# First of all: with a list of ours from before beside one of the host's, apt could do nothing.
+# Do this first, because apt fails if a managed list conflicts with a pre-existing one.
 if [[ -z $KUBERNETES_LIST ]]; then remove_file /etc/apt/sources.list.d/kubeone-kubernetes.list || true; fi
 if [[ -z $CONTAINERD_LIST ]]; then remove_file /etc/apt/sources.list.d/kubeone-containerd.list || true; fi
 for program in curl gpg; do
@@ -38,7 +38,7 @@ done
 refresh=false
 list kubernetes "$KUBERNETES_LIST" "$KUBERNETES_REPOSITORY/Release.key"
 list containerd "$CONTAINERD_LIST" "$CONTAINERD_REPOSITORY/$OS_ID/gpg"
-# The marker tells an attempt that was cut off between the lists and the refresh.
+# The marker file detects an attempt that was interrupted between writing the lists and refreshing them.
 if [[ $refresh == true || -n ${PRESENT_LISTS:-} || -e $KUBEONE_STATE/refresh-packages ]]; then
   touch "$KUBEONE_STATE/refresh-packages"
   # shellcheck disable=SC2086 # one word per file

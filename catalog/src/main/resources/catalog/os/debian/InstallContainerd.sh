@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: install containerd at the wanted version and hold it there.
+# Purpose: install the desired containerd version and hold the package.
 # Inputs:  CONTAINERD_VERSION   a prefix: "2.2"
 # Effect:  package containerd.io installed and held
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: how a reset takes packages off a host of this family.
+# Purpose: define how a reset removes packages in this OS family.
 # Inputs:  none
 # Effect:  none by itself
 
@@ -13,7 +13,7 @@ remove_packages() {
   done
   if ((${#installed[@]})); then
     unhold "${installed[@]}"
-    # The kubelet's package takes its file of flags along, also where somebody had written it before.
+    # Purging the kubelet package deletes its flags file, even if the file existed before the package.
     if grep -qsE '^ *KUBELET_EXTRA_ARGS=["'\'']?[^"'\'' ]' "$flags"; then
       kept=$(mktemp -p "${flags%/*}")
       cp -p "$flags" "$kept"

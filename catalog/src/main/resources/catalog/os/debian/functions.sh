@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
-# Purpose: what the scripts of this family share: apt and dpkg after an installation that was cut off.
-# Inputs:  KUBERNETES_VERSION   wanted, where a script has it
+# Purpose: shared apt and dpkg functions for this OS family, including recovery from an interrupted installation.
+# Inputs:  KUBERNETES_VERSION   the desired version, if the calling script sets it
 # Effect:  none by itself
 
-# After apt, Ubuntu's needrestart would restart every service with an old library: the operator's, and this job.
+# Otherwise, Ubuntu's needrestart restarts every service that uses an outdated library, including user services and this job.
 export NEEDRESTART_SUSPEND=1
 
-# Where it is told who is waited for, also from within functions whose output is read.
+# A file descriptor for progress messages, which also works in functions whose output is captured.
 exec {progress}>&1
 
-# unlocked <command…>: runs it again while somebody else holds a lock of apt, dpkg or debconf, for five minutes at most, and says
-# who. DPkg::Lock::Timeout waits in silence, and for dpkg's locks only.
+# unlocked <command…>: retries for up to five minutes while another process has an apt, dpkg or debconf lock, and reports that
+# process. DPkg::Lock::Timeout waits silently and covers only dpkg locks.
 unlocked() {
   local deadline=$((SECONDS + 300)) errors code lock told=
   errors=$(mktemp)
@@ -19,21 +19,21 @@ unlocked() {
     "$@" 2>"$errors" || code=$?
     lock=$(grep -m1 -oE 'Could not get lock .*|[^:]* locked by (another|.* process).*' "$errors" || true)
     if ((code == 0 || SECONDS >= deadline)) || [[ -z $lock ]]; then break; fi
-    if [[ $lock != "$told" ]]; then echo "kubeone: waiting, for five minutes at most: $lock" >&"$progress"; fi
+    if [[ $lock != "$told" ]]; then echo "kubeone: waiting up to five minutes for the package manager lock: $lock" >&"$progress"; fi
     told=$lock
     read -rt 1 <> <(:) || true
   done
   cat "$errors" >&2
   rm -f "$errors"
   if ((code != 0)) && [[ -n $lock ]]; then
-    fail "somebody else has used apt for five minutes: $lock" "see what it does, or wait for its end; then retry"
+    fail "another process has locked apt for five minutes: $lock" "inspect that process or wait for it to finish, then retry"
   fi
   return "$code"
 }
 
 apt_get() { unlocked apt-get -qq -o DPkg::Lock::Timeout=0 -o Acquire::Retries=3 "$@"; }
 
-# unhold <package…>: those of them that are held
+# unhold <package…>: releases any holds on the packages
 unhold() {
   local holding
   # shellcheck disable=SC2016 # dpkg fills these in
@@ -49,7 +49,7 @@ write_keyring() {
   mv -f "$1.kubeone-new" "$1" || exit 1
 }
 
-# renew_keyring <list of ours>: fetches the key of its repository again. Without TLS only a renewed copy of the same key is accepted.
+# renew_keyring <managed list>: fetches the repository's key again. Without TLS, only a renewed copy of the same key is accepted.
 renew_keyring() {
   local key url armored
   if [[ ! $(<"$1") =~ signed-by=([^]\ ]+)\]\ ([^\ ]+)\ (/?) ]]; then return 1; fi
@@ -57,7 +57,7 @@ renew_keyring() {
   if [[ -n ${BASH_REMATCH[3]} ]]; then url=${url%gpg}Release.key; fi
   armored=$(signing_key "$url") || exit 1
   if [[ $url != https://* && -s $key && $(key_fingerprint <"$key") != "$(key_fingerprint <<<"$armored")" ]]; then
-    fail --decision "$url serves another signing key than the one in $key, and the connection is not encrypted" \
+    fail --decision "$url serves a different signing key than the one in $key, and the connection is not encrypted" \
       "verify the new fingerprint $(key_fingerprint <<<"$armored") with the repository's maintainers; then rm $key on the host and retry"
   fi
   write_keyring "$key" "$armored"
@@ -68,8 +68,8 @@ refresh_source() {
   apt_get -o "Dir::Etc::sourcelist=$1" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 -o APT::Update::Error-Mode=any update 2>&1
 }
 
-# refresh_packages <file…>: the lists of these sources must be had. Those of others are refreshed too; one that fails is
-# told, and is no reason to stop: it was like that before. If a source of ours fails on its signature, its key is fetched again.
+# refresh_packages <file…>: refreshes all package lists and fails if one of the given sources fails. Failures of other sources
+# are pre-existing problems and are only reported. If a managed source has a signature error, its key is fetched again.
 refresh_packages() {
   local file said renewed=false
   if said=$(apt_get -o Acquire::http::Timeout=20 -o Acquire::https::Timeout=20 -o APT::Update::Error-Mode=any update 2>&1); then
@@ -84,9 +84,9 @@ refresh_packages() {
       continue
     fi
     fail "the package source in $file cannot be read: $(sed -n 's/^[EW]: //p' <<<"$said" | head -1)" \
-      "correct what apt names: the way there (apt-config dump | grep -i proxy shows its proxy), the host's clock, or the file and its key"
+      "fix the error that apt reports; check the network path (apt-config dump | grep -i proxy shows the proxy), the host's clock, and the file and its key"
   done
-  if [[ $renewed == false ]]; then echo "kubeone: some package sources of the host's own cannot be read; they are not needed"; fi
+  if [[ $renewed == false ]]; then echo "kubeone: some pre-existing package sources cannot be read; they are not required"; fi
 }
 
 # offered <name or name=version pattern>: whether apt's lists contain it
@@ -110,12 +110,12 @@ require_packages() {
       refreshed=true
     fi
     offered "$package" ||
-      fail "no package source of the host offers $package" \
+      fail "no package source on the host provides $package" \
         "check the version in the manifest; apt-get update && apt-cache madison ${package%%=*} on the host lists errors and available versions"
   done
 }
 
-# installed_version <package>: of a Debian package that is there whole; of one whose installation was cut off, nothing.
+# installed_version <package>: prints the version of a fully installed package, or nothing if its installation was interrupted.
 installed_version() {
   local state
   if state=$(dpkg-query -W -f '${db:Status-Status} ${Version}' "$1" 2>/dev/null) && [[ $state == "installed "* ]]; then
@@ -123,21 +123,21 @@ installed_version() {
   fi
 }
 
-# configure_packages: false where dpkg itself cannot work (exit code 2); what cannot be configured is apt's to report.
+# configure_packages: fails only on a fatal dpkg error (exit code 2). apt reports packages that cannot be configured.
 configure_packages() {
   local code=0
   unlocked dpkg --force-confold --configure -a || code=$?
   ((code != 2))
 }
 
-# broken_packages: of our own, "name=version" of each that dpkg was cut off while it unpacked, and refuses to configure.
+# broken_packages: prints "name=version" for each managed package whose unpacking was interrupted and that dpkg cannot configure.
 broken_packages() {
   dpkg-query -W -f '${db:Status-Eflag} ${Package}=${Version}\n' |
     sed -nE 's/^reinstreq ((containerd\.io|kubelet|kubeadm|kubectl|kubernetes-cni|cri-tools)=.+)$/\1/p'
 }
 
-# obtainable <name=version>: the version on record, if a repository still has it; in the middle of an upgrade the lists
-# lead to the next release already, and then it is the wanted one, or whatever there is.
+# obtainable <name=version>: prints the recorded version if a repository still has it. During an upgrade the lists already point
+# to the next release, so it falls back to the desired version, or to any version.
 obtainable() {
   local name=${1%%=*}
   if apt-get -qq --print-uris download "$1" >/dev/null 2>&1; then
@@ -149,21 +149,21 @@ obtainable() {
   fi
 }
 
-# finish_packages: finishes what a reboot cut off on a Debian host; apt refuses to do anything before. What was cut off
-# in the middle of its files is installed again; if somebody else was at it and has ended meanwhile, that does no harm.
+# finish_packages: completes an installation interrupted by a reboot, which apt requires before any other operation. Partially
+# unpacked packages are reinstalled, which is harmless if another process has since finished installing them.
 finish_packages() {
   local broken package
   local -a again=()
   if [[ -n $(ls /var/lib/dpkg/updates) ]]; then
     configure_packages ||
-      fail "dpkg cannot finish an installation that was cut off: $(dpkg --configure -a 2>&1 | tail -2 | paste -sd ' ')" "run dpkg --configure -a on the host, see what it says, then retry"
-    changed "an installation that was cut off is finished"
+      fail "dpkg cannot finish an interrupted installation: $(dpkg --configure -a 2>&1 | tail -2 | paste -sd ' ')" "run dpkg --configure -a on the host, fix the errors that it reports, then retry"
+    changed "interrupted installation completed"
   fi
   mapfile -t broken < <(broken_packages)
   if ((${#broken[@]} > 0)); then
     for package in "${broken[@]}"; do again+=("$(obtainable "$package")"); done
     apt_get -y -o Dpkg::Options::=--force-confold \
       --reinstall --allow-change-held-packages --allow-downgrades install "${again[@]}"
-    changed "what was cut off is reinstalled: ${again[*]}"
+    changed "partially installed packages reinstalled: ${again[*]}"
   fi
 }

@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Purpose: what apt and dpkg tell of a host: packages held at their version, and what is not ours.
-# Inputs:  SOURCES   base URLs the host will need, one a line
+# Purpose: collect apt and dpkg facts: held packages, and unmanaged sources, packages and pins.
+# Inputs:  SOURCES   base URLs the host will need, one per line
 # Effect:  none by itself
 
-# As "apt-mark showhold", which reads all lists of packages first.
+# Equivalent to "apt-mark showhold", which is slower because it reads all package lists.
 # shellcheck disable=SC2016 # dpkg fills these in
 held_packages() { dpkg-query -W -f '${db:Status-Want} ${Package}\n' | sed -n 's/^hold //p'; }
 
-# package_programs: where it runs scripts of packages
+# package_programs: prints the directory from which package scripts are run
 package_programs() { echo /var/lib/dpkg/info; }
 
-# package_facts: package sources of the same places as ours; what goes when containerd's package comes, as apt would do it.
-# Apt reads the sources without ours: beside one of the same address under another key it would read none.
+# package_facts: reports pre-existing sources with the same URLs as the managed ones, and packages that installing containerd
+# would remove. Managed sources are excluded, because apt rejects all sources if two have the same URL with different keys.
 package_facts() {
   local parts=/etc/apt/sources.list.d others read file entry address suite package
   others=$(mktemp -d)
@@ -29,7 +29,7 @@ package_facts() {
     fact sourcesError "$(sed -n "s|$others|$parts|g; s/^E: //p" <<<"$read" | head -1)"
   fi
   if [[ $(dpkg-query -W -f '${db:Status-Status}' containerd.io 2>/dev/null) != installed ]]; then
-    # By pattern: for a name that none of its sources has, apt would refuse the whole question.
+    # Use a pattern, because apt rejects the whole query if a name is not in any source.
     while read -r _ package _; do
       fact conflicts "$package"
     done < <(apt-get -o "Dir::Etc::sourceparts=$others" -qq -s remove '?installed ?name("^(containerd|runc)$")' 2>/dev/null | grep '^Remv ' || true)
@@ -41,7 +41,7 @@ package_facts() {
   while read -r file package; do fact pins "$package" "$file"; done < <(pinned_away)
 }
 
-# pinned_away: files with which apt never installs what a node needs: "FILE PACKAGES"
+# pinned_away: prints "FILE PACKAGES" for each apt pin that blocks a required package
 pinned_away() {
   local file files=()
   for file in /etc/apt/preferences /etc/apt/preferences.d/*; do

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Purpose: use the containerd that Flatcar ships, with our configuration.
-# Inputs:  none of its own
+# Purpose: use the containerd that Flatcar ships, with the managed configuration.
+# Inputs:  none
 # Effect:  a drop-in that points containerd at /etc/containerd/config.toml
 
 if write_file /etc/systemd/system/containerd.service.d/10-kubeone.conf 0644 \

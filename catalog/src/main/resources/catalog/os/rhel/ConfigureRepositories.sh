@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Purpose: make the package repositories of Kubernetes and containerd known to dnf.
+# Purpose: configure the dnf repositories for Kubernetes and containerd.
 # Inputs:  KUBERNETES_REPOSITORY   repository of the minor release, "" if binaries are used
 #          KUBERNETES_LIST, CONTAINERD_LIST   contents of the repository files
-# Effect:  two repository files of ours, metadata fetched; the versionlock plugin is there
+# Effect:  two managed repository files written, metadata fetched, versionlock plugin installed
 
 if ! rpm -q python3-dnf-plugin-versionlock >/dev/null 2>&1; then
   dnf -q -y install python3-dnf-plugin-versionlock

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Purpose: see that a repository has the packages of a version; nothing is installed, dnf's own repositories are left alone.
+# Purpose: check that a repository has the packages for a version, without installing them or changing dnf's repositories.
 # Inputs:  KUBERNETES_VERSION      without a leading v
 #          KUBERNETES_REPOSITORY   repository of its minor release
 #          PACKAGES                which of kubelet, kubeadm, kubectl, separated by spaces; "" for none
-# Effect:  none but dnf's cache
+# Effect:  only updates the dnf cache
 
 for package in $PACKAGES; do
   dnf -q --refresh list --showduplicates --disableplugin=versionlock --setopt=disable_excludes=all \
     --repofrompath="kubeone-find,$KUBERNETES_REPOSITORY/" --disablerepo='*' --enablerepo=kubeone-find \
     "$package-$KUBERNETES_VERSION" >/dev/null ||
-    fail "$package $KUBERNETES_VERSION is not in $KUBERNETES_REPOSITORY" "name another version in versions.kubernetes or upgrade.through"
+    fail "$package $KUBERNETES_VERSION is not in $KUBERNETES_REPOSITORY" "specify another version in versions.kubernetes or upgrade.through"
 done

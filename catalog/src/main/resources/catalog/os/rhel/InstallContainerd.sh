@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: install containerd at the wanted version and lock it there.
+# Purpose: install the desired containerd version and lock the package.
 # Inputs:  CONTAINERD_VERSION   a prefix: "2.2"
 # Effect:  package containerd.io installed and version-locked
 
@@ -7,7 +7,7 @@ if ! grep -qs containerd.io /etc/dnf/plugins/versionlock.list; then remember unh
 installed=$(rpm -q --qf '%{VERSION}' containerd.io 2>/dev/null || true)
 if [[ $installed != "$CONTAINERD_VERSION"[.-]* ]]; then
   dnf -q versionlock delete containerd.io >/dev/null 2>&1 || true
-  # What conflicts with it goes: a plan with such packages runs only where the manifest says so.
+  # Remove conflicting packages. A plan with such conflicts runs only if the manifest allows it.
   dnf_install --allowerasing --noautoremove "containerd.io-$CONTAINERD_VERSION.*"
   changed "containerd.io $(rpm -q --qf '%{VERSION}' containerd.io)"
 fi

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Purpose: install kubelet, kubeadm, kubectl, crictl and the CNI plugins from packages and lock them.
 # Inputs:  KUBERNETES_VERSION   without a leading v
-#          PACKAGES             which of the three programs this run may move, separated by spaces
-# Effect:  packages at the wanted version, version-locked; kubelet enabled
+#          PACKAGES             which of the three packages this run may change, separated by spaces
+# Effect:  packages at the desired version, version-locked; kubelet enabled
 
 wanted=()
 for package in $PACKAGES; do

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Purpose: download the packages that the upgrade of this host will install, and install nothing.
+# Purpose: download the packages for this host's upgrade without installing them.
 # Inputs:  KUBERNETES_VERSION   without a leading v
-#          PACKAGES             which of kubelet, kubeadm, kubectl, separated by spaces; "" where only images are wanted
+#          PACKAGES             which of kubelet, kubeadm, kubectl, separated by spaces; "" to fetch only images
 # Effect:  packages in dnf's cache
 
 if [[ -n $PACKAGES ]]; then
@@ -9,8 +9,8 @@ if [[ -n $PACKAGES ]]; then
   for package in $PACKAGES; do wanted+=("$package-$KUBERNETES_VERSION"); done
   dnf_install --downloadonly --setopt=keepcache=1 --setopt=disable_excludes=kubeone-kubernetes \
     --disableplugin=versionlock "${wanted[@]}" ||
-    fail "the packages of Kubernetes $KUBERNETES_VERSION cannot be downloaded" "check that the repository has this version and that the host reaches it"
-  echo "kubeone: packages of $KUBERNETES_VERSION are here"
+    fail "could not download the packages for Kubernetes $KUBERNETES_VERSION" "check that the repository has this version and that the host can reach it"
+  echo "kubeone: packages for $KUBERNETES_VERSION downloaded"
 fi
 
 fetched_kubelet() {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Purpose: what the RHEL family needs beyond the rest: SELinux permissive where the manifest says so.
-# Inputs:  those of any.sh; SELINUX   keep or permissive
-# Effect:  as said; remembered for a reset
+# Purpose: additional setup for the RHEL family: set SELinux to permissive if the manifest requests it.
+# Inputs:  as for any.sh; SELINUX   keep or permissive
+# Effect:  SELinux mode changed and recorded for a reset
 
 if [[ ${SELINUX:-keep} == permissive ]]; then
   if command -v getenforce >/dev/null && [[ $(getenforce) == Enforcing ]]; then

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: how a reset takes packages off a host of this family.
+# Purpose: define how a reset removes packages in this OS family.
 # Inputs:  none
 # Effect:  none by itself
 
@@ -14,7 +14,7 @@ remove_packages() {
   if ((${#installed[@]})); then
     dnf -q versionlock delete "${installed[@]}" >/dev/null 2>&1 || true
     dnf -q -y remove "${installed[@]}"
-    # What somebody had written into the kubelet's file of flags stays under its name.
+    # Restore a user-modified kubelet flags file to its original name.
     if [[ -e /etc/sysconfig/kubelet.rpmsave ]]; then mv /etc/sysconfig/kubelet.rpmsave /etc/sysconfig/kubelet; fi
     changed "${installed[*]} removed"
   fi

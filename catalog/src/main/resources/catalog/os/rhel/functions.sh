@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Purpose: what the scripts of this family share: installing from repositories that change over time.
+# Purpose: shared functions for this OS family, for installing from repositories whose metadata and keys change.
 # Inputs:  none
 # Effect:  none by itself
 
-# renew_keys: imports the keys of our repositories again. rpm ignores a renewed copy of a key that it has, so that one is removed first.
+# renew_keys: reimports the keys of the managed repositories. rpm ignores a renewed copy of a known key, so the old one is
+# removed first.
 renew_keys() {
   local url file id
   file=$(mktemp)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: what dnf and rpm tell of a host: packages held at their version, and what is not ours.
+# Purpose: collect dnf and rpm facts: version-locked packages and unmanaged packages that conflict.
 # Inputs:  none
 # Effect:  none by itself
 
@@ -8,7 +8,7 @@ held_packages() {
   if [[ -r $list ]]; then sed -nE 's/^([0-9]+:)?([a-z.-]+)-[0-9].*$/\2/p' "$list"; fi
 }
 
-# package_facts: what goes when containerd's package comes. Two repositories of the same address are no conflict to dnf.
+# package_facts: reports packages that installing containerd would remove. dnf allows two repositories with the same URL.
 package_facts() {
   local package at
   local -a going=()
@@ -16,7 +16,7 @@ package_facts() {
   for package in docker moby-engine podman-docker podman buildah containerd runc; do
     if rpm -q "$package" >/dev/null 2>&1; then going+=("$package"); fi
   done
-  # With each goes what needs it. For "no package requires…" rpm prints a sentence.
+  # Dependent packages are removed too. Skip the "no package requires…" message that rpm prints.
   for ((at = 0; at < ${#going[@]}; at++)); do
     fact conflicts "${going[at]}"
     while read -r package; do

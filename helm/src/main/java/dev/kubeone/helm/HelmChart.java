@@ -1,13 +1,13 @@
 package dev.kubeone.helm;
 
 /**
- * Where a chart comes from.
+ * The location of a chart.
  *
- * @param name in its repository, or the address of the packed chart, which {@code data:} may hold itself
- * @param repository address of the repository, or ""
- * @param version or "" for the newest
- * @param insecure accept any certificate, and plain HTTP of a registry
- * @param username or ""
+ * @param name the chart name in the repository, or the URL of a chart archive, which can be a {@code data:} URL
+ * @param repository the repository URL, or ""
+ * @param version the chart version, or "" for the latest
+ * @param insecure whether to skip TLS verification and allow plain HTTP registries
+ * @param username "" for anonymous access
  */
 public record HelmChart(
         String name, String repository, String version, boolean insecure, String username, String password) {}

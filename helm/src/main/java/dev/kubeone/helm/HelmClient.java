@@ -12,21 +12,21 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 
-/** Helm against one cluster. */
+/** Runs Helm operations against one cluster. */
 public final class HelmClient {
     private static final String DATA = "data:";
 
     private final String kubeconfig;
 
-    /** @param kubeconfig its text; it is never written to a disk by us */
+    /** @param kubeconfig the kubeconfig content, which this class never writes to disk */
     public HelmClient(String kubeconfig) {
         this.kubeconfig = kubeconfig;
     }
 
     /**
-     * Installs a release, and makes its namespace.
+     * Installs a release and creates its namespace.
      *
-     * @throws HelmFailedException if it is not deployed in the end
+     * @throws HelmFailedException if the release is not deployed
      */
     public void install(HelmRelease release) {
         var chart = release.chart();
@@ -47,7 +47,7 @@ public final class HelmClient {
         });
     }
 
-    /** The same for a release that is there; none of its former values stay. */
+    /** Upgrades an existing release, discarding its previous values. */
     public void upgrade(HelmRelease release) {
         var chart = release.chart();
         prepared(release, (reference, repositories, values) -> {
@@ -84,7 +84,7 @@ public final class HelmClient {
                     : reference(chart, repositories);
             deployment.run(reference, repositories, files);
         } catch (IOException e) {
-            throw new UncheckedIOException("a Helm release cannot be prepared", e);
+            throw new UncheckedIOException("could not prepare the Helm release", e);
         }
     }
 
@@ -98,7 +98,7 @@ public final class HelmClient {
         }
     }
 
-    /** Signs in where that is needed, and says by which name Helm finds the chart. */
+    /** Logs in if necessary and returns the chart reference to pass to Helm. */
     private static String reference(HelmChart chart, Path repositories) {
         if (chart.repository().isEmpty()) {
             if (chart.name().startsWith("oci://") && !chart.username().isEmpty()) {
@@ -106,7 +106,7 @@ public final class HelmClient {
             }
             return chart.name();
         }
-        // Helm keeps indexes by this name, for all clusters of a worker.
+        // Helm caches repository indexes under this name, for all clusters of a worker.
         var name = "kubeone-"
                 + UUID.nameUUIDFromBytes((chart.repository() + chart.username()).getBytes(StandardCharsets.UTF_8));
         var add = Helm.repo()
@@ -137,9 +137,9 @@ public final class HelmClient {
     }
 
     /**
-     * Takes a release and its history away; one that is not there is gone already.
+     * Uninstalls a release and deletes its history. Succeeds if the release does not exist.
      *
-     * @throws HelmFailedException if it stays
+     * @throws HelmFailedException if the release could not be uninstalled
      */
     public void uninstall(String namespace, String name) {
         call(Helm.uninstall(name).withNamespace(namespace).ignoreNotFound().withKubeConfigContents(kubeconfig));
@@ -155,7 +155,7 @@ public final class HelmClient {
         } catch (IllegalStateException e) {
             throw new HelmFailedException(String.valueOf(e.getMessage()).strip());
         } catch (Exception e) {
-            throw new IllegalStateException("Helm's library declares more than it throws", e);
+            throw new IllegalStateException("unexpected exception from the Helm library", e);
         } finally {
             TerminationSignals.giveBack();
         }

@@ -1,6 +1,6 @@
 package dev.kubeone.helm;
 
-/** Helm refused something, or waited in vain; the message is Helm's own. */
+/** Thrown if a Helm operation fails or times out. The message comes from Helm. */
 public final class HelmFailedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A release as it shall be.
+ * The desired state of a Helm release.
  *
- * @param values YAML texts; later ones win
- * @param waits until everything of it is ready
+ * @param values YAML documents; later ones take precedence
+ * @param waits whether to wait until all resources are ready
  */
 public record HelmRelease(
         String namespace, String name, HelmChart chart, List<String> values, boolean waits, Duration timeout) {

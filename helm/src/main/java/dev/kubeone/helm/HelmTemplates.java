@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Helm's own engine. Each file is read by a template of a chart that exists for the length of one call: so {@code $} is the
- * data, and files may define templates of their own.
+ * Renders templates with the Helm engine. Each file is evaluated by a template in a temporary chart, so {@code $}
+ * refers to the data and files can define named templates.
  */
 public final class HelmTemplates implements TemplateEngine {
     private static final JsonMapper JSON = new JsonMapper();
@@ -37,7 +37,7 @@ public final class HelmTemplates implements TemplateEngine {
         var texts = List.copyOf(files.values());
         try (var chart = new TemporaryDirectory("kubeone-templates")) {
             chart.write("Chart.yaml", CHART);
-            // JSON is YAML. The folder is the worker's alone: parameters may be secrets.
+            // JSON is valid YAML. Only the worker can read the directory, because parameters may be secrets.
             var values = chart.write("values.json", JSON.writeValueAsString(Map.of("data", data)));
             for (var n = 0; n < paths.size(); n++) {
                 chart.write("file" + n, texts.get(n));
@@ -45,11 +45,11 @@ public final class HelmTemplates implements TemplateEngine {
             }
             return texts(output(chart.path(), values, files), paths);
         } catch (IOException e) {
-            throw new UncheckedIOException("templates cannot be prepared", e);
+            throw new UncheckedIOException("could not prepare the templates", e);
         }
     }
 
-    /** One line of JSON: Helm splits and sorts documents, and these are not for it. */
+    /** Wraps the output in one line of JSON to prevent Helm from splitting and sorting the documents. */
     private static String call(int n) {
         return "{{ dict \"n\" " + n + " \"text\" (tpl (.Files.Get \"file" + n + "\") .Values.data) | toJson }}";
     }

@@ -4,21 +4,21 @@ import com.marcnuri.helm.Helm;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Helm's native code: for some systems there is none. */
+/** Loads the native Helm library, which is not available on every platform. */
 public final class NativeHelm {
     private NativeHelm() {}
 
-    /** Why it does not run here, in one sentence, or empty where it does. Loads it: that takes a second or more. */
+    /** Returns why Helm is unavailable, or empty if it works. Loads the library, which takes a second or more. */
     public static Optional<String> whyNot() {
         return Optional.ofNullable(Loaded.PROBLEM);
     }
 
-    /** Tried at first use, and once. */
+    /** Loads the library once, on first use. */
     private static final class Loaded {
         static final @Nullable String PROBLEM = problem();
 
         private static @Nullable String problem() {
-            // The library would else download what it does not find on the class path.
+            // Prevent the library from downloading native code that is not on the class path.
             System.setProperty("com.marcnuri.jkube-helm.skipRemoteJar", "true");
             try {
                 TerminationSignals.giveBack();
@@ -27,7 +27,7 @@ public final class NativeHelm {
                 UnpackedLibrary.remove();
                 return null;
             } catch (RuntimeException | LinkageError e) {
-                return "Helm's library does not run on " + System.getProperty("os.name") + " "
+                return "the Helm library cannot run on " + System.getProperty("os.name") + " "
                         + System.getProperty("os.arch") + ": "
                         + String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             }

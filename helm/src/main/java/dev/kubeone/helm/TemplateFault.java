@@ -6,9 +6,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** What Helm says of a template that is wrong: of the places that it names, the innermost is in the operator's file. */
+/** Parses Helm template errors. The innermost location in the message is in the user's file. */
 final class TemplateFault {
-    /** "chart/templates/3.yaml:1:15: …" is ours, "gotpl:7:15: …" or "at (gotpl:7:15): …" is in the file. */
+    /**
+     * "chart/templates/3.yaml:1:15: …" is in the wrapper chart. "gotpl:7:15: …" and "at (gotpl:7:15): …" are in the
+     * user's file.
+     */
     private static final Pattern PLACE =
             Pattern.compile("(?:chart/templates/(\\d+)\\.yaml|gotpl):(\\d+)(?::\\d+)?\\)?: ");
 
@@ -16,7 +19,7 @@ final class TemplateFault {
 
     private TemplateFault() {}
 
-    /** @param files the texts by path, in the order of their numbers */
+    /** @param files the file contents by path, in the order of their template numbers */
     static BadTemplateException of(String message, Map<String, String> files) {
         var text = message.replace("Use --debug flag to render out invalid YAML", "")
                 .strip();
@@ -32,7 +35,7 @@ final class TemplateFault {
         return new BadTemplateException(file.getKey(), line.isEmpty() ? why : "line " + line + ": " + why);
     }
 
-    /** Of {@code fail} and {@code required} Helm tells the text only: it stands in the file. */
+    /** Helm reports only the message for {@code fail} and {@code required}, so search the file for it. */
     private static String lineOf(String why, String text) {
         var lines = text.lines().toList();
         return IntStream.range(0, lines.size())
@@ -43,6 +46,6 @@ final class TemplateFault {
     }
 
     private static String firstLine(String text) {
-        return text.lines().findFirst().orElse("it cannot be rendered");
+        return text.lines().findFirst().orElse("rendering failed");
     }
 }

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** A folder that only this user reads; removed with all that is in it. */
+/** A temporary directory that only the current user can read. It is deleted recursively on close. */
 final class TemporaryDirectory implements AutoCloseable {
     private final Path path;
 

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Java's own handlers of the signals that end a process. Helm's library takes SIGTERM and SIGINT for itself in most of its
- * calls, and keeps them: the process could not be stopped, and no shutdown hook would run.
+ * Restores the JVM's termination signal handlers. Most Helm library calls install handlers for SIGTERM and SIGINT and
+ * never remove them, which would prevent the process from stopping and shutdown hooks from running.
  *
- * <p>Only {@code sun.misc.Signal} gives access to them. It is called by reflection because the compiler warns of that class,
- * and no annotation stops it.
+ * <p>The handlers are only accessible through {@code sun.misc.Signal}. It is called by reflection because the compiler
+ * warning for that class cannot be suppressed.
  */
 final class TerminationSignals {
     private static final String PACKAGE = "sun.misc.";
@@ -18,21 +18,21 @@ final class TerminationSignals {
 
     private TerminationSignals() {}
 
-    /** Gives the signals back to Java. The first call must come before the library is loaded: it notes who has them. */
+    /** Restores the JVM's handlers. Must first be called before the library is loaded, to record them. */
     static void giveBack() {
         try {
             for (var java : JAVAS.entrySet()) {
                 handle(java.getKey(), java.getValue());
             }
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("signals cannot be given back to Java", e);
+            throw new IllegalStateException("could not restore the JVM signal handlers", e);
         }
     }
 
     private static Map<Object, Object> javas() {
         var handlers = new LinkedHashMap<Object, Object>();
         try {
-            // Not SIG_IGN: Java leaves a signal alone that is ignored.
+            // Do not use SIG_IGN, because the JVM does not install a handler for an ignored signal.
             var none =
                     Class.forName(PACKAGE + "SignalHandler").getField("SIG_DFL").get(null);
             for (var name : List.of("TERM", "INT", "HUP")) {
@@ -45,14 +45,14 @@ final class TerminationSignals {
             }
             return handlers;
         } catch (InvocationTargetException withoutSignals) {
-            // Java was started with -Xrs: it has no handlers that could be lost.
+            // The JVM was started with -Xrs and has no handlers to restore.
             return Map.of();
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this Java has no signals to give back", e);
+            throw new IllegalStateException("this JVM does not provide access to signal handlers", e);
         }
     }
 
-    /** Returns who had the signal until now. */
+    /** Installs a handler and returns the previous one. */
     private static Object handle(Object signal, Object handler) throws ReflectiveOperationException {
         return Class.forName(PACKAGE + "Signal")
                 .getMethod("handle", signal.getClass(), Class.forName(PACKAGE + "SignalHandler"))

@@ -8,19 +8,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The file that Helm's native code was unpacked into, 94 MB in a folder of its own for each process. The library removes it
- * when the process ends, which a killed one does not live to see.
+ * Deletes the extracted native Helm library, a 94 MB file in a per-process directory. The library deletes it only on a
+ * normal exit, so a killed process would leave it behind.
  */
 final class UnpackedLibrary {
     private static final System.Logger LOG = System.getLogger(UnpackedLibrary.class.getName());
     private static final Path MAPPED = Path.of("/proc/self/maps");
 
-    /** Jars of the same name may be mapped, too: those of a class data archive are. */
+    /** Excludes JARs with the same name, which are mapped if a class data archive is used. */
     private static final Pattern UNPACKED = Pattern.compile(".*/helm-java[^/]*/[^/]+[.]so");
 
     private UnpackedLibrary() {}
 
-    /** @param maps as in /proc/self/maps */
+    /** @param maps the lines of /proc/self/maps */
     static List<Path> unpacked(Stream<String> maps) {
         return maps.filter(line -> line.indexOf('/') >= 0)
                 .map(line -> line.substring(line.indexOf('/')))
@@ -31,7 +31,7 @@ final class UnpackedLibrary {
                 .toList();
     }
 
-    /** Linux keeps what a process has mapped, whether its file still has a name or not. Elsewhere the file stays. */
+    /** On Linux, a mapped file remains usable after deletion. Does nothing on other platforms. */
     static void remove() {
         if (!Files.isReadable(MAPPED)) {
             return;
@@ -44,7 +44,7 @@ final class UnpackedLibrary {
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Helm's unpacked library stays in the folder for temporary files until the process ends",
+                    "Could not delete the extracted Helm library; it remains in the temporary directory until the process exits",
                     e);
         }
     }

@@ -1,4 +1,4 @@
-/** Helm through its own library, which is native code: templates and releases. */
+/** Template rendering and release management through the native Helm library. */
 @NullMarked
 package dev.kubeone.helm;
 

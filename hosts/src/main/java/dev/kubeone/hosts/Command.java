@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * A short command.
+ * A short-lived command to run on a host.
  *
- * @param name what it is called in messages and by simulated hosts: "observe"
- * @param script a bash script; goes over stdin, never into a command line
- * @param environment variables of the script; the only way in
- * @param timeout after which it is given up and killed
+ * @param name identifies the command in messages and to simulated hosts, such as "observe"
+ * @param script a bash script, sent over stdin and never on a command line
+ * @param environment environment variables, which are the script's only input
+ * @param timeout the time after which the command is killed
  */
 public record Command(String name, String script, Map<String, String> environment, Duration timeout) {
     public Command {

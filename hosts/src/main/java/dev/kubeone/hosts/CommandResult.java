@@ -1,6 +1,6 @@
 package dev.kubeone.hosts;
 
-/** What a command left behind; both outputs are bounded at 4 MiB. Not redacted: callers may ask for secrets. */
+/** The result of a command. Each output is limited to 4 MiB and is not redacted, because callers can read secrets. */
 public record CommandResult(int exitCode, String stdout, String stderr) {
     public boolean succeeded() {
         return exitCode == 0;

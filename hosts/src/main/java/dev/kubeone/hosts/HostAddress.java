@@ -3,18 +3,18 @@ package dev.kubeone.hosts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a host is and how to be let in. Texts are "" where nothing is given.
+ * The address and SSH credentials of a host. Unset strings are "".
  *
- * @param name what the host is called in messages
- * @param host address or DNS name to dial
- * @param port TCP port of sshd
- * @param user user who is root or may sudo without a password
- * @param privateKeyFile path of the private key on this machine
- * @param passphrase reference to the key's passphrase: {@code env:NAME} or {@code file:PATH}
- * @param certificateFile path of the OpenSSH certificate that goes with the key
- * @param hostPublicKey the only host key accepted, as in an authorized_keys line or base64 of one; "" = known_hosts
- * @param agentSocket path of an agent's socket, or {@code env:NAME}
- * @param bastion the host to go through, or null
+ * @param name the host's display name in messages
+ * @param host the IP address or DNS name
+ * @param port the SSH port
+ * @param user root, or a user with passwordless sudo
+ * @param privateKeyFile the local path of the private key
+ * @param passphrase a reference to the key's passphrase: {@code env:NAME} or {@code file:PATH}
+ * @param certificateFile the path of the OpenSSH certificate for the key
+ * @param hostPublicKey the pinned host key, as an authorized_keys line or its base64; "" to use known_hosts
+ * @param agentSocket the path of an SSH agent socket, or {@code env:NAME}
+ * @param bastion the jump host, or null
  */
 public record HostAddress(
         String name,

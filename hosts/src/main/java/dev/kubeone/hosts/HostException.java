@@ -3,25 +3,25 @@ package dev.kubeone.hosts;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Something failed between us and a host. The message is a full sentence, redacted. */
+/** Thrown if communication with a host fails. The message is a complete, redacted sentence. */
 public final class HostException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** What failed. */
+    /** The category of failure. */
     public enum Kind {
-        /** No connection, or it broke and did not come back in time. Waiting may heal it. */
+        /** The connection failed, or was lost and not restored in time. A retry may succeed. */
         UNREACHABLE,
-        /** The host does not accept the key, certificate or agent. */
+        /** The host rejected the key, certificate or agent identities. */
         AUTHENTICATION_REJECTED,
-        /** The host shows another key than the one expected. */
+        /** The host presented an unexpected host key. */
         HOST_KEY_MISMATCH,
-        /** The user is not root and may not sudo without a password. */
+        /** The user is not root and does not have passwordless sudo. */
         NO_SUDO,
-        /** The command or job outlived its timeout. */
+        /** The command or job timed out. */
         TIMED_OUT,
-        /** A newer run has worked on the host. */
+        /** A newer run has used the host. */
         FENCED,
-        /** A key file, passphrase or socket named in the address cannot be used. */
+        /** The configured key file, passphrase or agent socket is unusable. */
         CREDENTIALS
     }
 
@@ -29,7 +29,7 @@ public final class HostException extends RuntimeException {
     private final String host;
     private final String next;
 
-    /** @param next what the operator can do */
+    /** @param next the suggested fix */
     public HostException(Kind kind, String host, String message, String next, @Nullable Throwable cause) {
         super(message, cause);
         this.kind = kind;

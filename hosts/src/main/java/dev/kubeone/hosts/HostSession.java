@@ -2,54 +2,54 @@ package dev.kubeone.hosts;
 
 import java.io.OutputStream;
 
-/** One host. All methods block, may be interrupted, and throw {@link HostException} with a kind. */
+/** A session with one host. All methods block, are interruptible, and throw {@link HostException} on failure. */
 public interface HostSession {
 
     HostAddress address();
 
     /**
-     * Runs a short command as root and waits for it. A non-zero exit is a result, not an exception.
+     * Runs a short command as root and waits for it. A nonzero exit code is returned, not thrown.
      *
-     * @throws HostException if the host cannot be reached, does not let us in, or the command outlives its timeout
+     * @throws HostException if the host is unreachable, authentication fails, or the command times out
      */
     CommandResult run(Command command);
 
     /**
-     * Runs a short command as root and hands on what it prints, as it comes and however much it is; only a little of it
-     * is in memory at a time. Nothing is redacted.
+     * Runs a short command as root and streams its standard output, with no size limit and bounded memory use. The
+     * output is not redacted.
      *
-     * @return the exit code and what it said on standard error; its standard output is in the sink alone
-     * @throws HostException as {@link #run}; the sink may have got a part then
-     * @throws java.io.UncheckedIOException if the sink does not take it
+     * @return the exit code and standard error; standard output is written only to the sink
+     * @throws HostException as for {@link #run}; the sink may have received partial output
+     * @throws java.io.UncheckedIOException if writing to the sink fails
      */
     CommandResult stream(Command command, OutputStream sink);
 
     /**
-     * Runs a job as root, at most once to success, whatever happens to this process or the connection: starts it, or
-     * attaches to it where it runs already, or returns its recorded result where it succeeded. A job that failed, or
-     * that a reboot cut off, is started again.
+     * Runs a job as root so that it succeeds at most once, even if this process or the connection fails. Starts the
+     * job, attaches to it if it is running, or returns its recorded result if it has succeeded. A job that failed or
+     * was interrupted by a reboot is restarted.
      *
-     * <p>Interrupting the calling thread detaches; the job goes on.
+     * <p>Interrupting the calling thread detaches from the job, which continues to run.
      *
-     * @param output hears every line of the job's output, redacted, and is called with null about once a second when
-     *     there is none, so that a caller can show that it is alive
-     * @throws HostException if the host cannot be reached, refuses an old fence, or the job outlives its timeout (it is
-     *     then stopped)
+     * @param output receives each redacted output line, or null about once a second if there is no output, so that the
+     *     caller can send heartbeats
+     * @throws HostException if the host is unreachable, rejects a stale fencing token, or the job times out, in which
+     *     case it is stopped
      */
     JobResult runJob(Job job, OutputListener output);
 
     /**
-     * Opens a local port on the loopback address that leads to an address seen from the host.
+     * Forwards a local loopback port to an address that is reachable from the host.
      *
-     * @throws HostException if the host cannot be reached
+     * @throws HostException if the host is unreachable
      */
     Tunnel openTunnel(String remoteHost, int remotePort);
 
     /**
-     * Whether sshd permits tunnels to an address; nothing needs to listen there. After a refusal it logs in again, which
-     * ends what uses the connection, and asks once more.
+     * Whether sshd permits forwarding to an address, even if nothing is listening there. After a refusal, reconnects
+     * and checks again, which terminates other uses of the connection.
      *
-     * @throws HostException if the host cannot be reached
+     * @throws HostException if the host is unreachable
      */
     boolean forwards(String remoteHost, int remotePort);
 }

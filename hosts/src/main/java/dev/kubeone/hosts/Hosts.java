@@ -1,16 +1,12 @@
 package dev.kubeone.hosts;
 
 /**
- * Sessions with hosts. Thread-safe. A host has one multiplexed connection, dialled at first use, kept alive, reused by
- * everybody who asks and dialled again when it broke.
+ * A thread-safe source of host sessions. Each host has one shared, multiplexed connection that is opened on first use,
+ * kept alive, and reopened after a failure.
  */
 public interface Hosts extends AutoCloseable {
 
-    /**
-     * The session with a host. Does not dial yet.
-     *
-     * @throws HostException never from here; the session's methods throw it
-     */
+    /** Returns the session for a host without connecting. Connection errors are thrown by the session's methods. */
     HostSession session(HostAddress address);
 
     @Override

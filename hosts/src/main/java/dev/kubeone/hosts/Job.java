@@ -5,17 +5,17 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Work that outlives the connection.
+ * A script that continues to run on the host if the connection is lost.
  *
- * @param id the same for every attempt; letters, digits, dot and dash
- * @param name what it is called in messages and by simulated hosts: "KubeadmInit"
+ * @param id the same for every attempt; letters, digits, dots and dashes
+ * @param name identifies the job in messages and to simulated hosts, such as "KubeadmInit"
  * @param script a bash script
- * @param environment variables of the script, kept in the ledger with it: no secrets
- * @param secrets variables whose values must never touch a ledger, log or command line; asked for only when the job is
- *     really started; given to the script as environment variables from a 0600 file in memory that is gone when it ends
- * @param fence refused where the host has seen a greater one in the same scope
- * @param scope what the fence is compared in: the cluster's name
- * @param timeout after which the job is stopped, counted on the host from its start
+ * @param environment environment variables; stored in the ledger, so they must not contain secrets
+ * @param secrets variables that must never appear in the ledger, logs or command lines. They are requested only when
+ *     the job starts and are passed through an in-memory 0600 file that is deleted by the time the job exits
+ * @param fence a fencing token; rejected if the host has seen a higher one in the same scope
+ * @param scope the scope of the fencing token, which is the cluster name
+ * @param timeout the time after which the job is stopped, measured on the host from its start
  */
 public record Job(
         String id,

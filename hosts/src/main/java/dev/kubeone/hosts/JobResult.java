@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How a job ended.
+ * The result of a job.
  *
- * @param tail the last lines of its output, at most 40, redacted
- * @param took from its start to its end on the host
- * @param recorded whether it had succeeded before we asked, so that nothing ran now
+ * @param tail up to 40 final lines of output, redacted
+ * @param took the duration, measured on the host
+ * @param recorded whether the job had already succeeded and was not run again
  */
 public record JobResult(int exitCode, List<String> tail, Duration took, boolean recorded) {
     public JobResult {

@@ -2,9 +2,9 @@ package dev.kubeone.hosts;
 
 import org.jspecify.annotations.Nullable;
 
-/** Hears the output of a job while it runs. */
+/** Receives the output of a running job. */
 @FunctionalInterface
 public interface OutputListener {
-    /** @param line one redacted line, or null when there was none for a while */
+    /** @param line a redacted line, or null after a period without output */
     void line(@Nullable String line);
 }

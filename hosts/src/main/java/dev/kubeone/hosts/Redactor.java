@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Takes secrets out of texts before anybody sees them: the values it was told, as they are and in base64, and whatever
- * looks like a join token, a certificate key, a private key or a bearer token. Values under four characters are left,
- * because taking them out would destroy the text and tell them all the same.
+ * Removes secrets from text: known values, in plain and base64 form, and anything that resembles a join token,
+ * certificate key, private key or bearer token. Values shorter than four characters are not redacted, because that
+ * would garble the text and still reveal them.
  */
 public final class Redactor {
-    /** What stands where a secret was. */
+    /** The replacement for a secret. */
     public static final String REDACTED = "[redacted]";
 
     private static final int SHORTEST = 4;
@@ -39,12 +39,12 @@ public final class Redactor {
         this.values = List.copyOf(values);
     }
 
-    /** Knows no values, only what secrets look like. */
+    /** Returns a redactor that matches only the built-in patterns. */
     public static Redactor ofPatterns() {
         return new Redactor(List.of());
     }
 
-    /** Knows these values too; of a value with several lines each line. */
+    /** Returns a redactor that also matches the given values, including each line of a multiline value. */
     public static Redactor of(Collection<Secret> secrets) {
         var longestFirst = new TreeSet<String>(
                 Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
@@ -62,17 +62,17 @@ public final class Redactor {
         return Stream.concat(whole, value.lines().map(String::strip));
     }
 
-    /** The values that are taken out, longest first; for a redactor elsewhere that shall do the same. */
+    /** The values to redact, longest first, for configuring an equivalent remote redactor. */
     public List<String> values() {
         return values;
     }
 
-    /** A whole text; private keys may span lines in it. */
+    /** Redacts a complete text, in which private keys can span lines. */
     public String redact(String text) {
         return withoutValuesAndPatterns(KEY.matcher(text).replaceAll(REDACTED));
     }
 
-    /** For a text that comes line by line. Not thread-safe. */
+    /** Returns a line-by-line redactor. It is not thread-safe. */
     public Lines lines() {
         return new Lines();
     }
@@ -88,13 +88,13 @@ public final class Redactor {
         return clean;
     }
 
-    /** Remembers from line to line whether it is inside a private key. */
+    /** Redacts lines one at a time, tracking whether they are inside a private key. */
     public final class Lines {
         private boolean insideKey;
 
         private Lines() {}
 
-        /** The next line without its secrets. */
+        /** Redacts the next line. */
         public String next(String line) {
             boolean begins = KEY_BEGIN.matcher(line).find();
             boolean hidden = insideKey || begins;

@@ -1,6 +1,6 @@
 package dev.kubeone.hosts;
 
-/** A value that must not be shown. Only {@link #reveal()} gives it away. */
+/** A sensitive value that is accessible only through {@link #reveal()}. */
 public final class Secret {
     private final String value;
 

@@ -1,6 +1,6 @@
 package dev.kubeone.hosts;
 
-/** A port on this machine's loopback address that leads into a host's network. */
+/** A local loopback port that is forwarded into a host's network. */
 public interface Tunnel extends AutoCloseable {
     int localPort();
 

@@ -1,4 +1,4 @@
-/** A host over SSH and nothing else: sessions, commands, remote jobs, secrets. Knows nothing of Kubernetes. */
+/** Host access over SSH: sessions, commands, remote jobs and secrets. Independent of Kubernetes. */
 @NullMarked
 package dev.kubeone.hosts;
 

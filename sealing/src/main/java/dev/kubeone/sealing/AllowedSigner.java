@@ -12,20 +12,20 @@ import java.util.regex.Pattern;
 /**
  * One line of an {@code allowed_signers} file.
  *
- * @param principal who it is, as histories name them
- * @param key in base64, as SSH writes public keys
- * @param namespaces what the key may sign for, with {@code *} and {@code ?}; empty for everything
+ * @param principal the identity recorded in histories
+ * @param key the base64-encoded SSH public key
+ * @param namespaces patterns ({@code *} and {@code ?}) for the namespaces that the key can sign; empty allows all
  */
 record AllowedSigner(String principal, String key, List<String> namespaces, Instant after, Instant before) {
     private static final Pattern LINE = Pattern.compile(
             "(?<who>\\S+)\\s+(?:(?<options>(?:[a-zA-Z-]+(?:=\"[^\"]*\")?,?)+)\\s+)?(?<type>\\S+)\\s+(?<key>[A-Za-z0-9+/=]+)(?:\\s.*)?");
     private static final Pattern OPTION = Pattern.compile("(?<name>[a-zA-Z-]+)(?:=\"(?<value>[^\"]*)\")?,?");
 
-    /** @throws IllegalArgumentException that says what is wrong with the line */
+    /** @throws IllegalArgumentException if the line is invalid */
     static AllowedSigner parse(String line) {
         var parts = LINE.matcher(line);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("it is not \"principal [options] key-type key\"");
+            throw new IllegalArgumentException("expected \"principal [options] key-type key\"");
         }
         if (!parts.group("type").equals(SshSignature.KEY_TYPE)) {
             throw new IllegalArgumentException(
@@ -66,7 +66,7 @@ record AllowedSigner(String principal, String key, List<String> namespaces, Inst
         };
     }
 
-    /** YYYYMMDD or YYYYMMDDHHMM or YYYYMMDDHHMMSS, of UTC if Z stands behind. */
+    /** Parses YYYYMMDD, YYYYMMDDHHMM or YYYYMMDDHHMMSS. A trailing Z means UTC. */
     private static Instant moment(String text) {
         var digits = text.replaceFirst("Z$", "");
         if (!digits.matches("\\d{8}(\\d{4}(\\d{2})?)?")) {

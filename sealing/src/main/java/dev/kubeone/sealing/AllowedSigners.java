@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whose signatures count, and for what: a file as {@code ssh-keygen -Y verify} reads it (ALLOWED SIGNERS of
- * ssh-keygen(1)), read again when it has changed. Lines may limit a key to {@code namespaces}, and its time with {@code
- * valid-after} and {@code valid-before}; certificate authorities are not supported.
+ * Verifies signatures against an allowed signers file (see ALLOWED SIGNERS in ssh-keygen(1)), which is reloaded when it
+ * changes. Supports the {@code namespaces}, {@code valid-after} and {@code valid-before} options. Certificate
+ * authorities are not supported.
  */
 public final class AllowedSigners {
     private final Path file;
@@ -22,7 +22,7 @@ public final class AllowedSigners {
         this.file = file;
     }
 
-    /** @throws SealingException if the file cannot be read, or a line is not understood */
+    /** @throws SealingException if the file cannot be read or has an invalid line */
     public static AllowedSigners in(Path file) {
         var signers = new AllowedSigners(file);
         signers.signers();
@@ -30,10 +30,10 @@ public final class AllowedSigners {
     }
 
     /**
-     * The principal whose key has signed a message.
+     * Verifies a signature and returns the signer's principal.
      *
-     * @param namespace what the signature must be for
-     * @throws UntrustedException if it is for something else, does not match, or is of nobody who may do this
+     * @param namespace the required signature namespace
+     * @throws UntrustedException if the namespace differs, the signature is invalid, or the signer is not authorized
      */
     public String principal(String namespace, byte[] message, String signature, Instant now) {
         var parsed = SshSignature.parse(signature);
@@ -41,15 +41,15 @@ public final class AllowedSigners {
             throw new UntrustedException("the signature is for " + parsed.namespace() + ", not for " + namespace);
         }
         if (!parsed.matches(message)) {
-            throw new UntrustedException("the signature does not match: what it was made for has been changed");
+            throw new UntrustedException("the signature does not match because the signed content was modified");
         }
         return allowed(namespace, parsed, now);
     }
 
     /**
-     * Requires that the key of a signature is allowed a namespace. Does not verify the signature.
+     * Checks that the signing key is authorized for a namespace. Does not verify the signature.
      *
-     * @throws UntrustedException if it is not
+     * @throws UntrustedException if the key is not authorized
      */
     public void requireAllowed(String namespace, String signature, Instant now) {
         allowed(namespace, SshSignature.parse(signature), now);
@@ -67,7 +67,7 @@ public final class AllowedSigners {
                 .findFirst()
                 .map(AllowedSigner::principal)
                 .orElseThrow(() -> new UntrustedException("key " + fingerprint + " of "
-                        + named.get(0).principal() + " is not allowed " + namespace + " now"));
+                        + named.get(0).principal() + " is not currently authorized for " + namespace));
     }
 
     private synchronized List<AllowedSigner> signers() {
@@ -79,7 +79,7 @@ public final class AllowedSigners {
             }
             return signers;
         } catch (IOException unreadable) {
-            throw new SealingException("the allowed signers in " + file + " cannot be read", unreadable);
+            throw new SealingException("the allowed signers file " + file + " cannot be read", unreadable);
         }
     }
 

@@ -14,16 +14,16 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** Signatures of Java itself, on keys as SSH keeps them: 32 bytes each half. */
+/** Ed25519 signatures using the JDK provider, with raw 32-byte keys as stored by SSH. */
 final class Ed25519 {
     private static final String NAME = "Ed25519";
 
-    /** What stands before the 32 bytes of a public key in X.509's form (RFC 8410). */
+    /** The X.509 prefix that precedes the 32 bytes of a public key (RFC 8410). */
     private static final byte[] X509 = HexFormat.of().parseHex("302a300506032b6570032100");
 
     private Ed25519() {}
 
-    /** A new key. */
+    /** Generates a key. */
     static OpenSshKey made() {
         try {
             var pair = KeyPairGenerator.getInstance(NAME).generateKeyPair();
@@ -31,11 +31,11 @@ final class Ed25519 {
             var seed = ((EdECPrivateKey) pair.getPrivate()).getBytes().orElseThrow();
             return new OpenSshKey(seed, Arrays.copyOfRange(encoded, X509.length, encoded.length));
         } catch (GeneralSecurityException every) {
-            throw new IllegalStateException(NAME + " is in every Java from 15 on", every);
+            throw new IllegalStateException(NAME + " is not available in this JVM", every);
         }
     }
 
-    /** 64 bytes. */
+    /** Returns the 64-byte signature. */
     static byte[] sign(OpenSshKey key, byte[] data) {
         try {
             var signature = Signature.getInstance(NAME);
@@ -44,11 +44,11 @@ final class Ed25519 {
             signature.update(data);
             return signature.sign();
         } catch (GeneralSecurityException every) {
-            throw new IllegalStateException(NAME + " is in every Java from 15 on", every);
+            throw new IllegalStateException(NAME + " is not available in this JVM", every);
         }
     }
 
-    /** Whether the owner of the public key has signed the data; false for what is no key or no signature, too. */
+    /** Verifies a signature. Returns false for a malformed key or signature. */
     static boolean verifies(byte[] point, byte[] data, byte[] raw) {
         try {
             var signature = Signature.getInstance(NAME);
@@ -60,7 +60,7 @@ final class Ed25519 {
         } catch (SignatureException | InvalidKeySpecException | InvalidKeyException none) {
             return false;
         } catch (GeneralSecurityException every) {
-            throw new IllegalStateException(NAME + " is in every Java from 15 on", every);
+            throw new IllegalStateException(NAME + " is not available in this JVM", every);
         }
     }
 }

@@ -4,19 +4,19 @@ import com.google.crypto.tink.hybrid.HpkeParameters;
 import com.google.crypto.tink.hybrid.HybridConfig;
 import java.security.GeneralSecurityException;
 
-/** The one scheme in use: RFC 9180 with X25519, HKDF-SHA256 and AES-256-GCM. */
+/** The encryption scheme: HPKE (RFC 9180) with X25519, HKDF-SHA256 and AES-256-GCM. */
 final class Hpke {
     static {
         try {
             HybridConfig.register();
         } catch (GeneralSecurityException cause) {
-            throw new IllegalStateException("hybrid encryption is not available in this Java", cause);
+            throw new IllegalStateException("hybrid encryption is not available in this JVM", cause);
         }
     }
 
     private Hpke() {}
 
-    /** Makes the scheme known to the library; cheap when it is already. */
+    /** Ensures that the scheme is registered with Tink. Repeated calls are cheap. */
     static void ready() {
         // Loading this class registers it.
     }

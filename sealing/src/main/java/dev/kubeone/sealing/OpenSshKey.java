@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * A file with an Ed25519 key as {@code ssh-keygen} writes it without a passphrase (OpenSSH's PROTOCOL.key). Read here: the
- * library that could do it costs every command up to half a second, because it is signed as a whole.
+ * An unencrypted Ed25519 key in OpenSSH format (PROTOCOL.key). It is parsed here because loading the signed JAR of a
+ * library that supports the format adds up to half a second to every command.
  */
 final class OpenSshKey {
     private static final int HALF = 32;
@@ -23,8 +23,8 @@ final class OpenSshKey {
     private final byte[] point;
 
     /**
-     * @param seed 32 bytes that the private key is made of
-     * @param point 32 bytes of the public key
+     * @param seed the 32-byte private key seed
+     * @param point the 32-byte public key
      */
     OpenSshKey(byte[] seed, byte[] point) {
         this.seed = seed;
@@ -35,19 +35,17 @@ final class OpenSshKey {
         return seed;
     }
 
-    /**
-     * @throws SealingException if it is no such file, or one with a passphrase or a key of another type
-     */
+    /** @throws SealingException if the key is malformed, encrypted or of another type */
     static OpenSshKey parse(String file, String text) {
         var lines = text.replace("\r", "").strip() + "\n";
         if (!lines.startsWith(BEGIN) || !lines.endsWith(END)) {
-            throw new SealingException(file + " holds no private key of OpenSSH's format");
+            throw new SealingException(file + " does not contain a private key in OpenSSH format");
         }
         try {
             var content = lines.substring(BEGIN.length(), lines.length() - END.length());
             return read(file, ByteBuffer.wrap(Base64.getMimeDecoder().decode(content)));
         } catch (BufferUnderflowException | IllegalArgumentException broken) {
-            throw new SealingException(file + " cannot be read: it is no whole key", broken);
+            throw new SealingException(file + " cannot be read: the key is truncated or corrupt", broken);
         }
     }
 
@@ -64,7 +62,7 @@ final class OpenSshKey {
             throw new SealingException(file + " cannot be used: it is protected by a passphrase");
         }
         if (buffer.getInt() != 1) {
-            throw new IllegalArgumentException("not one key");
+            throw new IllegalArgumentException("expected exactly one key");
         }
         SshWire.readString(buffer);
         return half(file, ByteBuffer.wrap(SshWire.readString(buffer)));
@@ -73,20 +71,21 @@ final class OpenSshKey {
     private static OpenSshKey half(String file, ByteBuffer secret) {
         var check = secret.getInt();
         if (check != secret.getInt()) {
-            throw new IllegalArgumentException("its two check numbers differ");
+            throw new IllegalArgumentException("check integers do not match");
         }
         if (!SshWire.readText(secret).equals(SshSignature.KEY_TYPE)) {
-            throw new SealingException(file + " holds a key of another type: " + SshSignature.KEY_TYPE + " is needed");
+            throw new SealingException(
+                    file + " contains an unsupported key type; " + SshSignature.KEY_TYPE + " is required");
         }
         var point = SshWire.readString(secret);
         var both = SshWire.readString(secret);
         if (point.length != HALF || both.length != 2 * HALF) {
-            throw new IllegalArgumentException("not the length of an Ed25519 key");
+            throw new IllegalArgumentException("invalid Ed25519 key length");
         }
         return new OpenSshKey(Arrays.copyOf(both, HALF), point);
     }
 
-    /** The whole file's text. */
+    /** Returns the content of the key file. */
     String text() {
         var check = new SecureRandom().nextInt();
         var secret = new SshWire()
@@ -111,12 +110,12 @@ final class OpenSshKey {
         return BEGIN + Base64.getMimeEncoder(70, new byte[] {'\n'}).encodeToString(all) + END;
     }
 
-    /** As SSH writes public keys. */
+    /** Returns the public key in SSH wire format. */
     byte[] publicKey() {
         return new SshWire().string(SshSignature.KEY_TYPE).string(point).bytes();
     }
 
-    /** Nobody logs a key by mistake. */
+    /** Returns only the fingerprint, so that the key cannot be logged by accident. */
     @Override
     public String toString() {
         return SshSignature.fingerprint(publicKey());

@@ -8,7 +8,7 @@ import com.google.crypto.tink.RegistryConfiguration;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 
-/** Opens what was sealed for one key. */
+/** Decrypts values that were sealed for one key. */
 public final class Opener {
     private final KeysetHandle keyset;
 
@@ -17,10 +17,9 @@ public final class Opener {
     }
 
     /**
-     * Returns the value.
+     * Decrypts a sealed value.
      *
-     * @throws SealingException if the text is not a sealed value, was changed, was sealed for another key, or with
-     *     another context
+     * @throws SealingException if the value is malformed, was modified, or was sealed with a different key or context
      */
     public byte[] open(String sealed, String context) {
         try {
@@ -28,19 +27,19 @@ public final class Opener {
                     .decrypt(cipherOf(sealed), context.getBytes(UTF_8));
         } catch (GeneralSecurityException cause) {
             throw new SealingException(
-                    "the sealed value could not be opened: it was changed, or sealed for another key or purpose",
+                    "the sealed value could not be decrypted: it was modified, or sealed for another key or purpose",
                     cause);
         }
     }
 
     private static byte[] cipherOf(String sealed) {
         if (!sealed.startsWith(Sealer.PREFIX)) {
-            throw new SealingException("not a sealed value: it does not begin with " + Sealer.PREFIX);
+            throw new SealingException("not a sealed value: it does not start with " + Sealer.PREFIX);
         }
         try {
             return Base64.getDecoder().decode(sealed.substring(Sealer.PREFIX.length()));
         } catch (IllegalArgumentException cause) {
-            throw new SealingException("not a sealed value: it is not base64", cause);
+            throw new SealingException("not a sealed value: invalid base64", cause);
         }
     }
 }

@@ -4,7 +4,7 @@ import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
 import java.security.GeneralSecurityException;
 
-/** A key pair: its public half may travel, its private half stays with the recipient. */
+/** A key pair for sealing. The public key can be shared, and the private key never leaves the recipient. */
 public final class RecipientKey {
     private final KeysetHandle keyset;
 
@@ -16,16 +16,16 @@ public final class RecipientKey {
         try {
             return new RecipientKey(KeysetHandle.generateNew(Hpke.parameters()));
         } catch (GeneralSecurityException cause) {
-            throw new SealingException("no key pair could be made", cause);
+            throw new SealingException("could not generate a key pair", cause);
         }
     }
 
-    /** The public keyset as JSON: whoever has it can seal for this key, and only this key can open. */
+    /** Returns the public keyset as JSON, for sealing values that only this key can decrypt. */
     public String publicKeyset() {
         try {
             return TinkJsonProtoKeysetFormat.serializeKeysetWithoutSecret(keyset.getPublicKeysetHandle());
         } catch (GeneralSecurityException cause) {
-            throw new SealingException("the public keyset could not be written", cause);
+            throw new SealingException("the public keyset could not be serialized", cause);
         }
     }
 

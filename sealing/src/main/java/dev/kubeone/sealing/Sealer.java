@@ -8,9 +8,9 @@ import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 
-/** Seals values for the holder of a key. */
+/** Encrypts values for the holder of a private key. */
 public final class Sealer {
-    /** What every sealed value begins with. */
+    /** The prefix of every sealed value. */
     public static final String PREFIX = "sealed:";
 
     private Sealer() {}
@@ -18,10 +18,9 @@ public final class Sealer {
     /**
      * Seals a value so that only the holder of the private keyset can read it.
      *
-     * @param publicKeyset the recipient's public keyset, JSON
-     * @param plain the value
-     * @param context what the value is for; opening with another context fails
-     * @return {@code sealed:} and base64; sealing twice gives two different texts
+     * @param publicKeyset the recipient's public keyset as JSON
+     * @param context the purpose of the value; decryption with a different context fails
+     * @return {@code sealed:} followed by base64; the result differs on every call
      */
     public static String seal(String publicKeyset, byte[] plain, String context) {
         Hpke.ready();
@@ -31,7 +30,7 @@ public final class Sealer {
                     .encrypt(plain, context.getBytes(UTF_8));
             return PREFIX + Base64.getEncoder().encodeToString(cipher);
         } catch (GeneralSecurityException cause) {
-            throw new SealingException("the value could not be sealed: the public keyset is not usable", cause);
+            throw new SealingException("the value could not be sealed: the public keyset is invalid", cause);
         }
     }
 }

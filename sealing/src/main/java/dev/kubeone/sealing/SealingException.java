@@ -2,7 +2,7 @@ package dev.kubeone.sealing;
 
 import java.util.Objects;
 
-/** A value could not be sealed or opened. The message never holds any part of the value. */
+/** Thrown if a value cannot be sealed or decrypted. The message never contains any part of the value. */
 public final class SealingException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 
-/** An Ed25519 key that requests are signed with, in a file that {@code ssh-keygen} reads and writes, too. */
+/** An Ed25519 key for signing requests, stored in a file that is compatible with {@code ssh-keygen}. */
 public final class SigningKey {
     private final OpenSshKey key;
 
@@ -17,9 +17,9 @@ public final class SigningKey {
     }
 
     /**
-     * The key in a file.
+     * Reads a key file.
      *
-     * @throws SealingException if the file cannot be read, or holds another kind of key, or one with a passphrase
+     * @throws SealingException if the file cannot be read, or the key is encrypted or of another type
      */
     public static SigningKey read(Path file) {
         try {
@@ -31,9 +31,9 @@ public final class SigningKey {
     }
 
     /**
-     * The key in a file; the first to ask makes it, readable by its owner alone.
+     * Reads a key file, first creating it with mode 0600 if it does not exist.
      *
-     * @throws SealingException if it can be neither read nor made
+     * @throws SealingException if the file cannot be read or created
      */
     public static SigningKey in(Path file) {
         try {
@@ -41,12 +41,12 @@ public final class SigningKey {
                 make(file);
             }
         } catch (IOException unwritable) {
-            throw new SealingException(file + " cannot be made", unwritable);
+            throw new SealingException(file + " cannot be created", unwritable);
         }
         return read(file);
     }
 
-    /** As a line of {@code authorized_keys} or {@code allowed_signers} has it: type and key. */
+    /** Returns the key type and public key, as used in {@code authorized_keys} and {@code allowed_signers}. */
     public String publicLine() {
         return SshSignature.KEY_TYPE + " " + Base64.getEncoder().encodeToString(key.publicKey());
     }
@@ -55,13 +55,13 @@ public final class SigningKey {
         return SshSignature.fingerprint(key.publicKey());
     }
 
-    /** A signature as of {@code ssh-keygen -Y sign -n NAMESPACE}, in base64. */
+    /** Returns a base64 signature that is compatible with {@code ssh-keygen -Y sign -n NAMESPACE}. */
     public String sign(String namespace, byte[] message) {
         var raw = Ed25519.sign(key, SshSignature.signedData(namespace, message));
         return new SshSignature(key.publicKey(), namespace, raw).text();
     }
 
-    // Whole or not at all, and never over another process's.
+    // Creates the file atomically and never overwrites a key created by another process.
     private static void make(Path file) throws IOException {
         var mine = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         var draft = Files.createTempFile(file.toAbsolutePath().getParent(), "signing-key", ".new", mine);
@@ -69,7 +69,7 @@ public final class SigningKey {
             Files.writeString(draft, Ed25519.made().text());
             Files.createLink(file, draft);
         } catch (FileAlreadyExistsException other) {
-            // Somebody else was first: theirs is the key.
+            // Another process created the key first, so use that one.
         } finally {
             Files.deleteIfExists(draft);
         }

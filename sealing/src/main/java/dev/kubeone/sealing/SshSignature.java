@@ -8,9 +8,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 
-/**
- * A signature as {@code ssh-keygen -Y sign} makes it (OpenSSH's PROTOCOL.sshsig), of a key of type ssh-ed25519.
- */
+/** An ssh-ed25519 signature in the format of {@code ssh-keygen -Y sign} (OpenSSH PROTOCOL.sshsig). */
 final class SshSignature {
     static final String KEY_TYPE = "ssh-ed25519";
 
@@ -23,9 +21,9 @@ final class SshSignature {
     private final byte[] raw;
 
     /**
-     * @param publicKey as SSH writes public keys
-     * @param namespace what the signature is for; it holds for nothing else
-     * @param raw 64 bytes
+     * @param publicKey the public key in SSH wire format
+     * @param namespace the only namespace in which the signature is valid
+     * @param raw the 64-byte signature
      */
     SshSignature(byte[] publicKey, String namespace, byte[] raw) {
         this.publicKey = publicKey;
@@ -41,7 +39,7 @@ final class SshSignature {
         return namespace;
     }
 
-    /** What a key signs of a message. */
+    /** Returns the data that is signed for a message. */
     static byte[] signedData(String namespace, byte[] message) {
         return new SshWire()
                 .raw(MAGIC)
@@ -52,7 +50,7 @@ final class SshSignature {
                 .bytes();
     }
 
-    /** In base64, without line breaks. */
+    /** Returns the signature as base64 without line breaks. */
     String text() {
         return Base64.getEncoder()
                 .encodeToString(new SshWire()
@@ -66,14 +64,14 @@ final class SshSignature {
                         .bytes());
     }
 
-    /** @throws UntrustedException if it is no signature of a kind that is known here */
+    /** @throws UntrustedException if the signature is malformed or of an unsupported type */
     static SshSignature parse(String text) {
         try {
             var buffer = ByteBuffer.wrap(Base64.getDecoder().decode(text));
             var magic = new byte[MAGIC.length];
             buffer.get(magic);
             if (!Arrays.equals(magic, MAGIC) || buffer.getInt() != VERSION) {
-                throw new UntrustedException("the signature is not one of ssh-keygen -Y sign");
+                throw new UntrustedException("the signature is not in the format of ssh-keygen -Y sign");
             }
             var key = SshWire.readString(buffer);
             var namespace = SshWire.readText(buffer);
@@ -87,11 +85,11 @@ final class SshSignature {
             }
             return new SshSignature(key, namespace, SshWire.readString(signature));
         } catch (BufferUnderflowException | IllegalArgumentException broken) {
-            throw new UntrustedException("the signature cannot be read", broken);
+            throw new UntrustedException("the signature is malformed", broken);
         }
     }
 
-    /** Whether the key that it names has signed the message with it, for its namespace. */
+    /** Verifies the signature of a message using the embedded public key and namespace. */
     boolean matches(byte[] message) {
         var key = ByteBuffer.wrap(publicKey);
         try {
@@ -102,7 +100,7 @@ final class SshSignature {
         }
     }
 
-    /** As {@code ssh-keygen -l} shows keys. */
+    /** Returns the fingerprint in the format of {@code ssh-keygen -l}. */
     static String fingerprint(byte[] publicKey) {
         return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest("SHA-256", publicKey));
     }
@@ -111,7 +109,7 @@ final class SshSignature {
         try {
             return MessageDigest.getInstance(algorithm).digest(message);
         } catch (NoSuchAlgorithmException every) {
-            throw new IllegalStateException(algorithm + " is in every Java", every);
+            throw new IllegalStateException(algorithm + " is not available in this JVM", every);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Strings and numbers as SSH writes them: RFC 4251, section 5. */
+/** Encodes and decodes strings and integers in the SSH wire format (RFC 4251, section 5). */
 final class SshWire {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
@@ -30,7 +30,7 @@ final class SshWire {
         return bytes.toByteArray();
     }
 
-    /** @throws BufferUnderflowException if the buffer ends before the string does */
+    /** @throws BufferUnderflowException if the string is truncated */
     static byte[] readString(ByteBuffer buffer) {
         var length = buffer.getInt();
         if (length < 0 || length > buffer.remaining()) {

@@ -2,7 +2,7 @@ package dev.kubeone.sealing;
 
 import java.util.Objects;
 
-/** A signature that proves nothing: the message says why. */
+/** Thrown if a signature is invalid or its signer is not authorized. */
 public final class UntrustedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -19,12 +19,12 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The key pair that clients seal secrets for, kept in a folder of the worker. {@code worker-key.json} is the key in use;
- * {@code worker-key.NAME.json} are former ones, which open what was sealed for them and nothing else. Several workers of
- * one namespace need the same files.
+ * The key pair for which clients seal secrets, stored in a directory on the worker. {@code worker-key.json} is the
+ * current key. Files named {@code worker-key.NAME.json} are previous keys, which are never used to seal new values. All
+ * workers in a namespace need the same files.
  */
 public final class WorkerKey {
-    /** What secrets of manifests are sealed with as their purpose. */
+    /** The encryption context for manifest secrets. */
     public static final String PURPOSE = "a secret of a manifest";
 
     private static final String MAC = "HmacSHA256";
@@ -43,9 +43,9 @@ public final class WorkerKey {
     }
 
     /**
-     * The keys in {@code folder}; the first one is made when there is none.
+     * Loads the keys in {@code folder}, generating one if none exists.
      *
-     * @throws SealingException if a key cannot be read or made
+     * @throws SealingException if a key cannot be read or created
      */
     public static WorkerKey in(Path folder) {
         try {
@@ -69,19 +69,19 @@ public final class WorkerKey {
             }
             return new WorkerKey(current, openers, macs);
         } catch (IOException | GeneralSecurityException cause) {
-            throw new SealingException("the worker's key in " + folder + " cannot be read or made", cause);
+            throw new SealingException("the worker key in " + folder + " cannot be read or created", cause);
         }
     }
 
-    /** The public keyset as JSON: whoever has it can seal for this worker. */
+    /** Returns the public keyset as JSON, for sealing values for this worker. */
     public String publicKeyset() {
         return current.publicKeyset();
     }
 
     /**
-     * The secret behind a {@code sealed:…} reference.
+     * Decrypts a {@code sealed:…} reference.
      *
-     * @throws SealingException if none of the keys opens it
+     * @throws SealingException if none of the keys can decrypt it
      */
     public String open(String sealed) {
         SealingException first = null;
@@ -96,8 +96,8 @@ public final class WorkerKey {
     }
 
     /**
-     * Authentication codes of a text, by the key in use and then by each former one: only workers with the same files can
-     * make them.
+     * Returns the HMACs of a text, using the current key and then each previous key. Only workers with the same key
+     * files can compute them.
      */
     public List<String> codes(String text) {
         return macs.stream().map(key -> code(key, text)).toList();
@@ -109,7 +109,7 @@ public final class WorkerKey {
             mac.init(key);
             return HexFormat.of().formatHex(mac.doFinal(("code\n" + text).getBytes(UTF_8)));
         } catch (GeneralSecurityException cause) {
-            throw new SealingException("no authentication code could be made", cause);
+            throw new SealingException("could not compute the HMAC", cause);
         }
     }
 
@@ -117,7 +117,7 @@ public final class WorkerKey {
         return new SecretKeySpec(Files.readAllBytes(file), MAC);
     }
 
-    // Linked into place: of two workers that start at once, one makes the key and both use it.
+    // Uses a hard link so that two workers that start concurrently end up with the same key.
     private static void make(Path folder, Path file) throws IOException, GeneralSecurityException {
         Files.createDirectories(folder);
         Hpke.ready();
@@ -128,7 +128,7 @@ public final class WorkerKey {
             Files.writeString(beside, keyset);
             Files.createLink(file, beside);
         } catch (FileAlreadyExistsException another) {
-            // The other worker's key is the key.
+            // Another worker created the key first, so use that one.
         } finally {
             Files.deleteIfExists(beside);
         }

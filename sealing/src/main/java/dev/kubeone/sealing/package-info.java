@@ -1,4 +1,4 @@
-/** Hybrid encryption of a value for one recipient, so that it can travel through a history that others read. */
+/** Hybrid encryption of values for a single recipient, so that they can be stored in a shared workflow history. */
 @NullMarked
 package dev.kubeone.sealing;
 

@@ -1,8 +1,8 @@
 package dev.kubeone.catalog.components;
 
-/** What an operator gives for the controllers of a provider, by the names of {@code component.yaml}. */
+/** User-provided inputs for cloud provider controllers, named as in {@code component.yaml}. */
 public enum CloudInput {
-    /** What the provider knows its caller by: the Secret kubeone-ccm-credentials, and {@code .Credentials} in templates. */
+    /** The provider credentials: the Secret kubeone-ccm-credentials, and {@code .Credentials} in templates. */
     credentials,
     /** {@code cloudProvider.cloudConfig}: the Secret cloud-config. */
     cloudConfig,

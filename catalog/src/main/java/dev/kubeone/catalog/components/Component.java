@@ -7,23 +7,22 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What runs in a cluster beside Kubernetes itself: one folder of the catalog.
+ * A cluster component other than Kubernetes itself, defined by one catalog directory.
  *
- * @param name that of its folder, in plans and in the record of what was applied
- * @param kubeone the name that KubeOne has for it, or the same: manifests and clusters of KubeOne's users have that one
- * @param title what its step does, as a verb phrase
- * @param gives what it gives the cluster, in a few words
- * @param wanted path of the manifest's field that must be true for it, or of the block that must be there; several are
- *     joined by " and ", and "not " before one says that it must not
- * @param after components that are applied before it where they are wanted too
- * @param needs components that are applied before it, and wanted because it is
- * @param reads what its pods read of what the operator gives for the provider; a change of that restarts them
+ * @param name the directory name, also used in plans and in the last-applied record
+ * @param kubeone the name that KubeOne uses, which appears in existing manifests and clusters; defaults to {@code name}
+ * @param title the title of its step, as a verb phrase
+ * @param gives a short description of what it provides
+ * @param wanted the path of a manifest field that must be true or a block that must be present. Conditions are joined
+ *     with " and " and negated with "not "
+ * @param after components that are applied first if they are also enabled
+ * @param needs dependencies, which are enabled automatically and applied first
+ * @param reads the provider inputs that its pods read; changing one restarts the pods
  * @param enforcesNetworkPolicies whether it is a pod network that enforces NetworkPolicy objects
- * @param namespace where it runs
- * @param ready kind and name of what must be available in its namespace for it to be ready: "DaemonSet/flannel"
- * @param images by the names that its templates use
- * @param manifests Go templates by file name, in the order of the files
- * @param upstream the manifest that it is compared with
+ * @param ready workloads in its namespace that must be available for it to be ready, such as "DaemonSet/flannel"
+ * @param images keyed by the names that its templates use
+ * @param manifests Go templates, sorted by file name
+ * @param upstream the upstream manifest that it is compared with
  */
 public record Component(
         String name,
@@ -49,21 +48,21 @@ public record Component(
         manifests = Collections.unmodifiableMap(new TreeMap<>(manifests));
     }
 
-    /** Whether an addon of this name in a manifest is this component. */
+    /** Whether an addon name in a manifest refers to this component. */
     public boolean isCalled(String addon) {
         return addon.equals(name) || addon.equals(kubeone);
     }
 
-    /** What {@link #wanted} says, one by one. */
+    /** The individual conditions in {@link #wanted}. */
     public List<Condition> conditions() {
         return Condition.all(wanted);
     }
 
     /**
-     * Its images as they are pulled, by the names that its templates use.
+     * Returns the resolved image references, keyed by the names that the templates use.
      *
-     * @param kubernetes version of the cluster
-     * @param registry where all images come from instead of their own registries, or ""
+     * @param kubernetes the cluster version
+     * @param registry a registry that overrides the upstream registries, or ""
      */
     public Map<String, String> images(String kubernetes, String registry) {
         return images.entrySet().stream()

@@ -3,13 +3,13 @@ package dev.kubeone.catalog.components;
 import java.util.List;
 import java.util.Optional;
 
-/** The components that this build brings, in the order of their names. */
+/** The components bundled with this build, ordered by dependency and then by name. */
 public record ComponentCatalog(List<Component> components) {
     public ComponentCatalog {
         components = List.copyOf(components);
     }
 
-    /** Those of every folder {@code catalog/components} on the class path. */
+    /** Returns the components in all {@code catalog/components} directories on the class path. */
     public static ComponentCatalog bundled() {
         return Bundled.COMPONENTS;
     }
@@ -20,14 +20,14 @@ public record ComponentCatalog(List<Component> components) {
                 .findFirst();
     }
 
-    /** The one that a manifest's addon of this name is. */
+    /** Returns the component that an addon name in a manifest refers to. */
     public Optional<Component> called(String addon) {
         return components.stream()
                 .filter(component -> component.isCalled(addon))
                 .findFirst();
     }
 
-    /** Read at first use, not when the class is first named. */
+    /** Defers loading until first use. */
     private static final class Bundled {
         static final ComponentCatalog COMPONENTS = new ComponentCatalog(ComponentDirectory.all());
     }

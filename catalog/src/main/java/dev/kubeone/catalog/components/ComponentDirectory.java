@@ -17,11 +17,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Reads the folders of components. A fault in one is a fault of the build. */
+/** Loads the component directories. An invalid directory indicates a broken build. */
 final class ComponentDirectory {
     private static final String ROOT = "catalog/components/";
 
-    /** Names the folders: those of a jar cannot be listed. */
+    /** Lists the directories, because directories in a JAR cannot be enumerated. */
     private static final String INDEX = ROOT + "index.txt";
 
     private static final YAMLMapper YAML = YAMLMapper.builder()
@@ -30,7 +30,7 @@ final class ComponentDirectory {
 
     private ComponentDirectory() {}
 
-    /** What {@code component.yaml} says; {@code manifests} are files of the same folder. */
+    /** The content of {@code component.yaml}. {@code manifests} lists files in the same directory. */
     private record Description(
             String name,
             String kubeone,
@@ -68,7 +68,7 @@ final class ComponentDirectory {
         }
     }
 
-    /** Each behind those that it comes after; else in the order of their names. */
+    /** Sorts components by their dependencies, then by name. */
     private static List<Component> ordered(List<Component> components) {
         var ordered = new LinkedHashMap<String, Component>();
         while (ordered.size() < components.size()) {
@@ -77,8 +77,8 @@ final class ComponentDirectory {
                     .filter(each -> ordered.keySet().containsAll(each.after()))
                     .filter(each -> ordered.keySet().containsAll(each.needs()))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("components wait for each other, or for one that is"
-                            + " not in this build: " + missing(components, ordered.keySet())));
+                    .orElseThrow(() -> new IllegalStateException("components have circular or missing dependencies: "
+                            + missing(components, ordered.keySet())));
             ordered.put(next.name(), next);
         }
         return List.copyOf(ordered.values());
@@ -95,7 +95,9 @@ final class ComponentDirectory {
         var folder = ROOT + name + "/";
         try {
             var description = YAML.readValue(text(folder + "component.yaml"), Description.class);
-            require(name.equals(description.name()), folder + "component.yaml names another component");
+            require(
+                    name.equals(description.name()),
+                    folder + "component.yaml has a name that does not match its directory");
             return new Component(
                     name,
                     description.kubeone(),
@@ -112,7 +114,7 @@ final class ComponentDirectory {
                     manifests(folder, description.manifests()),
                     Objects.requireNonNull(description.upstream(), "the field upstream is missing"));
         } catch (IOException | NullPointerException e) {
-            throw new IllegalStateException(folder + "component.yaml cannot be read, or has not all fields", e);
+            throw new IllegalStateException(folder + "component.yaml cannot be read or is missing required fields", e);
         }
     }
 
@@ -124,7 +126,7 @@ final class ComponentDirectory {
 
     private static String text(String resource) {
         try (var stream = ComponentDirectory.class.getClassLoader().getResourceAsStream(resource)) {
-            require(stream != null, resource + " is missing in this build");
+            require(stream != null, resource + " is missing from this build");
             return text(stream);
         } catch (IOException e) {
             throw new UncheckedIOException(resource + " cannot be read", e);

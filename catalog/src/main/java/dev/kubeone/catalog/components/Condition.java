@@ -4,15 +4,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One thing that a manifest must say for a component to be wanted.
+ * A condition that the manifest must meet for a component to be enabled.
  *
- * @param field path of a field or block of the manifest
- * @param holds whether it must be true or there; else it must not
+ * @param field the path of a manifest field or block
+ * @param holds true if the field must be true or present, false if it must not
  */
 public record Condition(String field, boolean holds) {
     private static final String NOT = "not ";
 
-    /** Of a text such as {@code cloudProvider.aws and not cloudProvider.disableBundledCSIDrivers}. */
+    /** Parses an expression such as {@code cloudProvider.aws and not cloudProvider.disableBundledCSIDrivers}. */
     static List<Condition> all(String text) {
         return Arrays.stream(text.split(" and ", -1)).map(Condition::of).toList();
     }

@@ -7,12 +7,12 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * An image of a component, where it must be so another one for each release of Kubernetes.
+ * A component image that can vary by Kubernetes release.
  *
- * @param byRelease image by the first minor release of Kubernetes that it is for; 0 is for all
+ * @param byRelease images keyed by the first Kubernetes minor version that they apply to; 0 applies to all
  */
 public record VersionedImage(NavigableMap<Integer, String> byRelease) {
-    /** A text, or an object with releases as its keys: {@code {"1.33": …, "1.35": …}}. */
+    /** Parses a string, or an object keyed by release: {@code {"1.33": …, "1.35": …}}. */
     @JsonCreator
     static VersionedImage read(JsonNode written) {
         var images = new TreeMap<Integer, String>();
@@ -25,7 +25,7 @@ public record VersionedImage(NavigableMap<Integer, String> byRelease) {
         return new VersionedImage(images);
     }
 
-    /** The newest that is for this version or an earlier one. */
+    /** Returns the image for the latest release that is not newer than the given version. */
     String of(String kubernetes, String registry) {
         var image = byRelease.floorEntry(minor(kubernetes));
         return Images.in(registry, (image == null ? byRelease.firstEntry() : image).getValue());

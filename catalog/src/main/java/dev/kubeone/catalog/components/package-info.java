@@ -1,4 +1,4 @@
-/** Components: what runs in a cluster beside Kubernetes itself, one folder of the catalog each. */
+/** Cluster components other than Kubernetes itself, each defined by one catalog directory. */
 @NullMarked
 package dev.kubeone.catalog.components;
 

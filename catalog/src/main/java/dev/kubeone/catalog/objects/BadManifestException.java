@@ -2,13 +2,16 @@ package dev.kubeone.catalog.objects;
 
 import java.util.Objects;
 
-/** A document of a manifest that is no Kubernetes object. Its message says which document, in which line, and why. */
+/**
+ * Thrown if a manifest document is not a valid Kubernetes object. The message includes the document number, line and
+ * cause.
+ */
 public final class BadManifestException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     /**
-     * @param document counted from 1, empty ones too
-     * @param line counted from 1
+     * @param document the 1-based document number, counting empty documents
+     * @param line the 1-based line number
      */
     BadManifestException(int document, int line, String why) {
         super("document " + document + ", line " + line + ": " + why);

@@ -6,27 +6,27 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Images that objects name: each field {@code image} that is a text, be it of a container, of one that runs before or
- * beside the others, or of a custom resource that others make pods from.
+ * Finds the images that objects reference. Every string field named {@code image} counts, which covers containers, init
+ * containers, sidecars, and custom resources from which controllers create pods.
  */
 public final class Images {
     private static final String IMAGE = "image";
 
     private Images() {}
 
-    /** Every image once, in the order of the objects. */
+    /** Returns the distinct images, in object order. */
     public static List<String> of(Collection<KubeObject> objects) {
         var images = new ArrayList<String>();
         objects.stream().filter(Images::mayName).forEach(object -> collect(object.tree(), images));
         return images.stream().distinct().toList();
     }
 
-    /** The same image in another registry; "" leaves it where it is. */
+    /** Replaces the registry of an image. Returns the image unchanged if the registry is "". */
     public static String in(String registry, String image) {
         return registry.isEmpty() ? image : registry + "/" + image.substring(image.indexOf('/') + 1);
     }
 
-    /** The schema of a custom resource describes such fields, it has none. */
+    /** A CustomResourceDefinition only describes image fields and references no images. */
     private static boolean mayName(KubeObject object) {
         return !object.kind().equals("CustomResourceDefinition");
     }

@@ -9,7 +9,7 @@ import java.util.Base64;
 import java.util.Map;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/** Makes JSON trees of plain values, within bounds: a few aliases of aliases would fill any memory. */
+/** Converts plain values to JSON trees. Size and depth are limited because nested YAML aliases could exhaust memory. */
 final class JsonTree {
     static final int DEEPEST = 100;
     private static final int MOST_VALUES = 500_000;
@@ -17,7 +17,7 @@ final class JsonTree {
     private final JsonNodeFactory make = JsonNodeFactory.instance;
     private int values;
 
-    /** @throws YAMLException if it is too large, too deep, or of a kind that JSON does not have */
+    /** @throws YAMLException if the value is too large, too deeply nested, or not representable in JSON */
     JsonNode of(Object value) {
         return node(value, 0);
     }
@@ -26,7 +26,7 @@ final class JsonTree {
         values++;
         if (values > MOST_VALUES || depth > DEEPEST) {
             throw new YAMLException(
-                    "it expands to more than " + MOST_VALUES + " values, or to more than " + DEEPEST + " levels");
+                    "the document expands to more than " + MOST_VALUES + " values or more than " + DEEPEST + " levels");
         }
         if (value instanceof Map<?, ?> map) {
             return object(map, depth + 1);
@@ -69,6 +69,6 @@ final class JsonTree {
         if (value instanceof String text) {
             return text;
         }
-        throw new YAMLException("the value " + value + " has no form in JSON");
+        throw new YAMLException("the value " + value + " cannot be represented in JSON");
     }
 }

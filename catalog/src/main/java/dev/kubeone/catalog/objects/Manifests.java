@@ -18,15 +18,15 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Reads manifests of Kubernetes objects: YAML of any style, JSON, many documents in one text. */
+/** Parses Kubernetes manifests in YAML or JSON, including multi-document files. */
 public final class Manifests {
     private Manifests() {}
 
     /**
-     * The objects of all documents, in order; those of a list one by one. Scalars, anchors and merged maps mean what they
-     * mean to kubectl.
+     * Returns the objects of all documents in order, with lists expanded into their items. Scalars, anchors and merge
+     * keys are interpreted as in kubectl.
      *
-     * @throws BadManifestException for the first document that is no object
+     * @throws BadManifestException for the first document that is not a valid object
      */
     public static List<KubeObject> parse(String text) {
         return parse(text, new TreeConstructor(false));
@@ -50,26 +50,26 @@ public final class Manifests {
                 add(new JsonTree().of(trees.tree(document)), number, line, objects);
             }
         } catch (MarkedYAMLException e) {
-            throw new BadManifestException(number, line(e, line), "it is not valid YAML: " + firstLine(e.getProblem()));
+            throw new BadManifestException(number, line(e, line), "invalid YAML: " + firstLine(e.getProblem()));
         } catch (YAMLException | IllegalArgumentException e) {
-            throw new BadManifestException(number, line, "it is not valid YAML: " + firstLine(e.getMessage()));
+            throw new BadManifestException(number, line, "invalid YAML: " + firstLine(e.getMessage()));
         }
         return List.copyOf(objects);
     }
 
-    /** The object of a map of plain values. */
+    /** Converts a map of plain values to an object. */
     public static KubeObject object(Map<String, ?> fields) {
         return object((ObjectNode) new JsonTree().of(fields), 1, 1);
     }
 
-    /** The SHA-256 of all objects, in hex: the same for manifests that mean the same, however they are written. */
+    /** Returns the hex SHA-256 of the objects, independent of how their manifests are formatted. */
     public static String digest(Collection<KubeObject> objects) {
         try {
             var sha256 = MessageDigest.getInstance("SHA-256");
             objects.forEach(object -> sha256.update((object.json() + "\n").getBytes(StandardCharsets.UTF_8)));
             return HexFormat.of().formatHex(sha256.digest());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
@@ -78,7 +78,7 @@ public final class Manifests {
             return;
         }
         if (!(tree instanceof ObjectNode object)) {
-            throw new BadManifestException(document, line, "it is no object but " + kindOf(tree));
+            throw new BadManifestException(document, line, "expected an object, got " + kindOf(tree));
         }
         if (object.get("items") instanceof ArrayNode items
                 && text(object, "kind").endsWith("List")) {
@@ -88,7 +88,7 @@ public final class Manifests {
         to.add(object(object, document, line));
     }
 
-    /** Items of a list of one kind may leave their own kind and version to the list. */
+    /** Items of a typed list can inherit their kind and apiVersion from the list. */
     private static JsonNode ofList(ObjectNode list, JsonNode item) {
         var kind = text(list, "kind");
         if (!(item instanceof ObjectNode fields) || item.has("kind") || kind.equals("List")) {
@@ -116,7 +116,7 @@ public final class Manifests {
 
     private static void require(String value, String field, int document, int line) {
         if (value.isEmpty()) {
-            throw new BadManifestException(document, line, "it has no " + field);
+            throw new BadManifestException(document, line, field + " is required");
         }
     }
 
@@ -126,10 +126,10 @@ public final class Manifests {
     }
 
     private static String kindOf(JsonNode tree) {
-        return tree.isArray() ? "a list" : "a single value";
+        return tree.isArray() ? "a list" : "a scalar";
     }
 
-    /** Of its first content; comments that stand before it are not what is wrong. */
+    /** Returns the line where the document's content starts, skipping leading comments. */
     private static int line(Node document) {
         return document.getStartMark().getLine() + 1;
     }
@@ -139,9 +139,7 @@ public final class Manifests {
     }
 
     private static String firstLine(@Nullable String message) {
-        return message == null
-                ? "it cannot be parsed"
-                : message.lines().findFirst().orElse("it cannot be parsed");
+        return message == null ? "parse error" : message.lines().findFirst().orElse("parse error");
     }
 
     private static String withoutMark(String text) {

@@ -11,9 +11,9 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/** Makes plain values of YAML documents. */
+/** Converts YAML documents to plain Java values. */
 final class TreeConstructor extends SafeConstructor {
-    /** In characters; a file of an addon may be this large. */
+    /** The maximum size of an addon file, in characters. */
     private static final int LONGEST = 4_000_000;
 
     private static final int MOST_ALIASES = 10_000;
@@ -24,7 +24,7 @@ final class TreeConstructor extends SafeConstructor {
         setWarnOnDuplicateKeys(false);
     }
 
-    /** The root of each document, parsed one after the other. */
+    /** Returns the root node of each document, parsed lazily. */
     static Iterable<Node> documents(Reader text) {
         var output = new DumperOptions();
         var representer = new Representer(output);
@@ -41,12 +41,12 @@ final class TreeConstructor extends SafeConstructor {
         options.setAllowRecursiveKeys(false);
         options.setCodePointLimit(LONGEST);
         options.setNestingDepthLimit(JsonTree.DEEPEST);
-        // The real bound is on the size of the tree that they expand to.
+        // The effective limit is on the size of the expanded tree.
         options.setMaxAliasesForCollections(MOST_ALIASES);
         return options;
     }
 
-    /** What plain scalars are: those of YAML 1.1, but that dates and numbers to the base of 60 are texts. */
+    /** Resolves plain scalars as in YAML 1.1, except that dates and base 60 numbers are strings. */
     private static final class KubectlResolver extends Resolver {
         @Override
         public Tag resolve(NodeId kind, String value, boolean implicit) {

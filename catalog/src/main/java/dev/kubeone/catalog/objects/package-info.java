@@ -1,4 +1,4 @@
-/** Kubernetes objects as they stand in manifests: parsed once, by a parser. */
+/** Parsing and representation of the Kubernetes objects in manifests. */
 @NullMarked
 package dev.kubeone.catalog.objects;
 

@@ -3,11 +3,11 @@ package dev.kubeone.catalog.os;
 import java.util.List;
 
 /**
- * Where a system keeps the certificate authorities that it trusts beside its own.
+ * The location of an operating system's additional trusted CA certificates.
  *
- * @param folder one file for each certificate goes there
- * @param suffix of such a file, without a dot
- * @param update the command, in words, that makes the system read the folder again
+ * @param folder the directory that contains one file per certificate
+ * @param suffix the file extension, without a dot
+ * @param update the command and arguments that reload the directory
  */
 public record CertificateStore(String folder, String suffix, List<String> update) {
     public CertificateStore {

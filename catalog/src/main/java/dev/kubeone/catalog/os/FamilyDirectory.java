@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The folder of one family: {@code family.yaml}, and a script for each thing that is done in the family's own way.
- * {@code <Step>.sh} comes before what the step does on any host, {@code functions.sh} before all scripts of the family.
+ * The directory of an OS family, containing {@code family.yaml} and the family-specific scripts. {@code <Step>.sh} is
+ * prepended to the step's generic script, and {@code functions.sh} to every script of the family.
  */
 public final class FamilyDirectory {
     private static final String FOLDERS = "/catalog/os/";
     private static final String DATA = "family.yaml";
     private static final List<String> HEADER = List.of("# Purpose:", "# Inputs:", "# Effect:");
 
-    /** The scripts of every family. */
+    /** The scripts that every family must provide. */
     private static final List<String> SCRIPTS = List.of("InstallContainerd");
 
-    /** The scripts that a package manager takes. */
+    /** The scripts that a family with a package manager must provide. */
     private static final List<String> PACKAGE_SCRIPTS = List.of(
             "ConfigureRepositories",
             "InstallContainerd",
@@ -31,38 +31,36 @@ public final class FamilyDirectory {
             "observe",
             "ResetHost");
 
-    /** Functions that the script for any host calls, by the script that has to define them. */
+    /** The functions that generic scripts call, keyed by the family script that must define them. */
     private static final Map<String, String> FUNCTIONS =
             Map.of("observe", "held_packages", "ResetHost", "remove_packages");
 
     private final String name;
     private final Function<String, Optional<String>> files;
 
-    /**
-     * @param name the family's
-     * @param files the text of a file of the folder, or empty where there is none
-     */
+    /** @param files returns the content of a file in the directory, or empty if it does not exist */
     FamilyDirectory(String name, Function<String, Optional<String>> files) {
         this.name = name;
         this.files = files;
     }
 
-    /** A folder on the class path. */
+    /** Returns the family directory on the class path. */
     public static FamilyDirectory shipped(String name) {
         return new FamilyDirectory(name, file -> resource(name + "/" + file));
     }
 
-    /** Whether there is such a family. */
     public boolean exists() {
         return files.apply(DATA).isPresent();
     }
 
-    /** The family's own script for a step, or for the look at a host ("observe"), or what all of them share ("functions"). */
+    /**
+     * Returns the family's script for a step, for host observation ("observe"), or for shared functions ("functions").
+     */
     public Optional<String> script(String step) {
         return files.apply(step + ".sh");
     }
 
-    /** @throws IllegalStateException naming everything that the folder lacks */
+    /** @throws IllegalStateException if the directory is incomplete, listing everything that is missing */
     public OsFamily family() {
         var read = read();
         var lacks = lacks(read);
@@ -72,7 +70,7 @@ public final class FamilyDirectory {
         return read.family();
     }
 
-    /** Everything that has to come before the family is supported. */
+    /** Lists everything that must be added before the family is supported. */
     public List<String> lacks() {
         return lacks(read());
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a family.yaml to its end, and keeps all that is wrong with it. */
+/** Parses a family.yaml and collects all errors. */
 final class FamilyFile {
     private static final List<String> PROXY_PLACEHOLDERS = List.of("HTTP_PROXY", "HTTPS_PROXY");
 
@@ -16,7 +16,9 @@ final class FamilyFile {
     private final boolean packages;
     private final OsFamily family;
 
-    /** @param yaml the file's text, "" where there is none: then every field is missing */
+    /**
+     * @param yaml the file content, or "" if the file does not exist, in which case every field is reported as missing
+     */
     FamilyFile(String name, String yaml) {
         var root = new Section("", tree(yaml), problems);
         var systems = systems(root.section("systems"));
@@ -33,7 +35,7 @@ final class FamilyFile {
         root.close();
     }
 
-    /** The family; only worth anything where there are no problems. */
+    /** Returns the family, which is valid only if there are no problems. */
     OsFamily family() {
         return family;
     }
@@ -42,7 +44,7 @@ final class FamilyFile {
         return List.copyOf(problems);
     }
 
-    /** Whether packages are installed on its hosts, by what is there of the file. */
+    /** Whether the family installs packages, based on the fields that are present. */
     boolean hasPackages() {
         return packages;
     }
@@ -51,7 +53,7 @@ final class FamilyFile {
         try {
             return new YAMLMapper().readTree(yaml);
         } catch (JsonProcessingException e) {
-            problems.add("YAML that can be read: " + e.getOriginalMessage());
+            problems.add("valid YAML: " + e.getOriginalMessage());
             return MissingNode.getInstance();
         }
     }
@@ -62,11 +64,11 @@ final class FamilyFile {
                 .toList();
     }
 
-    /** They stand in scripts as they are. */
+    /** Validates the IDs, because they are inserted into scripts without quoting. */
     private static List<String> ids(Section section, String name) {
         var ids = section.someTexts(name);
         if (!ids.stream().allMatch(id -> id.matches("[a-z0-9._-]+"))) {
-            section.wrong(name, "an ID of /etc/os-release consists of a-z, 0-9, \".\", \"_\" and \"-\"");
+            section.wrong(name, "an /etc/os-release ID may contain only a-z, 0-9, \".\", \"_\" and \"-\"");
         }
         return ids;
     }
@@ -96,8 +98,8 @@ final class FamilyFile {
         var template = new FileTemplate(section.path("file"), section.text("content"));
         template.placeholders()
                 .filter(name -> !placeholders.contains(name))
-                .forEach(name ->
-                        section.wrong("content", "nothing stands for @" + name + "@; known are " + placeholders));
+                .forEach(name -> section.wrong(
+                        "content", "unknown placeholder @" + name + "@; valid placeholders are " + placeholders));
         section.close();
         return template;
     }

@@ -7,15 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A file on a host.
+ * A template for a file on a host.
  *
- * @param path where it lies
- * @param content its text, with {@code @NAME@} for each value that is filled in
+ * @param content the file content, with {@code @NAME@} placeholders
  */
 public record FileTemplate(String path, String content) {
     private static final Pattern PLACEHOLDER = Pattern.compile("@([A-Z_]+)@");
 
-    /** The names of the values that it needs. */
     public Stream<String> placeholders() {
         return PLACEHOLDER.matcher(content).results().map(found -> found.group(1));
     }
@@ -27,7 +25,7 @@ public record FileTemplate(String path, String content) {
                 .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1), values)));
     }
 
-    /** The same without the lines whose value is empty. */
+    /** Renders the template, omitting lines that have a placeholder with an empty value. */
     public String filledWhereGiven(Map<String, String> values) {
         return content.lines()
                 .map(line -> new FileTemplate(path, line + "\n"))

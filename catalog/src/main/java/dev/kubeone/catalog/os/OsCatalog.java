@@ -3,9 +3,9 @@ package dev.kubeone.catalog.os;
 import java.util.List;
 import java.util.Optional;
 
-/** The operating systems that are supported. */
+/** The supported operating systems. */
 public final class OsCatalog {
-    /** The names of the shipped folders, one a line: what lies in a jar cannot be listed. */
+    /** Lists the bundled directories, one per line, because directories in a JAR cannot be enumerated. */
     static final String INDEX = "index.txt";
 
     private final List<OsFamily> families;
@@ -15,15 +15,15 @@ public final class OsCatalog {
     }
 
     /**
-     * The catalog that comes with the product.
+     * Returns the bundled catalog.
      *
-     * @throws IllegalStateException if a folder lacks anything
+     * @throws IllegalStateException if a family directory is incomplete
      */
     public static OsCatalog shipped() {
         return Shipped.CATALOG;
     }
 
-    /** A catalog of some of the folders on the class path. */
+    /** Returns a catalog of the given family directories on the class path. */
     public static OsCatalog of(List<String> names) {
         return new OsCatalog(names.stream()
                 .map(name -> FamilyDirectory.shipped(name).family())
@@ -34,12 +34,12 @@ public final class OsCatalog {
         return families;
     }
 
-    /** The family of an ID of /etc/os-release, or empty where it is not supported. */
+    /** Returns the family for an /etc/os-release ID, or empty if it is not supported. */
     public Optional<OsFamily> familyOf(String id) {
         return families.stream().filter(family -> family.ids().contains(id)).findFirst();
     }
 
-    /** What manifests call the systems. */
+    /** The operating system names that are valid in a manifest. */
     public List<String> names() {
         return families.stream()
                 .flatMap(family -> family.systems().stream())

@@ -4,15 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A family of operating systems that are handled alike.
+ * A family of operating systems that are configured the same way.
  *
- * @param name its name, which is also that of its folder
- * @param systems the systems it consists of
- * @param method how the Kubernetes programs are installed unless the manifest says otherwise
- * @param binDir where release binaries go
- * @param packages its package manager; without one containerd comes with the system
- * @param certificates where it keeps the authorities that it trusts
- * @param unitsOff systemd units that work against a node: firewalls, and what changes the network behind its back
+ * @param name the family name, which is also its directory name
+ * @param method the default installation method for the Kubernetes binaries
+ * @param binDir the installation directory for release binaries
+ * @param packages the package manager; if there is none, the operating system provides containerd
+ * @param certificates the CA trust store
+ * @param unitsOff systemd units that interfere with a node, such as firewalls and services that reconfigure the network
  */
 public record OsFamily(
         String name,
@@ -27,18 +26,18 @@ public record OsFamily(
         unitsOff = List.copyOf(unitsOff);
     }
 
-    /** How the Kubernetes programs get onto a host. */
+    /** How the Kubernetes binaries are installed. */
     public enum Method {
         packages,
         binaries
     }
 
-    /** Every ID of /etc/os-release that belongs to it. */
+    /** All /etc/os-release IDs in this family. */
     public List<String> ids() {
         return systems.stream().flatMap(system -> system.ids().stream()).toList();
     }
 
-    /** Whether a host with this ID of /etc/os-release is what a manifest calls by this name. */
+    /** Whether an operating system name from a manifest matches an /etc/os-release ID. */
     public boolean calls(String name, String id) {
         return systems.stream()
                 .anyMatch(system -> system.name().equals(name) && system.ids().contains(id));

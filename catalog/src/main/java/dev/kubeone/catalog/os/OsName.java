@@ -3,10 +3,10 @@ package dev.kubeone.catalog.os;
 import java.util.List;
 
 /**
- * An operating system.
+ * A supported operating system.
  *
- * @param name what a manifest calls it
- * @param ids what ID of /etc/os-release says on it
+ * @param name the name used in manifests
+ * @param ids the matching values of ID in /etc/os-release
  */
 public record OsName(String name, List<String> ids) {
     public OsName {

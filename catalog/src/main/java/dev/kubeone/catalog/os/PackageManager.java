@@ -3,13 +3,13 @@ package dev.kubeone.catalog.os;
 import java.util.Optional;
 
 /**
- * What installs packages on a family's hosts.
+ * The package manager of an OS family.
  *
- * @param name the program's
- * @param format of packages; the last part of the path of Kubernetes' repositories: "deb", "rpm"
- * @param holdsContainerd whether a containerd that is not held at its version is something to repair
- * @param repositories how it is told where packages come from
- * @param proxy how it is told of a proxy, where it does not see that in its environment
+ * @param name the command name
+ * @param format the package format, "deb" or "rpm", which is the last path segment of the Kubernetes repository URL
+ * @param holdsContainerd whether a missing version hold on containerd must be repaired
+ * @param repositories the repository configuration files
+ * @param proxy the proxy configuration file, if the package manager does not use the proxy environment variables
  */
 public record PackageManager(
         String name,

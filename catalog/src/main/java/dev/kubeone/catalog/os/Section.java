@@ -7,14 +7,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A section of a YAML file. What is missing or wrong is kept, and reading goes on. */
+/** A section of a YAML file. Missing and invalid fields are recorded without stopping the parse. */
 final class Section {
     private final String path;
     private final JsonNode node;
     private final List<String> problems;
     private final Set<String> read = new HashSet<>();
 
-    /** @param path "" for the file as a whole */
+    /** @param path "" for the root */
     Section(String path, JsonNode node, List<String> problems) {
         this.path = path;
         this.node = node;
@@ -25,7 +25,7 @@ final class Section {
         return node.has(field);
     }
 
-    /** Names of the fields; a section without any is missing. */
+    /** Returns the field names. An empty section is reported as missing. */
     List<String> names() {
         var names = new ArrayList<String>();
         node.fieldNames().forEachRemaining(names::add);
@@ -47,7 +47,7 @@ final class Section {
         return text;
     }
 
-    /** A text that is an absolute path. */
+    /** Reads an absolute path. */
     String path(String field) {
         var text = text(field);
         if (!text.isEmpty() && !text.startsWith("/")) {
@@ -63,7 +63,7 @@ final class Section {
         return field(field).asBoolean();
     }
 
-    /** A list that has to be there and may be empty. */
+    /** Reads a required list that can be empty. */
     List<String> texts(String field) {
         if (!field(field).isArray()) {
             problems.add(at(field));
@@ -73,7 +73,7 @@ final class Section {
         return texts;
     }
 
-    /** A list of one or more. */
+    /** Reads a nonempty list. */
     List<String> someTexts(String field) {
         var texts = texts(field);
         if (texts.isEmpty() && field(field).isArray()) {
@@ -82,7 +82,7 @@ final class Section {
         return texts;
     }
 
-    /** One of an enum's words; its first where it is missing. */
+    /** Reads an enum value. Returns the first constant if the value is missing or invalid. */
     <E extends Enum<E>> E word(String field, Class<E> type) {
         var words = type.getEnumConstants();
         var text = text(field);
@@ -101,7 +101,7 @@ final class Section {
         problems.add(at(field) + " (" + why + ")");
     }
 
-    /** Nothing more is read: what else is there is a mistake. */
+    /** Reports all unread fields as unknown. */
     void close() {
         node.fieldNames().forEachRemaining(name -> {
             if (!read.contains(name)) {

@@ -1,4 +1,4 @@
-/** The operating systems that are supported. */
+/** The supported operating systems. */
 @NullMarked
 package dev.kubeone.catalog.os;
 

@@ -7,11 +7,10 @@ import java.util.List;
 /**
  * A minor release of Kubernetes.
  *
- * @param minor {@code 1.34}
- * @param newest the newest patch version known when this build was made: {@code 1.34.4}; an upgrade that passes through the
- *     release goes to it
- * @param supportedUntil the last day on which Kubernetes corrects faults in it: {@code 2026-10-27}
- * @param kubeadmApi apiVersion of kubeadm's configuration: {@code kubeadm.k8s.io/v1beta4}
+ * @param minor such as {@code 1.34}
+ * @param newest the latest patch version known to this build, such as {@code 1.34.4}; used for intermediate upgrades
+ * @param supportedUntil the upstream end-of-life date, such as {@code 2026-10-27}
+ * @param kubeadmApi the apiVersion of the kubeadm configuration, such as {@code kubeadm.k8s.io/v1beta4}
  * @param imageTags in ascending order of patch versions; not empty
  */
 public record KubernetesRelease(
@@ -32,7 +31,7 @@ public record KubernetesRelease(
                 .orElseThrow();
     }
 
-    /** Whether {@link #imageTagsOf} returns the tags of this very version. */
+    /** Whether {@link #imageTagsOf} has an exact match for this version. */
     public boolean knowsImageTagsOf(String version) {
         return imageTagsOf(version).distanceTo(patch(version)) == 0;
     }

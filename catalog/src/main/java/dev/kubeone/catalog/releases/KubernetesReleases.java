@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The releases of Kubernetes that can be installed.
+ * The Kubernetes releases that can be installed.
  *
- * @param programs what is installed beside them
- * @param machineSupport which of them the bundled machine controllers support
+ * @param programs the versions of other software installed with Kubernetes
+ * @param machineSupport the releases that the bundled machine controllers support
  * @param releases oldest first
  */
 public record KubernetesReleases(Programs programs, MachineSupport machineSupport, List<KubernetesRelease> releases) {
@@ -18,12 +18,12 @@ public record KubernetesReleases(Programs programs, MachineSupport machineSuppor
         releases = List.copyOf(releases);
     }
 
-    /** Those that this build knows. */
+    /** Returns the releases known to this build. */
     public static KubernetesReleases bundled() {
         return Bundled.RELEASES;
     }
 
-    /** The release that {@code version} is a final patch version of: 1.34 for {@code 1.34.4}, with or without v. */
+    /** Returns the minor release of a stable version, such as 1.34 for {@code 1.34.4}. A leading v is optional. */
     public Optional<KubernetesRelease> of(String version) {
         String plain = version.startsWith("v") ? version.substring(1) : version;
         return releases.stream()
@@ -60,9 +60,9 @@ public record KubernetesReleases(Programs programs, MachineSupport machineSuppor
     }
 
     /**
-     * Image of the container that holds a pod's namespaces.
+     * Returns the pause image.
      *
-     * @param registry where images come from instead of Kubernetes' own registry, or ""
+     * @param registry a registry that overrides the Kubernetes registry, or ""
      * @throws IllegalArgumentException if the version is not supported
      */
     public String pauseImage(String version, String registry) {
@@ -70,7 +70,7 @@ public record KubernetesReleases(Programs programs, MachineSupport machineSuppor
                 + known(version).imageTagsOf(version).pause();
     }
 
-    /** The same from Kubernetes' own registry. */
+    /** Returns the pause image in the Kubernetes registry. */
     public String pauseImage(String version) {
         return pauseImage(version, "");
     }
@@ -89,7 +89,7 @@ public record KubernetesReleases(Programs programs, MachineSupport machineSuppor
                 .orElseThrow(() -> new IllegalArgumentException("Kubernetes " + version + " is not supported"));
     }
 
-    /** Read at first use, not when the class is first named. */
+    /** Defers loading until first use. */
     private static final class Bundled {
         static final KubernetesReleases RELEASES = ReleasesFile.read("catalog/kubernetes.yaml");
     }

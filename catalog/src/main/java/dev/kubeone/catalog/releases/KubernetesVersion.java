@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A version of Kubernetes, for comparing. */
+/** A comparable Kubernetes version. */
 public record KubernetesVersion(int major, int minor, int patch) implements Comparable<KubernetesVersion> {
     private static final Pattern FORM = Pattern.compile("v?(\\d+)\\.(\\d+)\\.(\\d+)(?:[-+].*)?");
     private static final Comparator<KubernetesVersion> ORDER = Comparator.comparingInt(KubernetesVersion::major)
@@ -21,7 +21,7 @@ public record KubernetesVersion(int major, int minor, int patch) implements Comp
                 : Optional.empty();
     }
 
-    /** How many minor releases this one is newer; negative if it is older. */
+    /** The number of minor releases by which this version is newer; negative if it is older. */
     public int minorsAheadOf(KubernetesVersion other) {
         return minor - other.minor;
     }

@@ -1,9 +1,9 @@
 package dev.kubeone.catalog.releases;
 
 /**
- * Versions of programs beside Kubernetes' own, where neither the manifest nor the host says more.
+ * Default versions of software other than Kubernetes, used unless the manifest or the host determines them.
  *
- * @param containerd what its version begins with: {@code 2.2}
- * @param cniPlugins {@code v1.9.1}; for hosts that get binaries
+ * @param containerd a version prefix, such as {@code 2.2}
+ * @param cniPlugins such as {@code v1.9.1}; used on hosts that are installed from binaries
  */
 public record Programs(String containerd, String cniPlugins) {}

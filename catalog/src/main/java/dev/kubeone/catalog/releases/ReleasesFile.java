@@ -5,7 +5,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Reads the catalog's file of Kubernetes releases. A fault in it is a fault of the build. */
+/** Loads the catalog of Kubernetes releases. An invalid file indicates a broken build. */
 final class ReleasesFile {
     private static final YAMLMapper YAML = YAMLMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -18,7 +18,7 @@ final class ReleasesFile {
     static KubernetesReleases read(String resource) {
         try (var stream = ReleasesFile.class.getClassLoader().getResourceAsStream(resource)) {
             if (stream == null) {
-                throw new IllegalStateException(resource + " is missing in this build");
+                throw new IllegalStateException(resource + " is missing from this build");
             }
             return YAML.readValue(stream, KubernetesReleases.class);
         } catch (IOException e) {

@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** API versions that Kubernetes once had, as in its deprecation guide. */
+/** API versions that were removed from Kubernetes, according to the deprecated API migration guide. */
 public final class RemovedApis {
     private final List<Removed> removed;
 
@@ -25,7 +25,7 @@ public final class RemovedApis {
      */
     public record Removed(String api, String kind, String removedIn, String instead) {}
 
-    /** The catalog that comes with the product. */
+    /** Returns the bundled catalog. */
     public static RemovedApis shipped() {
         try (var resource = RemovedApis.class.getResourceAsStream("/catalog/removed-apis.yaml")) {
             var removed = new ArrayList<Removed>();
@@ -45,7 +45,7 @@ public final class RemovedApis {
                         entry.path("instead").asText())));
     }
 
-    /** What objects use that a version no longer has, each once. */
+    /** Returns the distinct APIs that the objects use and that the given version no longer serves. */
     public List<Removed> usedIn(Collection<KubeObject> objects, String version) {
         return objects.stream()
                 .map(object -> used(object, version))
@@ -63,10 +63,10 @@ public final class RemovedApis {
     }
 
     /**
-     * Whether a version is without what a release removed.
+     * Whether an API is no longer served in a version.
      *
-     * @param removedIn a minor release: "1.32"
-     * @param version a version: "1.34.4"
+     * @param removedIn the minor release that removed the API, such as "1.32"
+     * @param version such as "1.34.4"
      */
     public static boolean gone(String removedIn, String version) {
         return minor(removedIn) <= minor(version);

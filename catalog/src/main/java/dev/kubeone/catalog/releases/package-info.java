@@ -1,4 +1,4 @@
-/** The catalog: what differs by Kubernetes release, as data. */
+/** Data that varies by Kubernetes release. */
 @NullMarked
 package dev.kubeone.catalog.releases;
 

@@ -1,12 +1,12 @@
 package dev.kubeone.catalog.templates;
 
-/** A file that cannot be rendered. Its message says in which line, and what was missing or wrong. */
+/** Thrown if a template cannot be rendered. The message includes the line and the cause. */
 public final class BadTemplateException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final String file;
 
-    /** @param file path of the template, or "" where none of them is to blame */
+    /** @param file the template path, or "" if the error is not specific to one template */
     public BadTemplateException(String file, String message) {
         super(message);
         this.file = file;

@@ -6,10 +6,10 @@ import java.util.Map;
 public interface TemplateEngine {
 
     /**
-     * All files, rendered; {@code .} and {@code $} of each are the data. A value that is missing renders as nothing.
+     * Renders all files with the data as both {@code .} and {@code $}. Missing values render as empty strings.
      *
-     * @param files texts by path
-     * @param data maps, lists and plain values
+     * @param files templates by path
+     * @param data maps, lists and scalar values
      * @throws BadTemplateException for the first file that cannot be rendered
      */
     Map<String, String> render(Map<String, String> files, Map<String, ?> data);

@@ -1,4 +1,4 @@
-/** Templates of components and addons: what renders them, and what is said of one that is wrong. */
+/** The template engine interface for components and addons, and its errors. */
 @NullMarked
 package dev.kubeone.catalog.templates;
 

@@ -10,7 +10,10 @@ import net.schmizz.sshj.userauth.UserAuthException;
 import net.schmizz.sshj.userauth.method.AbstractAuthMethod;
 import org.jspecify.annotations.Nullable;
 
-/** Public key authentication (RFC 4252, 7) with one key of an agent: asks first, signs when the key is welcome. */
+/**
+ * Public key authentication (RFC 4252, section 7) with one agent key. Offers the key first and signs only if the server
+ * accepts it.
+ */
 final class AgentMethod extends AbstractAuthMethod {
     private static final int SIGN_WITH_SHA512 = 4;
 
@@ -61,7 +64,7 @@ final class AgentMethod extends AbstractAuthMethod {
             return agent.sign(key, data, algorithm.startsWith("rsa-sha2-512") ? SIGN_WITH_SHA512 : 0);
         } catch (HostException e) {
             failure = e;
-            throw new UserAuthException("the agent did not sign", e);
+            throw new UserAuthException("the SSH agent failed to sign", e);
         }
     }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import net.schmizz.sshj.common.Buffer;
 
-/** An SSH agent on a Unix socket (draft-ietf-sshm-ssh-agent): lists its keys and lets it sign. */
+/** A client for an SSH agent on a Unix socket (draft-ietf-sshm-ssh-agent). Lists keys and requests signatures. */
 final class AgentSocket {
     private static final byte REQUEST_IDENTITIES = 11;
     private static final byte IDENTITIES_ANSWER = 12;
@@ -27,7 +27,7 @@ final class AgentSocket {
     private static final byte SIGN_RESPONSE = 14;
     private static final int LONGEST_ANSWER = 256 * 1024;
 
-    /** Long enough for a person to confirm; an agent that hangs must not hold the host's connection for ever. */
+    /** Allows time for user confirmation, but prevents a hung agent from blocking the connection indefinitely. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
 
     private static final ScheduledExecutorService CLOCK = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -37,13 +37,13 @@ final class AgentSocket {
     });
 
     private static final String LOCAL =
-            " A local worker keeps the agent of the shell that started it: after `kubeone-client local stop` it gets this shell's.";
+            " A local worker uses the agent of the shell that started it. To use this shell's agent, run `kubeone-client local stop` first.";
 
     private final HostAddress at;
     private final String path;
     private final Duration longestWait;
 
-    /** @param longestWait for one answer of the agent */
+    /** @param longestWait the timeout for each agent request */
     AgentSocket(HostAddress at, String path, Duration longestWait) {
         this.at = at;
         this.path = path;
@@ -59,21 +59,21 @@ final class AgentSocket {
         if (path == null || path.isBlank()) {
             throw Failures.credentials(
                     at,
-                    "the environment has no variable " + socket.substring(4) + " with the socket of an agent",
-                    "Start an agent where the worker runs (ssh-agent), or name a key file." + LOCAL,
+                    "the SSH agent socket variable " + socket.substring(4) + " is not set",
+                    "Start ssh-agent on the worker's machine, or specify a key file." + LOCAL,
                     null);
         }
         return new AgentSocket(at, path, LONGEST_WAIT);
     }
 
     /**
-     * A key that the agent holds.
+     * A key in the agent.
      *
-     * @param shown what the host gets to see: the key, or the certificate of the address that goes with it
+     * @param shown the identity offered to the host: the key itself or the configured certificate for it
      */
     record Key(HostKey held, HostKey shown) {}
 
-    /** With a certificate in the address, only the key that goes with it. */
+    /** Returns the agent's keys, or only the matching key if a certificate is configured. */
     List<Key> keys() {
         var held = held();
         if (at.certificateFile().isBlank() || !at.privateKeyFile().isBlank()) {
@@ -95,11 +95,11 @@ final class AgentSocket {
             }
             return keys;
         } catch (IOException e) {
-            throw failure("does not tell its keys", e);
+            throw failure("failed to list its keys", e);
         }
     }
 
-    /** @return the signature as it goes into the authentication request */
+    /** Returns the signature, encoded for the authentication request. */
     byte[] sign(Key key, byte[] data, int flags) {
         var question = new Buffer.PlainBuffer()
                 .putByte(SIGN_REQUEST)
@@ -109,7 +109,7 @@ final class AgentSocket {
         try {
             return ask(question, SIGN_RESPONSE).readBytes();
         } catch (IOException e) {
-            throw failure("does not sign", e);
+            throw failure("failed to sign", e);
         }
     }
 
@@ -123,14 +123,14 @@ final class AgentSocket {
         Buffer.PlainBuffer answer() throws IOException;
     }
 
-    /** A socket of this kind knows no time limit of its own: it is closed when the time is over. */
+    /** Unix socket channels have no read timeout, so the socket is closed when the time limit expires. */
     private Buffer.PlainBuffer inTime(SocketChannel socket, Question question) throws IOException {
         var limit = CLOCK.schedule(() -> close(socket), longestWait.toMillis(), TimeUnit.MILLISECONDS);
         try {
             return question.answer();
         } catch (AsynchronousCloseException late) {
-            // The reason is the time, not the way in which the wait was ended.
-            throw new IOException("it did not answer within " + longestWait.toSeconds() + " s");
+            // Report the timeout, not the exception caused by closing the socket.
+            throw new IOException("no response within " + longestWait.toSeconds() + " s");
         } finally {
             limit.cancel(false);
         }
@@ -140,7 +140,7 @@ final class AgentSocket {
         try {
             socket.close();
         } catch (IOException already) {
-            throw new UncheckedIOException("the socket of an agent does not close", already);
+            throw new UncheckedIOException("could not close the SSH agent socket", already);
         }
     }
 
@@ -154,11 +154,11 @@ final class AgentSocket {
         }
         int length = read(socket, 4).getInt();
         if (length < 1 || length > LONGEST_ANSWER) {
-            throw new IOException("an answer of " + length + " bytes");
+            throw new IOException("invalid response length of " + length + " bytes");
         }
         var answer = new Buffer.PlainBuffer(read(socket, length).array());
         if (answer.readByte() != expected) {
-            throw new IOException("it refused");
+            throw new IOException("request refused");
         }
         return answer;
     }
@@ -167,7 +167,7 @@ final class AgentSocket {
         var bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining()) {
             if (socket.read(bytes) < 0) {
-                throw new EOFException("it closed the connection");
+                throw new EOFException("connection closed by the agent");
             }
         }
         return bytes.flip();
@@ -176,8 +176,9 @@ final class AgentSocket {
     private HostException failure(String what, IOException cause) {
         return Failures.credentials(
                 at,
-                "the agent at " + path + " " + what + ": " + Failures.reason(cause),
-                "Check it with `ssh-add -l` where the worker runs; it may be locked, or want a confirmation." + LOCAL,
+                "the SSH agent at " + path + " " + what + ": " + Failures.reason(cause),
+                "Run `ssh-add -l` on the worker's machine. The agent may be locked or waiting for confirmation."
+                        + LOCAL,
                 cause);
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
-/** Reads a stream to its end and keeps its first 4 MiB. */
+/** Reads a stream to EOF and retains the first 4 MiB. */
 final class BoundedBytes {
     static final int LIMIT = 4 * 1024 * 1024;
 

@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** One short command, from start to end over one channel. */
+/** Runs a short command over a single SSH channel. */
 final class CommandRun {
-    /** Exit codes of timeout(1): it ended, or had to be killed. */
+    /** The exit codes of timeout(1) for a command that was terminated or killed. */
     private static final int TIMED_OUT = 124;
 
     private static final int KILLED = 137;
@@ -53,13 +53,13 @@ final class CommandRun {
         }
     }
 
-    /** A command line that ended at once reads nothing; what it said is then more telling than the failed write. */
+    /** Ignores write errors. If the command exited immediately, its output explains the failure better. */
     private static void send(ExecChannel channel, byte[] script) {
         try (var stdin = channel.stdin()) {
             stdin.write(script);
             stdin.flush();
         } catch (IOException e) {
-            // The ends of the output streams tell whether the connection broke.
+            // A broken connection is detected when the output streams are read.
             return;
         }
     }
@@ -95,10 +95,9 @@ final class CommandRun {
         return Failures.of(
                 Kind.TIMED_OUT,
                 at,
-                command.name() + " on " + Failures.where(at) + " did not end within "
+                command.name() + " on " + Failures.where(at) + " timed out after "
                         + command.timeout().toSeconds() + " s and was killed.",
-                "Look at the load and the disks of the host, and whether what its login runs (.bashrc, .profile) comes to an"
-                        + " end; then try again.",
+                "Check the host's load and disks, and that its login scripts (.bashrc, .profile) do not hang. Then retry.",
                 cause);
     }
 }

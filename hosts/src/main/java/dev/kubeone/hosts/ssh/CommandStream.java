@@ -13,9 +13,9 @@ import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** One command whose output is handed on as it comes, however much it is. */
+/** Runs a command and streams its output, with no size limit. */
 final class CommandStream {
-    /** A host that says nothing for so long has gone. */
+    /** The host is considered unresponsive after this long without output. */
     private static final int SILENCE_SECONDS = 60;
 
     private static final byte[] MARK = (RemoteBash.READY + "\n").getBytes(StandardCharsets.UTF_8);
@@ -69,13 +69,13 @@ final class CommandStream {
             try {
                 sink.write(content);
             } catch (IOException e) {
-                // It is not the host's fault: the caller knows what it writes to.
+                // This is a local failure, not a host failure, so leave it to the caller.
                 throw new UncheckedIOException(e);
             }
         }
     }
 
-    /** What comes behind the mark that the script has begun; nothing as long as it has not come. */
+    /** Returns the bytes after the ready marker, or no bytes if the marker has not arrived yet. */
     private byte[] afterMark(byte[] piece) throws IOException {
         banner.writeBytes(piece);
         var bytes = banner.toByteArray();
@@ -86,7 +86,7 @@ final class CommandStream {
             }
         }
         if (bytes.length > LONGEST_BANNER) {
-            throw new IOException("the host says much, but not that the script has begun");
+            throw new IOException("too much login output before the script started");
         }
         return new byte[0];
     }
@@ -95,8 +95,8 @@ final class CommandStream {
         return Failures.of(
                 Kind.TIMED_OUT,
                 at,
-                command.name() + " on " + Failures.where(at) + " said nothing for " + SILENCE_SECONDS + " s.",
-                "Look at the load, the disks and the network of the host, then try again.",
+                command.name() + " on " + Failures.where(at) + " produced no output for " + SILENCE_SECONDS + " s.",
+                "Check the host's load, disks and network, then retry.",
                 null);
     }
 }

@@ -8,50 +8,49 @@ import java.net.UnknownHostException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.transport.TransportException;
 
-/** Why no connection comes about that no waiting heals, each with its own cure. */
+/** Recognizes connection errors that retrying cannot resolve and suggests a fix for each. */
 final class ConnectionErrors {
-    /** How the library begins when client and server have no algorithm of a kind in common. */
+    /** The prefix of the sshj error for a failed algorithm negotiation. */
     private static final String NOTHING_IN_COMMON = "Unable to reach a settlement";
 
     private ConnectionErrors() {}
 
-    /** @param cause as the library told it */
+    /** @param cause the exception thrown by sshj */
     static HostException to(HostAddress at, IOException cause) {
         for (Throwable each = cause; each != null; each = each.getCause()) {
             if (each instanceof UnknownHostException) {
                 return told(
                         at,
                         Failures.reason(each),
-                        "Write its address, or a name that the worker's DNS knows: ~/.ssh/config is not read.",
+                        "Use an IP address or a name that the worker can resolve. ~/.ssh/config is not read.",
                         cause);
             }
             if (each instanceof OpenFailException refused
                     && refused.getReason() == OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED) {
                 return told(
                         at,
-                        "the bastion forbids forwarding",
-                        "Allow it in the bastion's sshd_config: AllowTcpForwarding, PermitOpen, and no \"restrict\" at the"
-                                + " key.",
+                        "the bastion does not allow TCP forwarding",
+                        "Check AllowTcpForwarding and PermitOpen in the bastion's sshd_config, and remove any \"restrict\" option from the key.",
                         cause);
             }
             if (each instanceof TransportException
                     && String.valueOf(each.getMessage()).startsWith(NOTHING_IN_COMMON)) {
                 return told(
                         at,
-                        "its sshd offers no algorithm that this client has",
-                        "Let it offer a common one besides, such as curve25519-sha256, aes256-ctr, hmac-sha2-256 and an"
-                                + " ed25519 host key: KexAlgorithms, Ciphers, MACs, HostKeyAlgorithms of its sshd_config.",
+                        "sshd offers no algorithm that this client supports",
+                        "Enable common algorithms, such as curve25519-sha256, aes256-ctr, hmac-sha2-256 and an ed25519 host key,"
+                                + " with KexAlgorithms, Ciphers, MACs and HostKeyAlgorithms in sshd_config.",
                         cause);
             }
         }
-        return Failures.unreachable(at, "cannot be reached" + through(at), cause);
+        return Failures.unreachable(at, "is unreachable" + through(at), cause);
     }
 
     private static HostException told(HostAddress at, String why, String next, IOException cause) {
         return Failures.of(
                 Kind.UNREACHABLE,
                 at,
-                Failures.where(at) + " cannot be reached" + through(at) + ": " + why + ".",
+                Failures.where(at) + " is unreachable" + through(at) + ": " + why + ".",
                 next,
                 cause);
     }

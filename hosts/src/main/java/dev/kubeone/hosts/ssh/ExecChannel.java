@@ -13,12 +13,12 @@ import net.schmizz.sshj.connection.channel.direct.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One command line that runs on a host, with its streams. */
+/** A command running on a host, with its standard streams. */
 final class ExecChannel implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ExecChannel.class);
     private static final int SECONDS_UNTIL_EXIT_STATUS = 15;
 
-    /** So many in a row, while no session of ours runs, mean that the host grants none. */
+    /** After this many consecutive refusals with no session open, the host is assumed to allow no sessions. */
     private static final int REFUSALS = 10;
 
     private final SshConnection connection;
@@ -33,7 +33,6 @@ final class ExecChannel implements AutoCloseable {
         this.command = command;
     }
 
-    /** Starts it. */
     static ExecChannel open(SshConnection connection, Executor threads, String commandLine) {
         acquire(connection);
         boolean opened = false;
@@ -46,11 +45,11 @@ final class ExecChannel implements AutoCloseable {
             throw Failures.of(
                     HostException.Kind.UNREACHABLE,
                     connection.address(),
-                    Failures.where(connection.address()) + " lets us in and refuses every session.",
-                    "Set MaxSessions to 1 or more in its sshd_config; sshd's log on the host names other causes.",
+                    Failures.where(connection.address()) + " accepted the login but refused to open a session.",
+                    "Set MaxSessions to at least 1 in sshd_config. For other causes, check the sshd log on the host.",
                     e);
         } catch (IOException e) {
-            throw Failures.unreachable(connection.address(), "does not open a session", e);
+            throw Failures.unreachable(connection.address(), "failed to open a session", e);
         } finally {
             if (!opened) {
                 connection.sessions().release();
@@ -77,7 +76,7 @@ final class ExecChannel implements AutoCloseable {
         }
     }
 
-    /** A host may allow fewer sessions than usual (MaxSessions), and sshd counts one for a moment after it has ended. */
+    /** Retries because a host can have a low MaxSessions, and sshd briefly continues to count a closed session. */
     private static Session session(SshConnection connection, SSHClient client) throws IOException {
         var refusals = 0;
         while (true) {
@@ -104,7 +103,7 @@ final class ExecChannel implements AutoCloseable {
         return command.getOutputStream();
     }
 
-    /** After both streams have ended. A command that a signal killed has 128 and more, as in a shell. */
+    /** Call after both streams reach EOF. As in a shell, the code is 128 or higher if a signal killed the command. */
     int exitCode() throws IOException {
         command.join(SECONDS_UNTIL_EXIT_STATUS, TimeUnit.SECONDS);
         if (command.getExitStatus() != null) {
@@ -113,10 +112,10 @@ final class ExecChannel implements AutoCloseable {
         if (command.getExitSignal() != null) {
             return 128 + 9;
         }
-        throw new SSHException("the host did not tell how the command ended");
+        throw new SSHException("the host returned no exit status");
     }
 
-    /** Does not wait for the host's goodbye. */
+    /** Closes the channel without waiting for the host to acknowledge. */
     @Override
     public void close() {
         threads.execute(() -> {
@@ -129,7 +128,7 @@ final class ExecChannel implements AutoCloseable {
         try {
             session.close();
         } catch (IOException e) {
-            LOG.debug("A session ended with: {}", e.toString());
+            LOG.debug("Error closing SSH session: {}", e.toString());
         }
     }
 }

@@ -10,7 +10,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
-/** The sentences of what can fail between us and a host. */
+/** Builds the exceptions and messages for SSH failures. */
 final class Failures {
     private Failures() {}
 
@@ -25,8 +25,8 @@ final class Failures {
                 Kind.UNREACHABLE,
                 at,
                 where(at) + " " + what + ": " + reason(cause) + ".",
-                "Check that the host is up, that sshd listens on port " + at.port()
-                        + " and that no firewall is in between; it is tried again.",
+                "Check that the host is running, that sshd is listening on port " + at.port()
+                        + " and that no firewall blocks it. The connection will be retried.",
                 cause);
     }
 
@@ -34,14 +34,14 @@ final class Failures {
         return unreachable(at, "lost the connection while " + doing, cause);
     }
 
-    /** The calling thread was interrupted; its flag is set again. */
+    /** Reports that the calling thread was interrupted and restores its interrupt flag. */
     static HostException interrupted(HostAddress at, String doing, InterruptedException cause) {
         Thread.currentThread().interrupt();
         return of(
                 Kind.UNREACHABLE,
                 at,
-                "Waiting for " + where(at) + " was interrupted while " + doing + ".",
-                "Nothing to do: what runs on the host goes on, and the next attempt finds it.",
+                "The operation on " + where(at) + " was interrupted while " + doing + ".",
+                "No action is needed. Running jobs continue on the host, and the next attempt reattaches to them.",
                 cause);
     }
 
@@ -49,13 +49,13 @@ final class Failures {
         return of(
                 Kind.UNREACHABLE,
                 at,
-                "The sessions were closed, so " + where(at) + " is not asked any more.",
-                "Nothing to do: the next attempt opens new ones.",
+                "Cannot connect to " + where(at) + " because the SSH client was shut down.",
+                "No action is needed. The next attempt opens a new connection.",
                 null);
     }
 
     static HostException credentials(HostAddress at, String what, String next, @Nullable Throwable cause) {
-        return of(Kind.CREDENTIALS, at, "For " + where(at) + ": " + what + ".", next, cause);
+        return of(Kind.CREDENTIALS, at, "Cannot log in to " + where(at) + ": " + what + ".", next, cause);
     }
 
     static HostException of(Kind kind, HostAddress at, String message, String next, @Nullable Throwable cause) {
@@ -68,7 +68,7 @@ final class Failures {
                 return "the name " + cause.getMessage() + " cannot be resolved";
             }
             if (cause instanceof SocketTimeoutException) {
-                return "no answer in time";
+                return "timed out";
             }
             if (cause instanceof ConnectException || cause instanceof NoRouteToHostException) {
                 return text(cause);
@@ -78,7 +78,7 @@ final class Failures {
         while (root != null && root.getCause() != null) {
             root = root.getCause();
         }
-        return root == null ? "no reason given" : text(root);
+        return root == null ? "unknown error" : text(root);
     }
 
     private static String text(Throwable root) {

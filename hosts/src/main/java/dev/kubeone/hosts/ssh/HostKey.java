@@ -9,10 +9,10 @@ import java.util.Optional;
 import net.schmizz.sshj.common.Buffer;
 
 /**
- * A public key as it stands in files.
+ * A public key in OpenSSH text format.
  *
- * @param type "ssh-ed25519"
- * @param base64 the key's encoding, which begins with its type
+ * @param type such as "ssh-ed25519"
+ * @param base64 the encoded key, which starts with its type
  */
 record HostKey(String type, String base64) {
 
@@ -20,7 +20,7 @@ record HostKey(String type, String base64) {
         return of(new Buffer.PlainBuffer().putPublicKey(key).getCompactData()).orElseThrow();
     }
 
-    /** Of an authorized_keys line ({@code [type] base64 [comment]}). */
+    /** Parses an authorized_keys line ({@code [type] base64 [comment]}). */
     static Optional<HostKey> parse(String line) {
         for (var word : line.strip().split("\\s+")) {
             if (word.startsWith("AAAA")) {
@@ -38,7 +38,7 @@ record HostKey(String type, String base64) {
         }
     }
 
-    /** Of an encoded key; nothing if it is none. */
+    /** Parses an encoded key. Returns empty if it is invalid. */
     static Optional<HostKey> of(byte[] blob) {
         try {
             var type = new Buffer.PlainBuffer(blob).readString(StandardCharsets.US_ASCII);
@@ -58,7 +58,7 @@ record HostKey(String type, String base64) {
             var digest = MessageDigest.getInstance("SHA-256").digest(blob());
             return type + " SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -12,7 +12,7 @@ import net.schmizz.sshj.common.KeyType;
 import net.schmizz.sshj.transport.verification.HostKeyVerifier;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the key that one host shows, and keeps why it was refused. */
+/** Verifies the key that a host presents and records the reason for a rejection. */
 final class HostKeyCheck implements HostKeyVerifier {
     private final HostAddress at;
     private final HostKeys keys;
@@ -59,7 +59,7 @@ final class HostKeyCheck implements HostKeyVerifier {
         }
     }
 
-    /** Signature, names and dates were checked by the library before. */
+    /** sshj has already verified the signature, principals and validity period. */
     private static boolean isSignedByKnownAuthority(Certificate<?> certificate, List<KnownHostsLine> expected) {
         return expected.stream()
                         .filter(KnownHostsLine::isAuthority)
@@ -70,7 +70,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                                 || line.key().equals(HostKey.of(certificate.getKey())));
     }
 
-    /** What is expected comes first in the negotiation, so that the host shows the key that can be compared. */
+    /** Prefers the algorithms of the known keys, so that the host presents a key that can be verified. */
     @Override
     public List<String> findExistingAlgorithms(String hostname, int port) {
         try {
@@ -87,7 +87,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                     .filter(type -> type.getParent() != null)
                     .map(KeyType::toString);
         }
-        // The same key signs with three algorithms, of which current hosts refuse the one with the key's name.
+        // An RSA key supports three signature algorithms, and current hosts reject ssh-rsa.
         return line.key().type().equals("ssh-rsa")
                 ? Stream.of("rsa-sha2-512", "rsa-sha2-256", "ssh-rsa")
                 : Stream.of(line.key().type());

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Which host keys are right: the pinned one, else those of known_hosts, else, if so wished, the first one seen. */
+/** The host key policy: use the pinned key if there is one, then known_hosts, then trust on first use if enabled. */
 final class HostKeys {
     private static final String IF_YOU_CHANGED_IT =
             "If the host was reinstalled, compare the key with `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on its"
@@ -21,7 +21,7 @@ final class HostKeys {
         this.file = new KnownHostsFile(options.knownHostsFile());
     }
 
-    /** The check for one connection. */
+    /** Creates the verifier for one connection. */
     HostKeyCheck checkOf(HostAddress at) {
         return new HostKeyCheck(at, this);
     }
@@ -31,8 +31,8 @@ final class HostKeys {
             var pinned = HostKey.parse(at.hostPublicKey())
                     .orElseThrow(() -> Failures.credentials(
                             at,
-                            "the pinned host key is no public key",
-                            "Write it as in the host's /etc/ssh/ssh_host_ed25519_key.pub.",
+                            "the pinned host key is not a valid public key",
+                            "Use the format of the host's /etc/ssh/ssh_host_ed25519_key.pub.",
                             null));
             return List.of(new KnownHostsLine("", nameOf(at), pinned));
         }
@@ -43,13 +43,13 @@ final class HostKeys {
         }
     }
 
-    /** For a host without any expectation. */
+    /** Handles a host that has no known key. */
     void acceptNew(HostAddress at, HostKey came) {
         if (!options.acceptNewHostKeys()) {
             throw unknown(at, came);
         }
         try {
-            // Another connection may have been quicker, with another key.
+            // A concurrent connection may have recorded a different key first.
             check(at, file.remember(nameOf(at), came), came);
         } catch (IOException e) {
             throw unusableFile(at, e);
@@ -74,8 +74,8 @@ final class HostKeys {
         return Failures.of(
                 Kind.HOST_KEY_MISMATCH,
                 at,
-                Failures.where(at) + " shows the key " + came.fingerprint() + ", but no key of it is known: none is"
-                        + " pinned and " + file.path() + " has no line for it.",
+                Failures.where(at) + " presented the unknown host key " + came.fingerprint() + ". No key is pinned and "
+                        + file.path() + " has no entry for this host.",
                 "Pin the key (sshHostPublicKey or bastionHostPublicKey; ssh_hosts_keys in Terraform), add it to known_hosts,"
                         + " or start the worker with KUBEONE_ACCEPT_NEW_HOST_KEYS=true.",
                 null);
@@ -87,13 +87,15 @@ final class HostKeys {
         return Failures.of(
                 Kind.HOST_KEY_MISMATCH,
                 at,
-                Failures.where(at) + " shows the key " + came.fingerprint() + ", but " + keys + " was expected ("
-                        + (pinned ? "pinned" : file.path()) + "). Either the host was reinstalled, or another host has"
-                        + " its address, or somebody is in between and reads along.",
+                Failures.where(at) + " presented the host key " + came.fingerprint() + ", but " + keys
+                        + " was expected ("
+                        + (pinned ? "pinned" : file.path())
+                        + "). The host may have been reinstalled, another host may be"
+                        + " using its address, or this may be a man-in-the-middle attack.",
                 IF_YOU_CHANGED_IT
                         + (pinned
-                                ? "write the new one into sshHostPublicKey."
-                                : "remove the old line: ssh-keygen -R '" + nameOf(at) + "'."),
+                                ? "set sshHostPublicKey to the new key."
+                                : "remove the old entry: ssh-keygen -R '" + nameOf(at) + "'."),
                 null);
     }
 
@@ -101,17 +103,17 @@ final class HostKeys {
         return Failures.of(
                 Kind.HOST_KEY_MISMATCH,
                 at,
-                Failures.where(at) + " shows the key " + came.fingerprint() + ", which " + file.path()
-                        + " names as revoked: it may be in foreign hands.",
-                "Give the host a new key, and find out why the old one was revoked.",
+                Failures.where(at) + " presented the host key " + came.fingerprint() + ", which " + file.path()
+                        + " marks as revoked. The key may be compromised.",
+                "Generate a new host key and investigate why the old one was revoked.",
                 null);
     }
 
     private HostException unusableFile(HostAddress at, IOException cause) {
         return Failures.credentials(
                 at,
-                "the file of known hosts " + file.path() + " cannot be used: " + Failures.reason(cause),
-                "Make it readable, and writable where new keys shall be remembered.",
+                "the known_hosts file " + file.path() + " cannot be used: " + Failures.reason(cause),
+                "Make the file readable, and writable if new host keys should be saved.",
                 cause);
     }
 }

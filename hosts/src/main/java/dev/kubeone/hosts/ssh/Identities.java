@@ -9,9 +9,12 @@ import java.util.stream.IntStream;
 import net.schmizz.sshj.userauth.method.AuthMethod;
 import net.schmizz.sshj.userauth.method.AuthPublickey;
 
-/** What we show to a host to be let in: the key file of its address, then the keys of its agent. As with ssh, one of the two that cannot be used does not keep the other from being shown. */
+/**
+ * The identities offered to a host: the configured key file, then the agent's keys. As with ssh, if one source is
+ * unusable, the other is still tried.
+ */
 final class Identities {
-    /** sshd's MaxAuthTries is 6 unless it is set; the last try is not to be its last word. */
+    /** Stays below the default sshd MaxAuthTries of 6, so that sshd does not disconnect on the last attempt. */
     private static final int A_CONNECTION = 5;
 
     private final List<AuthMethod> methods = new ArrayList<>();
@@ -22,7 +25,7 @@ final class Identities {
 
     private Identities() {}
 
-    /** @throws HostException if nothing that the address names can be used */
+    /** @throws HostException if none of the configured identities is usable */
     static Identities of(HostAddress at) {
         var identities = new Identities();
         if (!at.privateKeyFile().isBlank()) {
@@ -38,9 +41,9 @@ final class Identities {
             throw Failures.credentials(
                     at,
                     at.agentSocket().isBlank()
-                            ? "neither a private key file nor an agent is named"
-                            : "the agent at " + at.agentSocket() + " holds no key that could be used",
-                    "Name a key file (sshPrivateKeyFile) or an agent (sshAgentSocket), and add the key with ssh-add.",
+                            ? "neither a private key file nor an SSH agent is configured"
+                            : "the SSH agent at " + at.agentSocket() + " has no usable key",
+                    "Set sshPrivateKeyFile, or set sshAgentSocket and add the key with ssh-add.",
                     null);
         }
         return identities;
@@ -66,10 +69,10 @@ final class Identities {
             ofAgent.add(new AgentMethod(agent, key));
         }
         methods.addAll(ofAgent);
-        names.add("the " + ofAgent.size() + " keys of the agent at " + at.agentSocket());
+        names.add("the " + ofAgent.size() + " keys of the SSH agent at " + at.agentSocket());
     }
 
-    /** In the order in which they are shown, as many at a time as a host looks at in one connection. */
+    /** The authentication methods in order, split into groups that each fit into one connection. */
     List<List<AuthMethod>> methods() {
         return IntStream.rangeClosed(0, (methods.size() - 1) / A_CONNECTION)
                 .map(group -> group * A_CONNECTION)
@@ -77,12 +80,12 @@ final class Identities {
                 .toList();
     }
 
-    /** Why the key file or the agent was left out, if one was. */
+    /** The reason that the key file or the agent was skipped, if any. */
     Optional<HostException> leftOut() {
         return unusable.stream().findFirst();
     }
 
-    /** Why the agent would not sign, if that is what happened. */
+    /** The agent's signing failure, if any. */
     Optional<HostException> failure() {
         return ofAgent.stream().flatMap(method -> method.failure().stream()).findFirst();
     }

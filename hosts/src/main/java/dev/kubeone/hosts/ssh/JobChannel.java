@@ -17,9 +17,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One channel on which run-job.sh starts or finds a job and tells how it goes on. */
+/** An SSH channel on which run-job.sh starts or attaches to a job and reports its progress. */
 final class JobChannel implements JobStream.Events {
-    /** The script takes us for gone after 45 seconds. */
+    /** The script assumes that the client is gone after 45 seconds without a heartbeat. */
     private static final long NANOS_BETWEEN_BEATS = Duration.ofSeconds(10).toNanos();
 
     private static final byte[] BEAT = {'\n'};
@@ -41,7 +41,7 @@ final class JobChannel implements JobStream.Events {
         this.progress = progress;
     }
 
-    /** @return nothing if the job's unit has vanished, so that it must be looked for again */
+    /** Returns the result, or empty if the job's unit disappeared and the job must be looked up again. */
     Optional<JobResult> follow() {
         var runner = JobPayload.runner(job, progress.attempt(), progress.offset());
         try (var channel = ExecChannel.open(connection, threads, RemoteBash.commandLine(at, runner.length))) {
@@ -50,7 +50,7 @@ final class JobChannel implements JobStream.Events {
             if (!read(channel, runner)) {
                 return Optional.of(notStarted(channel.exitCode(), stderr));
             }
-            // The script waits for this before it ends.
+            // The script exits when stdin is closed.
             stdin.close();
             return result(Objects.requireNonNull(end));
         } catch (IOException e) {
@@ -60,7 +60,7 @@ final class JobChannel implements JobStream.Events {
         }
     }
 
-    /** @return whether the end of the job was seen, not only the end of the stream */
+    /** Returns true if the job finished, or false if the stream closed first. */
     private boolean read(ExecChannel channel, byte[] runner) throws IOException, InterruptedException {
         try (var pump = StreamPump.start(channel.stdout(), threads)) {
             send(runner);
@@ -88,14 +88,14 @@ final class JobChannel implements JobStream.Events {
         stdin.flush();
     }
 
-    /** The script failed before the job: a full disk, no systemd, no root. */
+    /** Handles a script failure before the job started, such as a full disk, no systemd or no root access. */
     private JobResult notStarted(int exitCode, CompletableFuture<String> stderr) throws IOException {
         var said = stderr.join();
         if (!stream.isReady() && !at.user().equals("root")) {
             throw RemoteBash.notRoot(at, said + stream.pending());
         }
         if (exitCode == 0) {
-            throw new IOException("the host's job script ended without a word");
+            throw new IOException("the job script exited with no output");
         }
         var lines = Redactor.ofPatterns().redact(said).lines().toList();
         lines.forEach(line -> progress.line(line, progress.offset()));
@@ -114,10 +114,10 @@ final class JobChannel implements JobStream.Events {
             throw Failures.of(
                     Kind.TIMED_OUT,
                     at,
-                    job.name() + " on " + Failures.where(at) + " did not end within "
-                            + job.timeout().toSeconds() + " s and was stopped. Its last output: "
+                    job.name() + " on " + Failures.where(at) + " timed out after "
+                            + job.timeout().toSeconds() + " s and was stopped. Last output: "
                             + String.join(" | ", last(progress.tail(), 3)),
-                    "Read its output, remove what it waits for, then try again; it starts from its beginning.",
+                    "Check the output, resolve whatever blocked the job, and retry. The job restarts from the beginning.",
                     null);
         }
         var took = Duration.ofMillis(end.ended() - end.started());
@@ -140,15 +140,15 @@ final class JobChannel implements JobStream.Events {
         throw new HostException(
                 Kind.FENCED,
                 at.name(),
-                Failures.where(at) + " refuses " + job.name() + " of run " + job.fence() + " of " + job.scope()
-                        + ", because the newer run " + seen + " has worked on it.",
-                "Nothing to do for this run: the newer one goes on. See `kubeone-client status`.",
+                Failures.where(at) + " rejected " + job.name() + " of run " + job.fence() + " of " + job.scope()
+                        + " because the newer run " + seen + " has already used the host.",
+                "No action is needed. The newer run supersedes this one. See `kubeone-client status`.",
                 null);
     }
 
     @Override
     public void stopping() {
-        throw Failures.unreachable(at, "starts nothing any more", new IOException("it is shutting down"));
+        throw Failures.unreachable(at, "cannot start new jobs", new IOException("the host is shutting down"));
     }
 
     @Override

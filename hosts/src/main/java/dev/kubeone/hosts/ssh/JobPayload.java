@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The texts of a job that go to the host over stdin. */
+/** Builds the job data that is sent to the host over stdin. */
 final class JobPayload {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,179}");
     private static final Pattern SCOPE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,199}");
@@ -19,7 +19,7 @@ final class JobPayload {
 
     private JobPayload() {}
 
-    /** The runner with its parameters; attempt and offset say what we have read before. */
+    /** Returns the runner script with its parameters. The attempt and offset identify the output already read. */
     static byte[] runner(Job job, int attempt, long offset) {
         check(ID, job.id(), "job id");
         check(SCOPE, job.scope(), "scope");
@@ -39,11 +39,11 @@ final class JobPayload {
 
     private static void check(Pattern pattern, String text, String what) {
         if (!pattern.matcher(text).matches()) {
-            throw new IllegalArgumentException("no " + what + ": " + text);
+            throw new IllegalArgumentException("invalid " + what + ": " + text);
         }
     }
 
-    /** Their lengths, then the variables, then rules for the redactor on the host. */
+    /** Encodes the lengths of both sections, the secret variables, and the redaction rules for the host. */
     static byte[] secrets(Map<String, Secret> secrets, Redactor redactor) {
         var values = secrets.entrySet().stream()
                 .collect(Collectors.toMap(

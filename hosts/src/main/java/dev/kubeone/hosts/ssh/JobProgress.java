@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 
-/** How far a job's output was read, over all connections of one call. */
+/** Tracks how much of a job's output has been read, across the reconnections of one call. */
 final class JobProgress {
     private static final int TAIL = 40;
 
@@ -32,7 +32,7 @@ final class JobProgress {
         return offset;
     }
 
-    /** Grows whenever the host has told something. */
+    /** A counter that increases whenever the host sends a status or output line. */
     long changes() {
         return changes;
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** One call of runJob: follows the job to its end, over a new connection where the old one breaks. */
+/** Implements one call of runJob: follows the job until it finishes and reconnects if the connection breaks. */
 final class JobRun {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final long MILLIS_BETWEEN_DIALS = 500;
@@ -54,7 +54,9 @@ final class JobRun {
         }
     }
 
-    /** A host that was never reached is the caller's to try again; one that we have followed is waited for here. */
+    /**
+     * Only a connection lost while following the job is retried here. The caller retries a host that was never reached.
+     */
     private static boolean mayComeBack(HostException failure, long lostAt) {
         return failure.kind() == Kind.UNREACHABLE
                 && lostAt != 0
@@ -68,7 +70,7 @@ final class JobRun {
                 throw failure;
             }
         } catch (InterruptedException e) {
-            throw Failures.interrupted(at, "waiting for it to come back", e);
+            throw Failures.interrupted(at, "waiting to reconnect", e);
         }
     }
 }

@@ -3,31 +3,31 @@ package dev.kubeone.hosts.ssh;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Understands what run-job.sh prints: a status line, then the job's output, then the line with the attempt's mark. */
+/** Parses the output of run-job.sh: a status line, the job's output, and a final line with the attempt's marker. */
 final class JobStream {
-    /** What is in the stream. */
+    /** Callbacks for the events in the stream. */
     interface Events {
         void secretsWanted();
 
-        /** The host has seen a greater fence. */
+        /** The host has recorded a higher fencing token. */
         void fenced(String seen);
 
-        /** The host shuts down and starts nothing any more. */
+        /** The host is shutting down and cannot start jobs. */
         void stopping();
 
-        /** Output follows, from this byte of this attempt's log on. */
+        /** Output follows, starting at this byte offset in the attempt's log. */
         void follows(int attempt, long offset, boolean recorded);
 
-        /** @param end the first byte of the log that belongs to the next line */
+        /** @param end the log offset of the next line */
         void line(String line, long end);
 
         void ended(End end);
     }
 
     /**
-     * How an attempt ended.
+     * The outcome of an attempt.
      *
-     * @param exitCode the number, or "lost" when the unit is gone without a trace
+     * @param exitCode the exit code, or "lost" if the unit disappeared without a result
      * @param result exited, timeout, oom-kill or killed-…
      */
     record End(String exitCode, long started, long ended, String result) {}
@@ -54,7 +54,7 @@ final class JobStream {
         return over;
     }
 
-    /** What came before bash was root, for messages. */
+    /** The output received before the root shell started, for error messages. */
     String pending() {
         return pending.toString(StandardCharsets.UTF_8);
     }
@@ -104,7 +104,8 @@ final class JobStream {
                 mark = MARK_BEGINS + words[3] + " ";
                 events.follows(Integer.parseInt(words[1]), offset, words[0].equals("recorded"));
             }
-            default -> throw new IllegalStateException("the host's job script says " + String.join(" ", words));
+            default ->
+                throw new IllegalStateException("unexpected status from the job script: " + String.join(" ", words));
         }
     }
 

@@ -17,7 +17,7 @@ import net.schmizz.sshj.userauth.password.PasswordFinder;
 import net.schmizz.sshj.userauth.password.PasswordUtils;
 import org.jspecify.annotations.Nullable;
 
-/** A private key that was read, with its public key or the certificate that goes with it. */
+/** A loaded private key with its public key or certificate. */
 record KeyFile(PrivateKey getPrivate, PublicKey getPublic) implements KeyProvider {
 
     private static final DefaultConfig FORMATS = new DefaultConfig();
@@ -40,20 +40,20 @@ record KeyFile(PrivateKey getPrivate, PublicKey getPublic) implements KeyProvide
         } catch (HostException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
-            // The library answers broken key files with all kinds of exceptions.
+            // sshj throws a variety of unchecked exceptions for malformed key files.
             throw Failures.credentials(
                     at,
                     "the private key " + at.privateKeyFile() + " cannot be read: " + Failures.reason(e),
                     passphrase.isPresent()
-                            ? "Check that the passphrase in " + at.passphrase() + " is the key's, with"
+                            ? "Check that the passphrase in " + at.passphrase() + " is correct by running"
                                     + " `ssh-keygen -y -f " + at.privateKeyFile() + "`."
-                            : "If it is encrypted, name its passphrase as env:NAME or file:PATH; else check the file"
+                            : "If the key is encrypted, specify its passphrase as env:NAME or file:PATH. Otherwise, check the file"
                                     + " with `ssh-keygen -y -f " + at.privateKeyFile() + "`.",
                     e);
         }
     }
 
-    /** The certificate of the address. */
+    /** Reads the configured certificate. */
     static PublicKey certificate(HostAddress at) {
         var key = HostKey.parse(text(at, at.certificateFile(), "certificate"));
         try {
@@ -69,8 +69,8 @@ record KeyFile(PrivateKey getPrivate, PublicKey getPublic) implements KeyProvide
     private static RuntimeException noCertificate(HostAddress at, @Nullable IOException cause) {
         return Failures.credentials(
                 at,
-                "the file " + at.certificateFile() + " is no OpenSSH certificate",
-                "Name the …-cert.pub file that `ssh-keygen -s` wrote.",
+                "the file " + at.certificateFile() + " is not an OpenSSH certificate",
+                "Specify the *-cert.pub file created by `ssh-keygen -s`.",
                 cause);
     }
 
@@ -81,8 +81,8 @@ record KeyFile(PrivateKey getPrivate, PublicKey getPublic) implements KeyProvide
             throw Failures.credentials(
                     at,
                     "the " + what + " " + file + " cannot be read: "
-                            + (e instanceof NoSuchFileException ? "there is no such file" : Failures.reason(e)),
-                    "Check the path and its permissions on the machine of the worker.",
+                            + (e instanceof NoSuchFileException ? "no such file" : Failures.reason(e)),
+                    "Check the path and its permissions on the worker's machine.",
                     e);
         }
     }

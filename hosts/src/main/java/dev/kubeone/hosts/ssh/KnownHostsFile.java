@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** A known_hosts file, read again at each question because ssh and other workers write to it as well. */
+/** A known_hosts file. It is read on every lookup because ssh and other workers also write to it. */
 final class KnownHostsFile {
-    /** File locks hold between processes only. */
+    /** File locks only exclude other processes, so threads synchronize on this object. */
     private static final Object IN_THIS_PROCESS = new Object();
 
     private final Path path;
@@ -37,9 +37,9 @@ final class KnownHostsFile {
     }
 
     /**
-     * Adds a key for a host of which the file knows none.
+     * Adds a key for a host that has no entry in the file.
      *
-     * @return what the file says about the host now: the new key, or what somebody else has added meanwhile
+     * @return the host's current entries: the new key, or entries that were added concurrently
      */
     List<KnownHostsLine> remember(String name, HostKey key) throws IOException {
         synchronized (IN_THIS_PROCESS) {

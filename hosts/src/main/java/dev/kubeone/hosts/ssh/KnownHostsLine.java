@@ -18,7 +18,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 record KnownHostsLine(String marker, String hosts, HostKey key) {
 
-    /** The line's meaning; nothing for comments and what cannot be read. */
+    /** Parses a line. Returns empty for comments and malformed lines. */
     static Optional<KnownHostsLine> parse(String line) {
         var text = line.strip();
         if (text.isEmpty() || text.startsWith("#")) {
@@ -32,7 +32,7 @@ record KnownHostsLine(String marker, String hosts, HostKey key) {
         return HostKey.parse(rest[1]).map(key -> new KnownHostsLine(marker, rest[0], key));
     }
 
-    /** How a host is called in the file. */
+    /** Returns the host name in known_hosts format. */
     static String nameOf(String host, int port) {
         var lower = host.toLowerCase(Locale.ROOT);
         return port == 22 ? lower : "[" + lower + "]:" + port;
@@ -76,7 +76,7 @@ record KnownHostsLine(String marker, String hosts, HostKey key) {
             var hash = mac.doFinal(name.getBytes(StandardCharsets.UTF_8));
             return MessageDigest.isEqual(hash, Base64.getDecoder().decode(parts[3]));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            return false; // a line that cannot be read is about nobody
+            return false; // a malformed line matches no host
         }
     }
 }

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Where the passphrase of a key is found: {@code env:NAME} or {@code file:PATH}. */
+/** Resolves a key passphrase reference of the form {@code env:NAME} or {@code file:PATH}. */
 final class PassphraseReference {
     private PassphraseReference() {}
 
-    /** @return nothing if the address names none */
+    /** Returns empty if no passphrase is configured. */
     static Optional<Secret> resolve(HostAddress at) {
         var reference = at.passphrase();
         if (reference.isBlank()) {
@@ -25,14 +25,14 @@ final class PassphraseReference {
         if (reference.startsWith("file:")) {
             return Optional.of(ofFile(at, reference.substring(5)));
         }
-        // Perhaps the passphrase itself was written there, so it is not repeated.
-        throw failure(at, "the reference to the key's passphrase begins neither with env: nor with file:", null);
+        // Do not include the value, which may be the passphrase itself.
+        throw failure(at, "the passphrase reference does not start with env: or file:", null);
     }
 
     private static Secret ofEnvironment(HostAddress at, String name) {
         var value = System.getenv(name);
         if (value == null) {
-            throw failure(at, "the environment has no variable " + name + " for the key's passphrase", null);
+            throw failure(at, "the passphrase variable " + name + " is not set", null);
         }
         return new Secret(value);
     }
@@ -41,12 +41,15 @@ final class PassphraseReference {
         try {
             return new Secret(Files.readString(Path.of(path)).stripTrailing());
         } catch (IOException e) {
-            throw failure(at, "the file " + path + " with the key's passphrase cannot be read", e);
+            throw failure(at, "the passphrase file " + path + " cannot be read", e);
         }
     }
 
     private static HostException failure(HostAddress at, String what, @Nullable IOException cause) {
         return Failures.credentials(
-                at, what, "Name it as env:NAME or file:PATH, and set it where the worker runs.", cause);
+                at,
+                what,
+                "Specify the passphrase as env:NAME or file:PATH, and provide it on the worker's machine.",
+                cause);
     }
 }

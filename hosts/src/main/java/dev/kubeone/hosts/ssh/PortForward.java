@@ -16,7 +16,7 @@ import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A local port whose connections are carried by the host's connection, also by the one that is dialled next. */
+/** Forwards a local port over the host's SSH connection. The port remains usable after a reconnection. */
 final class PortForward implements Tunnel {
     private static final Logger LOG = LoggerFactory.getLogger(PortForward.class);
     private static final int BACKLOG = 64;
@@ -38,7 +38,7 @@ final class PortForward implements Tunnel {
     }
 
     static PortForward open(SshConnection connection, Executor threads, String remoteHost, int remotePort) {
-        connection.client(); // so that a host that cannot be reached fails here
+        connection.client(); // fail early if the host is unreachable
         try {
             var server = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
             var forward = new PortForward(connection, threads, remoteHost, remotePort, server);
@@ -46,7 +46,8 @@ final class PortForward implements Tunnel {
             connection.tunnels().add(forward);
             return forward;
         } catch (IOException e) {
-            throw Failures.unreachable(connection.address(), "gets no local port for a tunnel", e);
+            throw Failures.unreachable(
+                    connection.address(), "cannot be tunneled to because no local port could be opened", e);
         }
     }
 
@@ -62,7 +63,8 @@ final class PortForward implements Tunnel {
                 open.add(socket);
                 threads.execute(() -> carry(socket));
             } catch (IOException e) {
-                LOG.debug("The tunnel to {}:{} accepts no more: {}", remoteHost, remotePort, e.toString());
+                LOG.debug(
+                        "The tunnel to {}:{} stopped accepting connections: {}", remoteHost, remotePort, e.toString());
             }
         }
     }
@@ -84,7 +86,7 @@ final class PortForward implements Tunnel {
         try (var out = channel.getOutputStream()) {
             copy(socket.getInputStream(), out);
         } catch (IOException e) {
-            ends.set(1); // half a connection is of no use after a failure
+            ends.set(1); // close both directions after a failure
         }
         finish(socket, channel, ends);
     }
@@ -115,7 +117,7 @@ final class PortForward implements Tunnel {
         try {
             channel.close();
         } catch (IOException e) {
-            LOG.debug("A channel to {}:{} ended with: {}", remoteHost, remotePort, e.toString());
+            LOG.debug("Error closing the channel to {}:{}: {}", remoteHost, remotePort, e.toString());
         }
     }
 
@@ -124,7 +126,7 @@ final class PortForward implements Tunnel {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("A local connection ended with: {}", e.toString());
+            LOG.debug("Error closing a local connection: {}", e.toString());
         }
     }
 
@@ -134,7 +136,7 @@ final class PortForward implements Tunnel {
         try {
             server.close();
         } catch (IOException e) {
-            LOG.debug("The port of a tunnel ended with: {}", e.toString());
+            LOG.debug("Error closing a tunnel port: {}", e.toString());
         }
         open.forEach(this::forget);
     }

@@ -14,15 +14,18 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** How a script becomes a bash of root's on the host. The script itself comes over stdin, so that no ps shows it. */
+/**
+ * Runs a script in a root bash shell on the host. The script is sent over stdin so that it does not appear in ps
+ * output.
+ */
 final class RemoteBash {
-    /** Printed first; what comes before it is not ours (login banners, refusals). */
+    /** Printed before the script runs. Any earlier output comes from the login, such as banners and errors. */
     static final String READY = "kubeone-ready";
 
     private static final Pattern ANOTHER_USER =
             Pattern.compile("Please login as the user \"([a-z_][a-z0-9_-]*)\" rather than the user \"root\"");
 
-    /** sudo may leave root with the path of a user, who has no programs of the system's on it. */
+    /** sudo can preserve the user's PATH, which may lack the system directories. */
     private static final String PATH = "export PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin; ";
 
     private static final String LAUNCH =
@@ -35,12 +38,12 @@ final class RemoteBash {
 
     private RemoteBash() {}
 
-    /** The command line for a script of so many bytes, after which more may come over stdin. */
+    /** Returns the command line that reads a script of the given size from stdin. More input can follow the script. */
     static String commandLine(HostAddress at, int scriptBytes) {
         return asRoot(at) + LAUNCH + scriptBytes;
     }
 
-    /** The same, killed on the host after a time. */
+    /** Returns the command line with a timeout that is enforced on the host. */
     static String commandLine(HostAddress at, int scriptBytes, Duration timeout) {
         var seconds = String.format(Locale.ROOT, "%.3f", timeout.toMillis() / 1000.0);
         return asRoot(at) + "timeout -k 5 " + seconds + " " + LAUNCH + scriptBytes;
@@ -50,15 +53,15 @@ final class RemoteBash {
         return at.user().equals("root") ? "" : "sudo -n -- ";
     }
 
-    /** What to say when the host never printed {@link #READY}. */
+    /** Diagnoses why the host never printed {@link #READY}. */
     static HostException notRoot(HostAddress at, String stderr) {
         var said = telling(stderr);
         if (said.contains("not allowed to execute")) {
             return Failures.of(
                     Kind.NO_SUDO,
                     at,
-                    "On " + Failures.where(at) + " the user " + at.user()
-                            + " may run some commands with sudo, and not bash: \"" + said + "\".",
+                    "On " + Failures.where(at) + ", user " + at.user() + " is not allowed to run bash with sudo: \""
+                            + said + "\".",
                     "Allow all commands: `" + at.user() + " ALL=(ALL) NOPASSWD:ALL`, or connect as root.",
                     null);
         }
@@ -66,33 +69,33 @@ final class RemoteBash {
             return Failures.of(
                     Kind.NO_SUDO,
                     at,
-                    "On " + Failures.where(at) + " the password of " + at.user() + " has expired, and the user may do"
-                            + " nothing until there is a new one.",
-                    "Set a new one on the host, or let it not expire: `chage -M -1 " + at.user() + "`.",
+                    "On " + Failures.where(at) + ", the password of " + at.user() + " has expired and must be changed"
+                            + " before the user can run commands.",
+                    "Change the password on the host, or disable its expiry: `chage -M -1 " + at.user() + "`.",
                     null);
         }
         if (NO_SUDO.matcher(said).find()) {
             return Failures.of(
                     Kind.NO_SUDO,
                     at,
-                    "On " + Failures.where(at) + " sudo is not installed: \"" + said + "\".",
-                    "Install sudo and let " + at.user() + " use it without a password, or connect as root.",
+                    "On " + Failures.where(at) + ", sudo is not installed: \"" + said + "\".",
+                    "Install sudo and allow " + at.user() + " to use it without a password, or connect as root.",
                     null);
         }
         if (!said.contains("sudo")) {
             return Failures.of(
                     Kind.NO_SUDO,
                     at,
-                    Failures.where(at) + " lets " + at.user() + " in, and the login does not run our command: \"" + said
-                            + "\".",
-                    "Give the user a login shell that runs commands and finds bash and timeout: no nologin, no ForceCommand in sshd_config, no command= in authorized_keys, no exec or exit in .bashrc, no NOEXEC in sudoers.",
+                    Failures.where(at) + " accepted the login of " + at.user() + " but did not run the command: \""
+                            + said + "\".",
+                    "Make sure that the user's login shell runs commands and can find bash and timeout. Check for a nologin shell, ForceCommand in sshd_config, command= in authorized_keys, exec or exit in .bashrc, and NOEXEC in sudoers.",
                     null);
         }
         if (said.contains("must have a tty")) {
             return Failures.of(
                     Kind.NO_SUDO,
                     at,
-                    "On " + Failures.where(at) + " sudo wants a terminal: \"" + said + "\".",
+                    "On " + Failures.where(at) + ", sudo requires a TTY: \"" + said + "\".",
                     "Add the line `Defaults:" + at.user() + " !requiretty` with visudo, or connect as root.",
                     null);
         }
@@ -100,40 +103,41 @@ final class RemoteBash {
             return Failures.of(
                     Kind.NO_SUDO,
                     at,
-                    "On " + Failures.where(at) + " sudo fails: \"" + said + "\".",
-                    "Correct that on the host until `sudo -n true` works for " + at.user() + ", or connect as root.",
+                    "On " + Failures.where(at) + ", sudo failed: \"" + said + "\".",
+                    "Fix sudo on the host so that `sudo -n true` works for " + at.user() + ", or connect as root.",
                     null);
         }
         return Failures.of(
                 Kind.NO_SUDO,
                 at,
-                "On " + Failures.where(at) + " the user " + at.user() + " may not become root without a password: \""
-                        + said + "\".",
+                "On " + Failures.where(at) + ", user " + at.user() + " cannot become root without a password: \"" + said
+                        + "\".",
                 "Give the user passwordless sudo, for example with the line `" + at.user()
                         + " ALL=(ALL) NOPASSWD:ALL` in /etc/sudoers.d/kubeone, or connect as root.",
                 null);
     }
 
-    /** The line that says why: sudo also complains of names that it cannot resolve, and goes on. */
+    /** Returns the line that explains the failure, ignoring sudo's non-fatal warnings about name resolution. */
     private static String telling(String output) {
         return Redactor.ofPatterns()
                 .redact(output)
                 .strip()
                 .lines()
                 .filter(line -> !line.isBlank() && !line.contains("unable to resolve host"))
-                // What a profile prints comes before it.
+                // Prefer the error line, which can follow output from the user's profile.
                 .min(Comparator.comparing(line -> !line.matches(".*(sudo|expired|not allowed).*")))
-                .orElse("nothing");
+                .orElse("no output");
     }
 
-    /** Cloud images let root in only to say who may. */
+    /** Detects cloud images that accept a root login only to print the user name to use instead. */
     static Optional<HostException> anotherUser(HostAddress at, String output) {
         var named = ANOTHER_USER.matcher(output);
         return named.find()
                 ? Optional.of(Failures.of(
                         Kind.AUTHENTICATION_REJECTED,
                         at,
-                        Failures.where(at) + " does not let " + at.user() + " work: \"" + named.group() + "\".",
+                        Failures.where(at) + " does not allow logging in as " + at.user() + ": \"" + named.group()
+                                + "\".",
                         "Set sshUsername: " + named.group(1) + " for the host in the manifest.",
                         null))
                 : Optional.empty();
@@ -143,7 +147,7 @@ final class RemoteBash {
         try (InputStream stream = RemoteBash.class.getResourceAsStream(name)) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException("reading the script " + name, e);
+            throw new UncheckedIOException("could not read script " + name, e);
         }
     }
 }

@@ -4,16 +4,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Texts that bash reads. */
+/** Quotes values and formats variable assignments for bash. */
 final class ShellText {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
     private ShellText() {}
 
-    /** One word with exactly this value. */
+    /** Quotes a value as a single shell word. */
     static String quoted(String value) {
         if (value.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException("a shell value cannot hold a NUL character");
+            throw new IllegalArgumentException("a shell value cannot contain a NUL character");
         }
         return "'" + value.replace("'", "'\\''") + "'";
     }
@@ -23,7 +23,7 @@ final class ShellText {
         return lines("", variables);
     }
 
-    /** The same, handed on to programs. */
+    /** Like {@link #assignments}, but exports the variables. */
     static String exports(Map<String, String> variables) {
         return lines("export ", variables);
     }
@@ -41,7 +41,7 @@ final class ShellText {
 
     private static String checked(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("no name of a shell variable: " + name);
+            throw new IllegalArgumentException("invalid shell variable name: " + name);
         }
         return name;
     }

@@ -20,11 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one connection to an address: dialled when first asked for, and again when it broke. */
+/** The shared SSH connection to an address. Connects on first use and reconnects after a failure. */
 final class SshConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SshConnection.class);
 
-    /** sshd allows ten sessions on a connection (MaxSessions); some are left for the operator's own. */
+    /**
+     * Stays below the default sshd limit of ten sessions per connection (MaxSessions), leaving some for the operator.
+     */
     private static final int SESSIONS = 8;
 
     private final Semaphore sessions = new Semaphore(SESSIONS, true);
@@ -55,12 +57,12 @@ final class SshConnection implements AutoCloseable {
         return sessions;
     }
 
-    /** The host has granted a session. */
+    /** Records that a session was opened. */
     void granted() {
         running.incrementAndGet();
     }
 
-    /** A session that was granted has ended. */
+    /** Records that a session was closed. */
     void released() {
         usedAtNanos = System.nanoTime();
         running.decrementAndGet();
@@ -71,9 +73,9 @@ final class SshConnection implements AutoCloseable {
     }
 
     /**
-     * Waits for a session to end: a second at most, a tenth of it if none runs.
+     * Waits up to one second for a session to close, or 100 ms if none is open.
      *
-     * @return whether there was one to wait for
+     * @return whether a session was open
      */
     boolean awaitEndOfSession() {
         var any = running.get() > 0;
@@ -84,12 +86,12 @@ final class SshConnection implements AutoCloseable {
         }
     }
 
-    /** Closed together with this. */
+    /** The tunnels that are closed with this connection. */
     Set<PortForward> tunnels() {
         return tunnels;
     }
 
-    /** The living connection; all who wait for a dial share its outcome. */
+    /** Returns the connected client. Concurrent callers share the result of one connection attempt. */
     SSHClient client() {
         try {
             return dialled().get();
@@ -99,17 +101,17 @@ final class SshConnection implements AutoCloseable {
             if (e.getCause() instanceof HostException failure) {
                 throw new HostException(failure.kind(), failure.host(), failure.getMessage(), failure.next(), failure);
             }
-            throw new IllegalStateException("dialling " + Failures.where(address) + " failed unexpectedly", e);
+            throw new IllegalStateException("connecting to " + Failures.where(address) + " failed unexpectedly", e);
         }
     }
 
-    /** Says that connections to other hosts go through this one: it is in use although nobody asks it anything. */
+    /** Marks this as a bastion connection, which is in use even if it has no sessions. */
     SshConnection carryingOthers() {
         carriesOthers = true;
         return this;
     }
 
-    /** Hangs up if nobody has used the connection for so long; who asks next dials again. */
+    /** Disconnects if the connection has been idle for the given time. The next use reconnects. */
     void closeIfIdle(Duration idle) {
         CompletableFuture<SSHClient> last;
         synchronized (this) {
@@ -136,8 +138,8 @@ final class SshConnection implements AutoCloseable {
     }
 
     /**
-     * Opens a channel on the living connection. Where that turns out to be broken, it is dialled again once: nothing has
-     * run on the host before the channel was open.
+     * Opens a channel, reconnecting once if the connection is broken. This is safe because nothing runs on the host
+     * before the channel is open.
      */
     <T> T opened(Opener<T> opener) throws IOException {
         usedAtNanos = System.nanoTime();
@@ -163,8 +165,8 @@ final class SshConnection implements AutoCloseable {
     }
 
     /**
-     * Whether it is the connection that failed, not the host that refused. A channel may hear of a reset socket before
-     * the client counts as disconnected: what the socket itself said is then below sshj's own exceptions.
+     * Distinguishes a broken connection from a refusal by the host. A channel can see a socket reset before the client
+     * is marked as disconnected, in which case the socket error is a cause of the sshj exception.
      */
     private static boolean isBroken(SSHClient client, Throwable failure) {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
@@ -198,7 +200,7 @@ final class SshConnection implements AutoCloseable {
         return client.isConnected() && client.isAuthenticated();
     }
 
-    /** Gives a connection up that does not work, unless it was dialled again already. */
+    /** Discards a broken connection, unless it has already been replaced. */
     private void drop(SSHClient broken) {
         synchronized (this) {
             if (dialled != null && !dialled.isCompletedExceptionally() && dialled.getNow(null) == broken) {
@@ -225,7 +227,7 @@ final class SshConnection implements AutoCloseable {
         try {
             client.disconnect();
         } catch (IOException e) {
-            LOG.debug("{}: the connection ended with: {}", address.name(), e.toString());
+            LOG.debug("{}: error closing the connection: {}", address.name(), e.toString());
         }
     }
 }

@@ -22,12 +22,12 @@ import net.schmizz.sshj.userauth.method.AuthMethod;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects, checks the host's key and is let in. */
+/** Opens an SSH connection, verifies the host key and authenticates. */
 final class SshDialer {
     private static final Logger LOG = LoggerFactory.getLogger(SshDialer.class);
     private static final int KEEP_ALIVES_WITHOUT_ANSWER = 3;
 
-    /** What pam_nologin and pam_unix send as a banner before sshd hangs up. */
+    /** The banners that pam_nologin and pam_unix send before sshd disconnects. */
     private static final Pattern BARRED =
             Pattern.compile(".{0,100}(System is (booting up|going down)|account has expired).{0,200}");
 
@@ -44,7 +44,7 @@ final class SshDialer {
     }
 
     SSHClient dial(HostAddress at) {
-        // Keys are read first: no need to disturb a host when there is nothing to show it.
+        // Load the keys first to avoid connecting without a usable identity.
         var identities = Identities.of(at);
         var groups = identities.methods();
         for (var group : groups.subList(0, groups.size() - 1)) {
@@ -54,7 +54,7 @@ final class SshDialer {
                 if (e.kind() != Kind.AUTHENTICATION_REJECTED) {
                     throw e;
                 }
-                LOG.debug("{} knows none of the first keys, others are shown", at.name());
+                LOG.debug("{} rejected this group of keys, trying the next", at.name());
             }
         }
         return dial(at, identities, groups.get(groups.size() - 1));
@@ -62,7 +62,7 @@ final class SshDialer {
 
     private SSHClient dial(HostAddress at, Identities identities, List<AuthMethod> methods) {
         var client = new SSHClient(config);
-        // A host that is frozen takes the connection and never says a word.
+        // A frozen host can accept the connection and never respond.
         var letIn = new CompletableFuture<Void>();
         var unused = letIn.orTimeout(2 * options.connectTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionallyAsync(late -> {
@@ -76,7 +76,10 @@ final class SshDialer {
         } catch (RuntimeException e) {
             giveUp(client);
             throw letIn.isCompletedExceptionally()
-                    ? Failures.unreachable(at, "took the connection", new SocketTimeoutException())
+                    ? Failures.unreachable(
+                            at,
+                            "accepted the connection but did not complete the SSH handshake",
+                            new SocketTimeoutException())
                     : e;
         } finally {
             letIn.complete(null);
@@ -115,9 +118,9 @@ final class SshDialer {
                 throw Failures.of(
                         Kind.UNREACHABLE,
                         at,
-                        Failures.where(at) + " refuses the login: "
+                        Failures.where(at) + " refused the login: "
                                 + barred.group().strip(),
-                        "Wait for a host that boots or shuts down; else remove /run/nologin and /etc/nologin, or renew the account: `chage -E -1 "
+                        "If the host is booting or shutting down, wait. Otherwise, remove /run/nologin and /etc/nologin, or renew the account: `chage -E -1 "
                                 + at.user() + "`.",
                         e);
             }
@@ -125,8 +128,9 @@ final class SshDialer {
                 throw Failures.of(
                         Kind.UNREACHABLE,
                         at,
-                        Failures.where(at) + " broke the connection while letting us in: " + Failures.reason(e) + ".",
-                        "sshd does so where PAM bars the user (/etc/nologin, access.conf); its log on the host says why. It is tried again.",
+                        Failures.where(at) + " closed the connection during authentication: " + Failures.reason(e)
+                                + ".",
+                        "PAM may be denying the user (/etc/nologin, access.conf). Check the sshd log on the host. The connection will be retried.",
                         e);
             }
             var auth = client.getUserAuth();
@@ -135,16 +139,16 @@ final class SshDialer {
                 throw Failures.of(
                         Kind.AUTHENTICATION_REJECTED,
                         at,
-                        Failures.where(at) + " does not let a key alone in: it asks for "
+                        Failures.where(at) + " does not accept public key authentication alone and requires "
                                 + String.join(" or ", methodsLeft) + ".",
-                        "Set PubkeyAuthentication yes and AuthenticationMethods publickey for this user in its sshd_config: nobody types a password or a code for a worker.",
+                        "Set PubkeyAuthentication yes and AuthenticationMethods publickey for this user in sshd_config. A worker cannot respond to password or code prompts.",
                         e);
             }
             throw rejected(at, identities, e);
         }
     }
 
-    /** The connection ended without the host saying that it is because of us. */
+    /** Whether the connection was closed without an explicit disconnect reason. */
     private static boolean isBroken(Throwable failure) {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof TransportException || cause instanceof ConnectionException) {
@@ -162,14 +166,14 @@ final class SshDialer {
         return Failures.of(
                 Kind.AUTHENTICATION_REJECTED,
                 at,
-                Failures.where(at) + " does not let us in with " + identities + "."
+                Failures.where(at) + " rejected authentication with " + identities + "."
                         + identities
                                 .leftOut()
                                 .map(why -> " " + why.getMessage())
                                 .orElse(""),
-                "Check the user name, that the public key is in its authorized_keys on the host"
-                        + " and, for a certificate, that the host trusts its authority and it has not expired."
-                        + " sshd's log on the host names other causes: a home or .ssh that others may write to, AllowUsers, PermitRootLogin, a locked account.",
+                "Check the user name and that the public key is in the user's authorized_keys."
+                        + " For a certificate, check that the host trusts its CA and that it has not expired."
+                        + " The sshd log on the host shows other causes, such as a home or .ssh directory writable by others, AllowUsers, PermitRootLogin or a locked account.",
                 cause);
     }
 
@@ -177,7 +181,7 @@ final class SshDialer {
         try {
             client.disconnect();
         } catch (IOException e) {
-            LOG.debug("The connection that failed ended with: {}", e.toString());
+            LOG.debug("Error closing a failed connection: {}", e.toString());
         }
     }
 }

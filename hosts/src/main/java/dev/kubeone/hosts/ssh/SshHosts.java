@@ -14,7 +14,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Sessions over SSH: one connection for each address, shared by all who ask for it. */
+/** The SSH implementation of {@link Hosts}, with one shared connection per address. */
 public final class SshHosts implements Hosts {
     private static final Duration IDLE = Duration.ofMinutes(5);
     private static final Duration LOOKS = Duration.ofMinutes(1);
@@ -26,12 +26,12 @@ public final class SshHosts implements Hosts {
 
     private final ScheduledExecutorService clock;
 
-    /** Connections that nobody has used for five minutes are closed. */
+    /** Creates a pool that closes connections after five idle minutes. */
     public SshHosts(SshOptions options) {
         this(options, IDLE, LOOKS);
     }
 
-    /** @param every how often it is looked for connections that have been idle for so long */
+    /** @param every the interval between checks for idle connections */
     SshHosts(SshOptions options, Duration idle, Duration every) {
         dialer = new SshDialer(
                 options, new HostKeys(options), address -> connection(address).carryingOthers());
@@ -48,7 +48,7 @@ public final class SshHosts implements Hosts {
         return new SshSession(connection(address), threads, closed);
     }
 
-    /** How many connections are open just now. */
+    /** The number of open connections. */
     public long connections() {
         return connections.values().stream().filter(SshConnection::isOpen).count();
     }
@@ -61,7 +61,7 @@ public final class SshHosts implements Hosts {
     public void close() {
         closed.countDown();
         clock.shutdownNow();
-        // The threads end by themselves; until then they may still say goodbye to hosts.
+        // Leave the threads running so that they can disconnect cleanly. They exit when idle.
         connections.values().forEach(SshConnection::close);
     }
 

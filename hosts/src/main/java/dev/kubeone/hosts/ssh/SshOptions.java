@@ -4,21 +4,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * How to connect.
+ * SSH connection settings.
  *
- * @param knownHostsFile host keys of hosts without a pinned one, in OpenSSH's format; need not exist
- * @param acceptNewHostKeys whether the key of a host that the file does not know is accepted and written to it
- * @param connectTimeout for the TCP connection
- * @param keepAlive pause between questions whether the host still answers; three without an answer end the connection
+ * @param knownHostsFile an OpenSSH known_hosts file for hosts without a pinned key; need not exist
+ * @param acceptNewHostKeys whether to accept and save the keys of unknown hosts
+ * @param connectTimeout the TCP connection timeout
+ * @param keepAlive the keepalive interval; the connection is closed after three missed responses
  */
 public record SshOptions(Path knownHostsFile, boolean acceptNewHostKeys, Duration connectTimeout, Duration keepAlive) {
 
-    /** Strict about host keys; a dead connection is noticed after 15 seconds. */
+    /** Returns options with strict host key checking that detect a dead connection after 15 seconds. */
     public static SshOptions withKnownHosts(Path knownHostsFile) {
         return new SshOptions(knownHostsFile, false, Duration.ofSeconds(10), Duration.ofSeconds(5));
     }
 
-    /** The same, but a key that is seen for the first time is accepted and remembered. */
+    /** Returns a copy that accepts and saves unknown host keys. */
     public SshOptions acceptingNewHostKeys() {
         return new SshOptions(knownHostsFile, true, connectTimeout, keepAlive);
     }

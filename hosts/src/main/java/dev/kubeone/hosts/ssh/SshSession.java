@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 
-/** A host at the end of a shared connection. */
+/** A {@link HostSession} over a shared SSH connection. */
 final class SshSession implements HostSession {
     private final SshConnection connection;
     private final Executor threads;
@@ -38,7 +38,7 @@ final class SshSession implements HostSession {
             return new CommandRun(connection, threads, command).run();
         } catch (HostException e) {
             if (e.kind() == HostException.Kind.NO_SUDO) {
-                // A login keeps its groups: what somebody corrects counts for the next one.
+                // Group membership is fixed at login, so reconnect to pick up any fix.
                 connection.close();
             }
             throw e;
@@ -65,7 +65,7 @@ final class SshSession implements HostSession {
         if (permitted(remoteHost, remotePort)) {
             return true;
         }
-        // A login keeps the settings that it began with, and somebody may have corrected them since.
+        // sshd settings are fixed at login, so reconnect in case they have changed.
         connection.close();
         return permitted(remoteHost, remotePort);
     }
@@ -79,7 +79,7 @@ final class SshSession implements HostSession {
         } catch (OpenFailException e) {
             return e.getReason() != OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED;
         } catch (IOException e) {
-            throw Failures.broken(address(), "trying a tunnel", e);
+            throw Failures.broken(address(), "testing port forwarding", e);
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A stream that can be waited for with a limit of time; reading it blocks a thread of its own. */
+/** Reads a blocking stream on a separate thread so that callers can read with a timeout. */
 final class StreamPump implements AutoCloseable {
     private static final byte[] LAST = {};
 
@@ -49,8 +49,8 @@ final class StreamPump implements AutoCloseable {
     }
 
     /**
-     * @return nothing if nothing came in time; an empty array at the end of the stream
-     * @throws IOException if the stream broke
+     * @return the next chunk, empty on timeout, or an empty array at EOF
+     * @throws IOException if reading the stream failed
      */
     Optional<byte[]> next(long time, TimeUnit unit) throws IOException, InterruptedException {
         var piece = pieces.poll(time, unit);
@@ -60,7 +60,7 @@ final class StreamPump implements AutoCloseable {
         return Optional.ofNullable(piece);
     }
 
-    /** The thread may be blocked by a full queue, with nobody to empty it any more. */
+    /** Clears the queue to unblock the reader thread. */
     @Override
     public void close() {
         left = true;

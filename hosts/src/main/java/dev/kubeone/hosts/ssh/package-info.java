@@ -1,4 +1,4 @@
-/** Hosts over real SSH connections; the only package that knows the SSH library. */
+/** The SSH implementation of host access. This is the only package that depends on the SSH library. */
 @NullMarked
 package dev.kubeone.hosts.ssh;
 

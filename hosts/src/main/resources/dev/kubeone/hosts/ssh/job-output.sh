@@ -9,7 +9,7 @@ print_end() {
     "$(<"$job/started")" "$(<"$job/ended")" "$(<"$job/result")"
 }
 
-# The client ends this by closing stdin as soon as it has read the end of the output.
+# The client stops this loop by closing stdin after it has read all output.
 follow() {
   local offset=$JOB_OFFSET status overdue=0
   if ((attempt != JOB_ATTEMPT)); then offset=0; fi
@@ -22,11 +22,11 @@ follow() {
     read -r -t 45 _ || status=$?
     if ((status)); then exit 0; fi
     if [[ -s $job/exit-code ]]; then
-      # The log lacks its end where the disk was full.
+      # The end marker is missing from the log if the disk was full.
       if ! tail -c 4096 "$job/output.log" | grep -qF "$(<"$job/mark")"; then
         print_end
       elif ((++overdue > 1)); then
-        exit 0 # what reads the log to the client has died: the client comes again and goes on where it was
+        exit 0 # tail has died; the client reconnects and resumes at its offset
       fi
     elif ! unit_is_there && [[ ! -s $job/exit-code ]]; then
       printf '\n\001%s lost 0 0 lost\n' "$(<"$job/mark")"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Purpose: what the unit of a job runs ("run JOB"), and what runs after it however it ended ("ended JOB").
+# Purpose: run a job in its systemd unit ("run JOB") and clean up after any kind of exit ("ended JOB").
 # Inputs:  JOB's directory in the ledger (script.sh, env, attempt, mark, started) and /run/kubeone/JOB
-#          (env, redact.sed), which is removed; of systemd SERVICE_RESULT, EXIT_STATUS.
+#          (env, redact.sed), which is removed; SERVICE_RESULT and EXIT_STATUS from systemd.
 # Effect:  the job's script runs; output.log, exit-code, ended, result and the ledger's journal are written.
 set -euo pipefail
 umask 077
@@ -19,14 +19,14 @@ record() {
   echo "$result" >"$job/result"
   echo "$code" >"$job/exit-code.new"
   printf '%s end %s %s %s\n' "$ended" "$id" "$(<"$job/attempt")" "$code" >>"$ledger/journal"
-  # On the disk before anybody hears of it: a power cut must not make it run again.
+  # Sync before reporting the result, so that a power failure cannot cause the job to run again.
   sync "$job/exit-code.new" "$ledger/journal"
   mv "$job/exit-code.new" "$job/exit-code"
   sync "$job"
   printf '\001%s %s %s %s %s\n' "$(<"$job/mark")" "$code" "$(<"$job/started")" "$ended" "$result" >>"$job/output.log"
 }
 
-# The same as the client does again, so that the log on the disk is clean as well.
+# The client also redacts the output. Redacting here keeps secrets out of the log on disk.
 redact() {
   local rules=()
   if [[ -s $memory/redact.sed ]]; then rules=(-f "$memory/redact.sed"); fi
@@ -41,7 +41,7 @@ redact() {
 
 run() {
   local code=0 pipe
-  # The file descriptor 5 of the redactor is open until it ends, so a read of the other side waits for it.
+  # The redactor keeps file descriptor 5 open until it exits, so reading the other end waits for it.
   coproc REDACTOR {
     exec 5>&1
     redact
@@ -64,7 +64,7 @@ run() {
     exec bash "$job/script.sh" >&7 2>&1 </dev/null 6<&- 7>&-
   ) || code=$?
   exec 7>&-
-  # Whatever the script left running may hold the pipe open: it is not waited for.
+  # Background processes of the script can keep the pipe open, so use a timeout.
   read -r -t 2 -u 6 _ || true
   rm -rf "$memory"
   record "$code" exited
@@ -73,7 +73,7 @@ run() {
 ended() {
   rm -rf "$memory"
   if [[ -s $job/exit-code ]]; then return; fi
-  # Cut off by a shutdown, not ended: no result, so that it runs again.
+  # Record no result for a job interrupted by a shutdown, so that it runs again.
   if [[ $(systemctl is-system-running) == stopping ]]; then return; fi
   case ${SERVICE_RESULT:-} in
     timeout) record 124 timeout ;;

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Purpose: start a job, or attach to it, or report its recorded result, and stream its output.
 # Inputs:  JOB_ID JOB_NAME JOB_SCOPE JOB_FENCE JOB_TIMEOUT as in the Job record,
-#          JOB_SCRIPT JOB_ENV JOB_UNIT the texts to start it with,
-#          JOB_ATTEMPT JOB_OFFSET how far the client has read before (0 0: nothing),
-#          stdin: the secrets when asked for, then a line every few seconds while the client lives.
+#          JOB_SCRIPT JOB_ENV JOB_UNIT the contents of the job's files,
+#          JOB_ATTEMPT JOB_OFFSET the output that the client has already read (0 0: none),
+#          stdin: the secrets on request, then a heartbeat line every few seconds.
 # Effect:  the ledger /var/lib/kubeone and the unit kubeone-$JOB_ID.service. Prints one status
-#          line (fenced, stopping, recorded or follow; before it perhaps secrets), then output,
-#          ended by a line with the mark of the attempt. Ends when stdin does.
+#          line (fenced, stopping, recorded or follow; optionally preceded by secrets), then output,
+#          then a line with the attempt's marker. Exits when stdin is closed.
 set -euo pipefail
 umask 077
 
@@ -18,7 +18,7 @@ unit=kubeone-$JOB_ID.service
 enter() {
   exec 9>"$ledger/lock"
   if ! flock -w 30 9; then
-    echo "the ledger $ledger is locked by another job start for more than 30 s" >&2
+    echo "timed out after 30 s waiting for another job to unlock the ledger $ledger" >&2
     exit 75
   fi
 }
@@ -27,7 +27,7 @@ leave() { exec 9>&-; }
 
 journal() { printf '%s %s %s %s %s\n' "$(date +%s%3N)" "$1" "$JOB_ID" "$attempt" "$2" >>"$ledger/journal"; }
 
-# A smaller number than the one seen in the scope means: the asking worker was replaced.
+# A fencing token lower than the one recorded for the scope means that the requesting worker was superseded.
 check_fence() {
   local seen=0
   if [[ -s $ledger/fences/$JOB_SCOPE ]]; then seen=$(<"$ledger/fences/$JOB_SCOPE"); fi
@@ -47,8 +47,8 @@ unit_is_there() {
   esac
 }
 
-# Sets state to new, running, succeeded, failed or cut; attempt to the last one.
-look() {
+# Sets state to new, running, succeeded, failed or cut, and attempt to the latest attempt.
+read_state() {
   state=new
   attempt=0
   if [[ ! -s $job/attempt ]]; then return; fi
@@ -58,7 +58,7 @@ look() {
   elif [[ -s $job/boot-id && $(<"$job/boot-id") == "$boot" ]] && unit_is_there; then
     state=running
   elif [[ -s $job/exit-code ]]; then
-    look # it ended between the two questions
+    read_state # the job finished between the two checks
   else
     state='cut'
   fi
@@ -82,12 +82,12 @@ leave_if_stopping() {
   fi
 }
 
-# Killed attempts leave their unit behind for moments.
+# The unit of a killed attempt can remain briefly.
 wait_until_unit_is_gone() {
   local deadline=$((SECONDS + 30))
   while unit_is_there; do
     if ((SECONDS > deadline)); then
-      echo "the unit $unit of the attempt before does not end" >&2
+      echo "timed out waiting for the unit $unit of the previous attempt to stop" >&2
       exit 75
     fi
     sleep 0.05
@@ -123,29 +123,29 @@ start() {
     --property="ExecStopPost=/bin/bash $job/unit.sh ended $JOB_ID" \
     /bin/bash "$job/unit.sh" run "$JOB_ID" </dev/null; then
     leave_if_stopping
-    echo "systemd did not start the unit $unit" >&2
+    echo "systemd failed to start the unit $unit" >&2
     exit 75
   fi
 }
 
-# What failed while the client followed it is its result; what failed before is tried again.
+# A failure of the attempt that the client is following is its result. An earlier failure is retried.
 must_start() { [[ $state == new || $state == cut || ($state == failed && $attempt != "$JOB_ATTEMPT") ]]; }
 
 ask_for_secrets() {
   local env_bytes sed_bytes
   echo secrets
   if ! read -r -t 900 env_bytes sed_bytes; then
-    echo "the client left before it sent the secrets" >&2
+    echo "the client disconnected before sending the secrets" >&2
     exit 75
   fi
-  # The x keeps trailing newlines.
+  # The x preserves trailing newlines.
   secret_env=$(head -c "$env_bytes" && echo x)
   secret_env=${secret_env%x}
   secret_sed=$(head -c "$sed_bytes" && echo x)
   secret_sed=${secret_sed%x}
 }
 
-# Jobs of long ago, and the oldest half of a long journal.
+# Removes old jobs and the older half of an oversized journal.
 forget_old() {
   exec 9>"$ledger/lock"
   flock 9
@@ -162,15 +162,15 @@ boot=$(</proc/sys/kernel/random/boot_id)
 mkdir -p "$ledger/jobs" "$ledger/fences" /run/kubeone
 enter
 check_fence
-look
+read_state
 if must_start; then
   if [[ $state == cut ]]; then leave_if_stopping; fi
-  # Nobody waits for the lock while the client gathers its secrets; so look again after it.
+  # Release the lock while the client collects its secrets, then check the state again.
   leave
   ask_for_secrets
   enter
   check_fence
-  look
+  read_state
   if must_start; then
     start
     state=running

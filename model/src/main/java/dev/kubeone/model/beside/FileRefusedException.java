@@ -1,14 +1,17 @@
 package dev.kubeone.model.beside;
 
-/** A file beside a manifest cannot be taken along. The message goes on after the file's name, without a full stop. */
+/**
+ * Thrown if a file referenced by a manifest cannot be bundled. The message follows the file name and has no final
+ * period.
+ */
 public final class FileRefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final String hint;
 
     /**
-     * @param message why, such as {@code "does not exist"}
-     * @param hint what to do, or ""
+     * @param message the reason, such as {@code "does not exist"}
+     * @param hint the suggested fix, or ""
      */
     public FileRefusedException(String message, String hint) {
         super(message);

@@ -12,9 +12,9 @@ import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** A text in few bytes that can stand in JSON: gzipped, in base64. */
+/** Compresses text with gzip and encodes it as base64 for embedding in JSON. */
 public final class PackedText {
-    /** Beyond this a content is none of ours: it would unpack without end. */
+    /** Limits the decompressed size, as protection against decompression bombs. */
     private static final int LARGEST = 4_000_000;
 
     private PackedText() {}
@@ -24,29 +24,29 @@ public final class PackedText {
         try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
             gzip.write(text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException cause) {
-            throw new UncheckedIOException("packing in memory", cause);
+            throw new UncheckedIOException("in-memory compression failed", cause);
         }
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
 
     /**
-     * @param digest what the text's {@link #digest} must be
-     * @throws IllegalStateException if it is another text or none
+     * @param digest the expected {@link #digest} of the text
+     * @throws IllegalStateException if the content is invalid or does not match the digest
      */
     public static String unpack(String packed, String digest) {
         byte[] bytes = Base64.getDecoder().decode(packed);
         try (GZIPInputStream gzip = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
             byte[] plain = gzip.readNBytes(LARGEST + 1);
             if (plain.length > LARGEST) {
-                throw new IllegalStateException("the content " + digest + " has more than " + LARGEST + " bytes");
+                throw new IllegalStateException("the content " + digest + " exceeds " + LARGEST + " bytes");
             }
             String text = new String(plain, StandardCharsets.UTF_8);
             if (!digest(text).equals(digest)) {
-                throw new IllegalStateException("the content " + digest + " is damaged");
+                throw new IllegalStateException("the content " + digest + " is corrupt");
             }
             return text;
         } catch (IOException cause) {
-            throw new IllegalStateException("the content " + digest + " is damaged", cause);
+            throw new IllegalStateException("the content " + digest + " is corrupt", cause);
         }
     }
 
@@ -56,7 +56,7 @@ public final class PackedText {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException cause) {
-            throw new IllegalStateException("every Java has SHA-256", cause);
+            throw new IllegalStateException("SHA-256 is not available", cause);
         }
     }
 }

@@ -3,23 +3,23 @@ package dev.kubeone.model.beside;
 import java.util.List;
 import java.util.Optional;
 
-/** Files beside a manifest, by the paths that stand in it. Relative ones start at the manifest's own folder. */
+/** Provides access to files referenced by a manifest. Relative paths are resolved against the manifest's directory. */
 public interface RelativeFiles {
-    /** Nobody looks: what a manifest names is taken as given. */
+    /** Skips file access and assumes that all referenced files are valid. */
     RelativeFiles NOBODY_LOOKS = (path, largest) -> Optional.empty();
 
     /**
-     * A file's bytes; none where nobody looks.
+     * Returns the file's content, or empty if file access is skipped.
      *
-     * @param largest the most bytes that it may have
-     * @throws FileRefusedException that says why it cannot be had
+     * @param largest the maximum size in bytes
+     * @throws FileRefusedException if the file cannot be read
      */
     Optional<byte[]> read(String path, int largest);
 
     /**
-     * Looks whether a folder can be taken along; names of files in it that hold a Kubernetes Secret.
+     * Checks that a directory can be bundled and returns the names of its files that contain a Kubernetes Secret.
      *
-     * @throws FileRefusedException that says why not
+     * @throws FileRefusedException if the directory cannot be bundled
      */
     default List<String> folder(String path) {
         return List.of();

@@ -1,4 +1,4 @@
-/** The way to files that a manifest names and that lie beside it. */
+/** Access to local files referenced by a manifest. */
 @NullMarked
 package dev.kubeone.model.beside;
 

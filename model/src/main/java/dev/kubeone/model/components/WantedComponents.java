@@ -13,27 +13,27 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Which components of the catalog a manifest wants: those whose fields are true, whose blocks are there, or that it names; and
- * what these need.
+ * Determines which catalog components a manifest enables, whether by a boolean field, by the presence of a block, or by
+ * name. Dependencies are included.
  */
 public final class WantedComponents {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
             .build();
 
-    /** What a component is wanted by that only the list of addons asks for. */
+    /** The condition of components that are enabled only through the addons list. */
     private static final String BY_NAME = "addons.addons[].name";
 
     private WantedComponents() {}
 
-    /** In the catalog's order; none that the manifest takes away by its name. */
+    /** Returns the enabled components in catalog order, excluding those that the manifest marks for deletion. */
     public static List<Component> of(KubeOneCluster manifest) {
         JsonNode tree = JSON.valueToTree(manifest);
         var all = ComponentCatalog.bundled().components().stream()
                 .filter(component -> named(manifest, component).noneMatch(Addon::delete))
                 .toList();
         var wanted = new LinkedHashSet<String>();
-        // Whoever is needed stands before those who need it.
+        // Dependencies precede their dependents, so iterate in reverse.
         for (var n = all.size() - 1; n >= 0; n--) {
             var component = all.get(n);
             if (wanted.contains(component.name()) || isWanted(manifest, tree, component)) {
@@ -46,7 +46,7 @@ public final class WantedComponents {
                 .toList();
     }
 
-    /** Whether anything in the cluster signs in at the provider: a component, or a controller that the operator brings. */
+    /** Whether a component or a user-managed controller in the cluster authenticates to the cloud provider. */
     public static boolean useCredentials(KubeOneCluster manifest) {
         return manifest.cloudProvider().external()
                 || of(manifest).stream().anyMatch(component -> component.reads().contains(CloudInput.credentials));

@@ -1,4 +1,4 @@
-/** Which components of the catalog a manifest wants. */
+/** Selection of the catalog components that a manifest enables. */
 @NullMarked
 package dev.kubeone.model.components;
 

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What every provider needs, by its name in the manifest. */
+/** The credential requirements of each provider, keyed by the provider's name in the manifest. */
 public final class CredentialCatalog {
     private static final CredentialCatalog BUNDLED = read();
 
@@ -25,7 +25,7 @@ public final class CredentialCatalog {
         this.providers = Collections.unmodifiableMap(new TreeMap<>(providers));
     }
 
-    /** The catalog of this build. */
+    /** The catalog bundled with this build. */
     public static CredentialCatalog bundled() {
         return BUNDLED;
     }
@@ -38,7 +38,7 @@ public final class CredentialCatalog {
         return Optional.ofNullable(providers.get(provider));
     }
 
-    /** Every name that a credentials file may hold, for whatever provider and whoever uses it. */
+    /** All valid keys of a credentials file, across all providers and roles. */
     public Set<String> names() {
         Set<String> names = new TreeSet<>(CredentialsMerge.NAMES);
         providers.values().stream()
@@ -55,7 +55,7 @@ public final class CredentialCatalog {
     private static CredentialCatalog read() {
         try (InputStream file = CredentialCatalog.class.getResourceAsStream("providers.yaml")) {
             if (file == null) {
-                throw new IllegalStateException("providers.yaml is missing in this build");
+                throw new IllegalStateException("providers.yaml is missing from this build");
             }
             Map<String, ProviderNeeds> providers =
                     new ObjectMapper(new YAMLFactory()).readValue(file, new TypeReference<>() {});

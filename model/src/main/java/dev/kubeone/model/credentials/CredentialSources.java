@@ -6,16 +6,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Where values are looked for: the credentials file, then the environment. For a role the name with the role in front is
- * looked for first: {@code CCM_HCLOUD_TOKEN}, then {@code HCLOUD_TOKEN}. An empty value is none.
+ * Looks up credentials in the credentials file and then in the environment. A role-prefixed name takes precedence:
+ * {@code CCM_HCLOUD_TOKEN} over {@code HCLOUD_TOKEN}. Empty values are treated as unset.
  */
 public final class CredentialSources {
     private final Map<String, String> file;
     private final Map<String, String> environment;
 
-    /** Who uses the credentials. */
+    /** The consumer of the credentials. */
     public enum Role {
-        /** Everybody. */
+        /** Any consumer. */
         ANY(""),
         /** The cloud controller manager and the CSI drivers. */
         CLOUD_CONTROLLER("CCM_"),
@@ -34,17 +34,16 @@ public final class CredentialSources {
         this.environment = new TreeMap<>(environment);
     }
 
-    /** All names that a variable may have. */
+    /** Returns the variable name with each role prefix. */
     static Stream<String> forEveryRole(String name) {
         return Stream.of(Role.values()).map(role -> role.prefix + name);
     }
 
-    /** The value of a variable that anybody may use. */
+    /** Returns the value of a variable without a role prefix. */
     public Optional<String> value(String name) {
         return value(name, Role.ANY, false);
     }
 
-    /** The value of a variable for a role. */
     Optional<String> value(String name, Role role, boolean environmentOnly) {
         Optional<String> own = role == Role.ANY ? Optional.empty() : plain(role.prefix + name, environmentOnly);
         return own.or(() -> plain(name, environmentOnly));
@@ -58,6 +57,6 @@ public final class CredentialSources {
 
     @Override
     public String toString() {
-        return file.size() + " values of a file, and the environment";
+        return file.size() + " values from a file, and the environment";
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A provider's credentials for one role, or what is missing of them. Its text never holds a value. */
+/** A provider's credentials for one role, with any validation errors. {@link #toString} never includes values. */
 public final class Credentials {
     private final Map<String, String> values = new TreeMap<>();
     private final List<String> problems = new ArrayList<>();
@@ -26,7 +26,7 @@ public final class Credentials {
         this.role = role;
     }
 
-    /** Looks everything up that the provider needs. */
+    /** Looks up all credentials that the provider requires. */
     public static Credentials of(ProviderNeeds needs, CredentialSources sources, Role role) {
         Credentials credentials = new Credentials(needs, sources, role);
         needs.required().forEach(credentials::require);
@@ -35,12 +35,12 @@ public final class Credentials {
         return credentials;
     }
 
-    /** Values by variable, as the provider's own programs call them. */
+    /** The values, keyed by the variable names that the provider's tools use. */
     public Map<String, String> values() {
         return Collections.unmodifiableMap(values);
     }
 
-    /** The same by the names that the machine-controller and the operating-system-manager expect. */
+    /** The values, keyed by the names that machine-controller and operating-system-manager expect. */
     public Map<String, String> forMachineController() {
         Map<String, String> renamed = new TreeMap<>();
         values.forEach((name, value) -> {
@@ -50,7 +50,7 @@ public final class Credentials {
         return renamed;
     }
 
-    /** What is missing or too much, each with every way to give it; empty if the credentials are whole. */
+    /** Errors for missing or conflicting credentials, each listing the ways to provide them. Empty if valid. */
     public List<String> problems() {
         return List.copyOf(problems);
     }
@@ -61,7 +61,7 @@ public final class Credentials {
         }
     }
 
-    /** Takes a value if it is there; of {@code A|B} the first that is. */
+    /** Records a value if it is set. For {@code A|B}, uses the first one that is set. */
     private boolean take(String name) {
         for (String one : name.split("\\|")) {
             Optional<String> value = value(one);
@@ -82,13 +82,13 @@ public final class Credentials {
         Optional<List<String>> whole =
                 needs.oneOf().stream().filter(this::whole).findFirst();
         if (needs.exclusive() && begun.size() > 1) {
-            problems.add("only one of these may be given, but there are parts of several: " + alternatives(begun));
+            problems.add("these credentials are mutually exclusive, but more than one is set: " + alternatives(begun));
         } else if (whole.isPresent()) {
             whole.get().forEach(this::take);
         } else if (begun.size() == 1) {
             begun.get(0).forEach(this::require);
         } else if (!needs.oneOf().isEmpty()) {
-            problems.add("credentials are missing: give " + alternatives(needs.oneOf()) + ", "
+            problems.add("credentials are missing: provide " + alternatives(needs.oneOf()) + ", "
                     + where(needs.oneOf().get(0).get(0)));
         }
     }
@@ -114,7 +114,7 @@ public final class Credentials {
     private String ways(String name) {
         String instead = needs.oneOf().stream()
                 .filter(names -> !names.contains(name))
-                .map(names -> "; or give " + alternatives(List.of(names)) + " instead")
+                .map(names -> "; or provide " + alternatives(List.of(names)) + " instead")
                 .collect(Collectors.joining());
         boolean alternative = needs.oneOf().stream().anyMatch(names -> names.contains(name));
         return where(name) + (alternative ? instead : "");
@@ -124,7 +124,7 @@ public final class Credentials {
         String environment = "in the environment of this command";
         return needs.environmentOnly().contains(name)
                 ? "set it " + environment
-                : "set it " + environment + ", or put it into the file that --credentials names";
+                : "set it " + environment + " or in the --credentials file";
     }
 
     private static String shown(String name) {
@@ -135,7 +135,7 @@ public final class Credentials {
         return switch (how) {
             case "base64" -> Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
             case "https" -> value.startsWith("https://") ? value : "https://" + value;
-            default -> throw new IllegalStateException("providers.yaml knows no way to change a value called " + how);
+            default -> throw new IllegalStateException("unknown value transformation in providers.yaml: " + how);
         };
     }
 

@@ -16,31 +16,30 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** A credentials file: a flat YAML mapping from names to texts. What is told of it never holds a value. */
+/** Parses a credentials file, which is a flat YAML mapping of names to strings. Error messages never include values. */
 public final class CredentialsFile {
-    /** Parameters by the name of their addon, as YAML in a text. */
+    /** Addon parameters keyed by addon name, as a YAML string. */
     public static final String ADDON_PARAMETERS = "addonParams";
 
-    /** Whatever else templates of addons want to know, as YAML in a text. */
+    /** Additional values for addon templates, as a YAML string. */
     public static final String CUSTOM = "customSecrets";
 
     private CredentialsFile() {}
 
-    /** The values by name; none after telling {@code findings} what is wrong. */
+    /** Returns the values by name, or empty after reporting errors to {@code findings}. */
     public static Optional<Map<String, String>> read(String text, Findings findings) {
         Findings parsing = new Findings();
         Optional<Node> root = YamlTree.parse(text, parsing);
-        // The parser's own words may quote the text.
-        parsing.problems()
-                .forEach(problem -> findings.problem("", "is not a YAML file: see line " + problem.line(), ""));
+        // Do not use the parser's message, which can quote secret values.
+        parsing.problems().forEach(problem -> findings.problem("", "has invalid YAML at line " + problem.line(), ""));
         return root.flatMap(node -> values(node, findings));
     }
 
-    /** The same for a text that has one such mapping below each of its names, as {@link #ADDON_PARAMETERS} has. */
+    /** Like {@link #read}, for a two-level mapping such as {@link #ADDON_PARAMETERS}. */
     public static Optional<Map<String, Map<String, String>>> readNested(String text, Findings findings) {
         Optional<Node> root = YamlTree.parse(text, new Findings());
         if (root.isEmpty() || !(root.get() instanceof MappingNode mapping)) {
-            findings.problem("", "is not a YAML mapping from names to mappings", "");
+            findings.problem("", "is not a YAML mapping of names to mappings", "");
             return Optional.empty();
         }
         Map<String, Map<String, String>> nested = new TreeMap<>();
@@ -56,7 +55,7 @@ public final class CredentialsFile {
 
     private static Optional<Map<String, String>> values(Node root, Findings findings) {
         if (!(root instanceof MappingNode mapping)) {
-            findings.problem(YamlPath.ROOT, root, "expected a mapping from names to texts", "");
+            findings.problem(YamlPath.ROOT, root, "expected a mapping of names to strings", "");
             return Optional.empty();
         }
         Map<String, String> values = new TreeMap<>();
@@ -69,24 +68,24 @@ public final class CredentialsFile {
 
     private static boolean value(NodeTuple tuple, Map<String, String> values, Findings findings) {
         if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-            findings.problem(YamlPath.ROOT, tuple.getKeyNode(), "expected a name as key", "");
+            findings.problem(YamlPath.ROOT, tuple.getKeyNode(), "expected a string key", "");
             return false;
         }
         YamlPath path = YamlPath.ROOT.child(key.getValue());
         if (!(tuple.getValueNode() instanceof ScalarNode value)) {
-            String hint = "Configurations are texts, too: begin them with " + key.getValue() + ": |";
-            findings.problem(path, tuple.getValueNode(), "expected a text", hint);
+            String hint = "Write a nested configuration as a block string that starts with " + key.getValue() + ": |";
+            findings.problem(path, tuple.getValueNode(), "expected a string", hint);
             return false;
         }
         String text = Scalars.isNull(value) ? "" : value.getValue();
         if (values.putIfAbsent(key.getValue(), text) != null) {
-            findings.problem(path, key, "is there twice", "Keep one of the two");
+            findings.problem(path, key, "is a duplicate key", "Remove one of the entries");
             return false;
         }
         return true;
     }
 
-    /** What there is to say of names that nothing reads; each names one, never a value. */
+    /** Returns a warning for each unused key. Warnings never include values. */
     public static List<String> unused(Set<String> names) {
         if (names.isEmpty()) {
             return List.of();
@@ -103,7 +102,7 @@ public final class CredentialsFile {
 
     private static String why(String name, Set<String> known) {
         if (name.equals("AWS_PROFILE")) {
-            return ": it counts in the environment only";
+            return ": it can only be set in the environment";
         }
         return Suggestions.to(name, known)
                 .map(near -> ". " + Suggestions.didYouMean(near))

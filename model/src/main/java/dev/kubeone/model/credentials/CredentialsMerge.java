@@ -17,21 +17,21 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Lays what a credentials file holds beside variables over a manifest's tree: {@code cloudConfig}, {@code csiConfig}, and
- * the credentials of registries under {@code registriesAuth}. What stands in both is a mistake.
+ * Merges {@code cloudConfig}, {@code csiConfig} and the registry credentials in {@code registriesAuth} from a
+ * credentials file into the manifest tree. Setting a value in both files is an error.
  */
 public final class CredentialsMerge {
-    /** What may stand in a credentials file beside variables. */
+    /** The keys of a credentials file that are not variables. */
     static final List<String> NAMES = List.of("cloudConfig", "csiConfig", "registriesAuth");
 
     private static final List<String> REGISTRIES = List.of("containerRuntime", "containerd", "registries");
     private static final String AUTH = "registriesAuth";
     private static final String KIND = "ContainerRuntimeContainerd";
-    private static final String BOTH = "stands in the credentials file, too";
+    private static final String BOTH = "is also set in the credentials file";
 
     private CredentialsMerge() {}
 
-    /** The manifest's tree with the configurations in it; everything wrong with them is told to {@code findings}. */
+    /** Returns the merged manifest tree and reports errors to {@code findings}. */
     public static Node merged(Node manifest, Map<String, String> credentials, Findings findings) {
         Node root = manifest;
         for (String name : List.of("cloudConfig", "csiConfig")) {
@@ -45,15 +45,15 @@ public final class CredentialsMerge {
     }
 
     private static Node registries(Node manifest, String text, Findings findings) {
-        // The parser's own words may quote the text.
+        // Do not use the parser's message, which can quote secret values.
         Optional<Node> document = YamlTree.parse(text, new Findings());
         boolean right = document.flatMap(node -> Trees.get(node, "kind"))
                 .map(Trees::textOf)
                 .filter(KIND::equals)
                 .isPresent();
         if (!right) {
-            String hint = "Begin it with apiVersion: kubeone.k8c.io/v1beta2 and kind: " + KIND;
-            findings.problem(mark(AUTH), "is not YAML of kind " + KIND, hint);
+            String hint = "Start the document with apiVersion: kubeone.k8c.io/v1beta2 and kind: " + KIND;
+            findings.problem(mark(AUTH), "is not a YAML document of kind " + KIND, hint);
             return manifest;
         }
         Optional<Node> registries = Trees.get(document.get(), "registries");
@@ -77,7 +77,7 @@ public final class CredentialsMerge {
         if (own.isEmpty()) {
             return Trees.put(root, path, value);
         }
-        findings.problem(YamlPath.of(path), own.get(), BOTH, "Keep one of the two");
+        findings.problem(YamlPath.of(path), own.get(), BOTH, "Remove one of the entries");
         return root;
     }
 

@@ -4,14 +4,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one provider needs; a name such as {@code A|B} is given by either of the two.
+ * The credential requirements of a provider. A name such as {@code A|B} is satisfied by either variable.
  *
- * @param required all of them
- * @param oneOf alternatives, one of which must be whole
- * @param exclusive whether parts of two alternatives are a mistake
- * @param optional used where they are given
- * @param environmentOnly never taken from the credentials file
- * @param machineController the machine-controller's names, and after a blank what is done to the value
+ * @param required variables that must all be set
+ * @param oneOf alternative sets of variables, one of which must be complete
+ * @param exclusive whether setting variables from two alternatives is an error
+ * @param optional variables that are used if set
+ * @param environmentOnly variables that are never read from the credentials file
+ * @param machineController the name that machine-controller expects, optionally followed by a space and a
+ *     transformation
  */
 public record ProviderNeeds(
         List<String> required,

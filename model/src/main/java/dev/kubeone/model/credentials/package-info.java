@@ -1,4 +1,4 @@
-/** What providers need to know their caller: which variables, where they are looked for, and what is missing. */
+/** Cloud provider credentials: required variables, lookup and validation. */
 @NullMarked
 package dev.kubeone.model.credentials;
 

@@ -10,21 +10,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What the Kubernetes API says.
+ * The cluster state observed through the Kubernetes API.
  *
- * @param reachable whether an API server answered
- * @param problem why none answered although one should have, or ""
- * @param version version of the API server that answered, without a leading v
- * @param etcdMembers names of etcd's members that are running
- * @param applied what the cluster keeps for us: digests of what was last applied, by addon name, and findings
- * @param safety what decides whether the cluster can be worked on safely; observed for an upgrade
- * @param addonDrift the same as {@code objectDrift}, as sentences; only older histories have it
- * @param components names of those whose objects are in the cluster; older histories have none
- * @param releases Helm releases that came from a manifest, by namespace and name: what they were made of, or their state
- *     where they are not deployed; older histories have none
- * @param objectDrift how the objects of a component or of the addons folder differ from their manifests, by its name
- * @param machineDeployments in the order of their names; older histories have none
- * @param symptoms what of the cluster's own does not work; older histories have none
+ * @param reachable whether an API server responded
+ * @param problem why no API server responded although one was expected to, or ""
+ * @param version the API server version, without a leading v
+ * @param etcdMembers names of the running etcd members
+ * @param applied state stored in the cluster: last-applied digests by addon name, and findings
+ * @param safety inputs to the safety checks; observed for an upgrade
+ * @param addonDrift {@code objectDrift} as sentences; only present in older histories
+ * @param components names of the installed components; absent from older histories
+ * @param releases managed Helm releases by namespace and name; the value identifies the release's inputs, or is its
+ *     status if it is not deployed; absent from older histories
+ * @param objectDrift differences between live objects and their manifests, by component or addons directory name
+ * @param machineDeployments sorted by name; absent from older histories
+ * @param symptoms malfunctions of the cluster itself; absent from older histories
  * @param leftovers objects that the manifest no longer contains; older histories have them in {@code objectDrift}
  * @param helmOwned objects of addons and components that currently belong to a Helm release
  */
@@ -73,13 +73,13 @@ public record ApiFacts(
         symptoms = symptoms == null ? List.of() : List.copyOf(symptoms);
         leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
         helmOwned = helmOwned == null ? List.of() : List.copyOf(helmOwned);
-        // Older histories have none.
+        // Absent from older histories.
         safety = safety == null ? SafetyFacts.NONE : safety;
         addonDrift = addonDrift == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(addonDrift));
         objectDrift = Collections.unmodifiableMap(objectDrift == null ? told(addonDrift) : new TreeMap<>(objectDrift));
     }
 
-    /** What older histories say in sentences. */
+    /** Converts the free-text drift of older histories. */
     private static Map<String, List<Difference>> told(Map<String, List<String>> sentences) {
         var drift = new TreeMap<String, List<Difference>>();
         sentences.forEach((name, each) ->
@@ -95,17 +95,15 @@ public record ApiFacts(
         return toBuilder().addonDrift(Map.of()).objectDrift(observed).build();
     }
 
-    /** Starts a variation of these facts: what is not said stays. */
     public ApiFactsBuilder toBuilder() {
         return ApiFactsBuilder.builder(this);
     }
 
-    /** How the objects of a component or of the addons folder differ from their manifests; nothing if they do not. */
+    /** Returns the object drift of a component or of the addons directory, or an empty list. */
     public List<Difference> driftOf(String name) {
         return objectDrift.getOrDefault(name, List.of());
     }
 
-    /** The MachineDeployment of a name, or empty. */
     public Optional<MachineDeploymentFacts> machineDeployment(String name) {
         return machineDeployments.stream()
                 .filter(each -> each.name().equals(name))
@@ -115,8 +113,8 @@ public record ApiFacts(
     /**
      * A Node object.
      *
-     * @param problem why it is not ready, in the kubelet's words or in those of the cluster; "" if it is, and in older
-     *     histories
+     * @param problem why the node is not ready, as reported by the kubelet or the control plane; "" if it is ready, and
+     *     in older histories
      */
     @RecordBuilder
     public record NodeFacts(
@@ -138,7 +136,6 @@ public record ApiFacts(
             taints = List.copyOf(taints);
         }
 
-        /** Starts a variation of this node: what is not said stays. */
         public ApiFactsNodeFactsBuilder toBuilder() {
             return ApiFactsNodeFactsBuilder.builder(this);
         }

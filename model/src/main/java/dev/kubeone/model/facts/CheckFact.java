@@ -14,7 +14,7 @@ public record CheckFact(String key, List<String> values) {
     /** The component for a probe that failed or timed out. Its values are what was probed and the reason. */
     public static final String UNKNOWN = "unknown";
 
-    /** The same for a whole collector, whose other facts may then be missing. */
+    /** Like {@link #UNKNOWN}, for an entire collector. Its other facts may be missing. */
     public static final String INCOMPLETE = "incomplete";
 
     public CheckFact {

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What came of trying the connections between hosts that a cluster needs.
+ * The result of testing the required connections between hosts.
  *
- * @param byHost by the display name of the host that is not reached: facts of the firewall check
+ * @param byHost firewall check facts, by the display name of the host that could not be reached
  */
 public record ClosedPorts(Map<String, List<CheckFact>> byHost) {
     public static final ClosedPorts NONE = new ClosedPorts(Map.of());
@@ -17,7 +17,7 @@ public record ClosedPorts(Map<String, List<CheckFact>> byHost) {
         byHost = new TreeMap<>(byHost);
     }
 
-    /** The facts of hosts, with what belongs to each. */
+    /** Returns the host facts with each host's results added. */
     public List<HostFacts> addedTo(List<HostFacts> hosts) {
         return hosts.stream()
                 .map(host -> byHost.containsKey(host.host())

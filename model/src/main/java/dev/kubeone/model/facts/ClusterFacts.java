@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Everything that was observed for one plan.
+ * All facts observed for one plan.
  *
- * @param hosts one entry a host of the manifest, in its order; then those of hosts that are to leave the cluster
- * @param api what the Kubernetes API says; {@link ApiFacts#NONE} when there is no cluster yet
+ * @param hosts one entry per host in manifest order, followed by the hosts to be removed from the cluster
+ * @param api the Kubernetes API facts; {@link ApiFacts#NONE} if the cluster does not exist yet
  */
 public record ClusterFacts(List<HostFacts> hosts, ApiFacts api) {
     public ClusterFacts {

@@ -7,21 +7,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The parts of a control plane that run on a host, as their manifests on the host say.
+ * The control plane components on a host, according to their static pod manifests.
  *
- * @param versions version of each static pod's image without a leading v, by name: "kube-apiserver" → "1.34.4"
- * @param unfinished the version that an upgrade of the host which has not ended leads to, or ""
- * @param upgraded the version that the host's own upgrade ended with last, or ""
- * @param certificatesHoldSeconds how long the first of the certificates to end still holds, by the host's own clock;
- *     {@link #UNKNOWN} where there is none
- * @param apiServerFlags the API server's flags that follow from a manifest, by name; empty where nobody looked, which older
- *     histories did not
- * @param certificatesLifeSeconds for how long that certificate was made; 0 where nobody looked
- * @param apiServerNames names and addresses that the API server's certificate is good for, in lower case; empty where
- *     nobody looked
- * @param encryption made or given, as the configuration came about that secrets are encrypted with in etcd; switching
- *     while older secrets are not; "" where there is none
- * @param flags the same of etcd, kube-controller-manager and kube-scheduler, by part; older histories have none
+ * @param versions the image version of each static pod by name, without a leading v
+ * @param unfinished the target version of an incomplete upgrade of the host, or ""
+ * @param upgraded the version of the host's last completed upgrade, or ""
+ * @param certificatesHoldSeconds time until the earliest certificate expiry, by the host's clock; {@link #UNKNOWN} if
+ *     there are no certificates
+ * @param apiServerFlags the API server flags derived from the manifest, by name; empty if not observed, as in older
+ *     histories
+ * @param certificatesLifeSeconds the total validity period of the certificate that expires first; 0 if not observed
+ * @param apiServerNames the lowercase SANs of the API server certificate; empty if not observed
+ * @param encryption the origin of the encryption-at-rest configuration: "made" (generated) or "given" (user-provided);
+ *     "switching" while existing Secrets are not yet encrypted with it; "" if there is none
+ * @param flags the flags of etcd, kube-controller-manager and kube-scheduler, by component; absent from older histories
  */
 @RecordBuilder
 public record ComponentFacts(
@@ -38,7 +37,7 @@ public record ComponentFacts(
     public static final ComponentFacts NONE =
             new ComponentFacts(Map.of(), "", "", UNKNOWN, 0, List.of(), Map.of(), "", Map.of());
 
-    /** Those that carry Kubernetes' own version. */
+    /** The components that share the Kubernetes version. */
     public static final List<String> OF_KUBERNETES =
             List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
@@ -50,17 +49,16 @@ public record ComponentFacts(
         flags = flags == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(flags));
     }
 
-    /** Starts a variation of these facts: what is not said stays. */
     public ComponentFactsBuilder toBuilder() {
         return ComponentFactsBuilder.builder(this);
     }
 
-    /** Version of a static pod, or "" where there is none. */
+    /** The version of a static pod, or "" if it does not exist. */
     public String version(String name) {
         return versions.getOrDefault(name, "");
     }
 
-    /** Whether API server, controller manager and scheduler all have the version. */
+    /** Whether the API server, controller manager and scheduler are all at the given version. */
     public boolean allAt(String version) {
         return OF_KUBERNETES.stream().allMatch(name -> version(name).equals(version));
     }

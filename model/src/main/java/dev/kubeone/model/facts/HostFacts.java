@@ -11,19 +11,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was seen on one host.
+ * The observed state of one host.
  *
- * @param host display name of the host in the manifest
- * @param unreachable why nothing could be seen, or null if the host was seen
- * @param os the operating system
+ * @param host the host's display name in the manifest
+ * @param unreachable why the host could not be observed, or null
  * @param machine hardware, kernel and identity
- * @param software installed programs and services
- * @param cluster what of a Kubernetes cluster is on the host
- * @param files SHA-256 in hex of each managed file that exists, by path
- * @param unreachableSources base URLs that the host needs and cannot reach
- * @param components what runs as static pods, and until when its certificates hold
- * @param record how files of Kubernetes compare with what is on record
- * @param checks what the collectors of host checks reported
+ * @param software installed binaries and services
+ * @param cluster the Kubernetes state on the host
+ * @param files hex SHA-256 of each existing managed file, by path
+ * @param unreachableSources required base URLs that the host cannot reach
+ * @param components static pods and certificate expiry
+ * @param record how the Kubernetes files compare with their recorded baseline
+ * @param checks the facts reported by the host check collectors
  */
 @RecordBuilder
 public record HostFacts(
@@ -41,7 +40,7 @@ public record HostFacts(
     public HostFacts {
         files = Collections.unmodifiableMap(new TreeMap<>(files));
         unreachableSources = List.copyOf(unreachableSources);
-        // Facts of older histories have none.
+        // Absent from facts in older histories.
         components = components == null ? ComponentFacts.NONE : components;
         record = record == null ? RecordFacts.NONE : record;
         checks = checks == null ? List.of() : List.copyOf(checks);
@@ -62,7 +61,6 @@ public record HostFacts(
                 List.of());
     }
 
-    /** Starts a variation of these facts: what is not said stays. */
     public HostFactsBuilder toBuilder() {
         return HostFactsBuilder.builder(this);
     }
@@ -71,9 +69,9 @@ public record HostFacts(
         return unreachable == null;
     }
 
-    /** Why nothing could be seen of a host that is not {@link #reachable}. */
+    /** Returns the failure for a host that is not {@link #reachable}. */
     public Failure silence() {
-        return Objects.requireNonNull(unreachable, () -> host + " was seen");
+        return Objects.requireNonNull(unreachable, () -> host + " is reachable");
     }
 
     /**
@@ -87,18 +85,18 @@ public record HostFacts(
     }
 
     /**
-     * @param architecture Go's name: "amd64", "arm64"
+     * @param architecture the Go architecture name, such as "amd64" or "arm64"
      * @param memoryMb total memory in MiB
      * @param freeDiskMb free space under /var in MiB
-     * @param swap whether any swap is on
-     * @param clockSkewMs host's clock minus the worker's, in milliseconds
-     * @param fqdn the canonical name that {@code hostname} resolves to; "" if it could not be resolved, and for a host whose
-     *     kubelet certificate already names its node
+     * @param swap whether any swap is enabled
+     * @param clockSkewMs the host's clock minus the worker's, in milliseconds
+     * @param fqdn the canonical name that {@code hostname} resolves to; "" if it could not be resolved or if the
+     *     kubelet certificate already identifies the node
      * @param bootId changes with each boot
      * @param root whether commands can run as root
-     * @param listeningPorts TCP ports that something listens on, among those a cluster needs
-     * @param modules kernel modules of those wanted that are loaded or built in
-     * @param sysctl current values of the settings wanted
+     * @param listeningPorts TCP ports required by the cluster that are in use
+     * @param modules required kernel modules that are loaded or built in
+     * @param sysctl current values of the required kernel parameters
      */
     @RecordBuilder
     public record Machine(
@@ -129,18 +127,17 @@ public record HostFacts(
             sysctl = Collections.unmodifiableMap(new TreeMap<>(sysctl));
         }
 
-        /** Starts a variation of this machine: what is not said stays. */
         public HostFactsMachineBuilder toBuilder() {
             return HostFactsMachineBuilder.builder(this);
         }
     }
 
     /**
-     * Versions without a leading v; "" means not installed.
+     * Installed versions without a leading v; "" means not installed.
      *
      * @param held packages that the package manager holds at their version
-     * @param activeUnits those of containerd and kubelet that are running
-     * @param enabledUnits those of containerd and kubelet that start with the host
+     * @param activeUnits which of containerd and kubelet are running
+     * @param enabledUnits which of containerd and kubelet start at boot
      */
     public record Software(
             String containerd,
@@ -161,22 +158,23 @@ public record HostFacts(
     }
 
     /**
-     * @param adminConf /etc/kubernetes/admin.conf exists
-     * @param kubeletConf /etc/kubernetes/kubelet.conf exists
-     * @param staticPods names of the static pod manifests: "kube-apiserver"
-     * @param etcdData /var/lib/etcd/member exists
+     * @param adminConf whether /etc/kubernetes/admin.conf exists
+     * @param kubeletConf whether /etc/kubernetes/kubelet.conf exists
+     * @param staticPods names of the static pod manifests, such as "kube-apiserver"
+     * @param etcdData whether /var/lib/etcd/member exists
      * @param caHash SHA-256 of the cluster CA certificate, or ""
-     * @param server the API server URL in the kubelet's or the admin's kubeconfig, or ""
-     * @param owner name of the cluster that our marker file on the host names, or ""
-     * @param complete whether a run of ours finished making the host a member
-     * @param apiHealthy the host's own API server answers /readyz with ok
-     * @param nodeName name of the Node that the kubelet's certificate is for, or ""
-     * @param registersAs name under which the kubelet would register where that is another, or ""
-     * @param networkFile the file of /etc/cni/net.d that pods get their network by, or "" where there is none
-     * @param awaitsCertificate whether the kubelet asks the cluster for a certificate to serve with, and has none that goes on
-     * @param expired whether the certificate that the kubelet shows the API has ended
-     * @param cloudProvider the kubelet's flag of this name, or ""
-     * @param podSubnet, serviceSubnet as a control plane's controller manager has them, or ""
+     * @param server the API server URL in the kubelet or admin kubeconfig, or ""
+     * @param owner the cluster name in the host's marker file, or ""
+     * @param complete whether a run finished joining the host to the cluster
+     * @param apiHealthy whether /readyz of the local API server returns ok
+     * @param nodeName the node name in the kubelet certificate, or ""
+     * @param registersAs the name that the kubelet would register with, if different; otherwise ""
+     * @param networkFile the active CNI configuration in /etc/cni/net.d, or ""
+     * @param awaitsCertificate whether the kubelet requests a serving certificate and has none that remains valid
+     * @param expired whether the kubelet client certificate has expired
+     * @param cloudProvider the kubelet's --cloud-provider flag, or ""
+     * @param podSubnet from the controller manager flags on a control plane host, or ""
+     * @param serviceSubnet from the controller manager flags on a control plane host, or ""
      */
     @RecordBuilder
     public record ClusterState(
@@ -202,7 +200,7 @@ public record HostFacts(
 
         public ClusterState {
             staticPods = List.copyOf(staticPods);
-            // Facts of older histories have none.
+            // Absent from facts in older histories.
             nodeName = nodeName == null ? "" : nodeName;
             registersAs = registersAs == null ? "" : registersAs;
             networkFile = networkFile == null ? "" : networkFile;
@@ -211,12 +209,11 @@ public record HostFacts(
             serviceSubnet = serviceSubnet == null ? "" : serviceSubnet;
         }
 
-        /** Starts a variation of this state: what is not said stays. */
         public HostFactsClusterStateBuilder toBuilder() {
             return HostFactsClusterStateBuilder.builder(this);
         }
 
-        /** Whether anything of a cluster is on the host. */
+        /** Whether the host has any cluster state. */
         public boolean any() {
             return adminConf || kubeletConf || etcdData || !staticPods.isEmpty();
         }

@@ -23,7 +23,7 @@ public record Leftover(String owner, String object, Fate fate, String contents) 
         return owner.contains("/");
     }
 
-    /** As plans name objects: "PersistentVolumeClaim shop/data". */
+    /** The name shown in plans, such as "PersistentVolumeClaim shop/data". */
     public String title() {
         return object.replaceFirst("/", " ");
     }

@@ -4,13 +4,13 @@ import dev.kubeone.model.plan.Difference;
 import java.util.List;
 
 /**
- * A MachineDeployment of the cluster.
+ * The observed state of a MachineDeployment.
  *
- * @param ours whether a manifest made it, so that it goes when it leaves the manifest
- * @param machines how many there are, old ones included
- * @param kubelet version that its machines are to have, without a leading v
- * @param unfinished what of its rollout is still to come, or ""
- * @param differences how it differs from the manifest; none where the manifest does not have it
+ * @param ours whether it was created from a manifest, and is therefore deleted when removed from the manifest
+ * @param machines the number of machines, including outdated ones
+ * @param kubelet the desired kubelet version, without a leading v
+ * @param unfinished a description of the remaining rollout, or ""
+ * @param differences differences from the manifest; empty if it is not in the manifest
  */
 public record MachineDeploymentFacts(
         String name, boolean ours, int machines, String kubelet, String unfinished, List<Difference> differences) {

@@ -4,10 +4,10 @@ import dev.kubeone.model.plan.Difference;
 import java.util.List;
 
 /**
- * How the files of Kubernetes on a host compare with what was kept on record when the host was right.
+ * Compares the Kubernetes files on a host with the baseline recorded when the host was last up to date.
  *
- * @param version the version of Kubernetes that the record is of, or "" where there is none
- * @param drifts what differs from it
+ * @param version the Kubernetes version of the baseline, or "" if there is none
+ * @param drifts the files that differ from the baseline
  */
 public record RecordFacts(String version, List<FileDrift> drifts) {
     public static final RecordFacts NONE = new RecordFacts("", List.of());
@@ -17,14 +17,13 @@ public record RecordFacts(String version, List<FileDrift> drifts) {
     }
 
     /**
-     * One file.
+     * A file that differs from the baseline.
      *
-     * @param is what only the file has, where it may be shown; a file's mode where that differs
-     * @param was the same of the record
+     * @param is content found only in the current file, if it is safe to show, or the current mode
+     * @param was the corresponding content or mode in the baseline
      */
     public record FileDrift(Kind kind, String path, String is, String was) {
 
-        /** How a file may differ. */
         public enum Kind {
             missing,
             changed,
@@ -32,7 +31,6 @@ public record RecordFacts(String version, List<FileDrift> drifts) {
             mode
         }
 
-        /** What is, and what should be. */
         public Difference difference() {
             return switch (kind) {
                 case missing -> Difference.missing(path);

@@ -7,17 +7,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What decides whether a running cluster can be worked on safely. Observed only for runs that change a running cluster.
+ * Inputs to the checks of whether a cluster can be changed safely. Observed only for runs that change a running
+ * cluster.
  *
- * @param budgets PodDisruptionBudgets that are for any pod
- * @param unavailable Deployments and StatefulSets that do not have all their replicas: "Deployment shop/web"
- * @param deprecatedApis deprecated API versions that somebody has asked an API server for since it started
- * @param etcd one entry a control plane that was asked
- * @param webhooks admission webhooks that refuse what they are not asked about, and that nobody answers for
- * @param webhooksOnOneNode such webhooks that check the pods that serve them, all of which are on one node
- * @param kubeadmSettings names and flags that kubeadm's own configuration of the cluster has: "apiServer.extraArgs: v"
- * @param refusedPods what the API says against pods like those of the control plane in kube-system, or ""
- * @param forbiddenPods by node, pods that the drain policy does not let go: "no controller would start shop/debug again, …"
+ * @param budgets PodDisruptionBudgets that select at least one pod
+ * @param unavailable Deployments and StatefulSets with unavailable replicas, such as "Deployment shop/web"
+ * @param deprecatedApis deprecated API versions requested since an API server started
+ * @param etcd one entry per queried control plane host
+ * @param webhooks fail-closed admission webhooks that have no available backend
+ * @param webhooksOnOneNode fail-closed webhooks that intercept their own backend pods, all of which run on one node
+ * @param kubeadmSettings names and flags in the cluster's kubeadm configuration, such as "apiServer.extraArgs: v"
+ * @param refusedPods the API error for creating a control plane-like pod in kube-system, or ""
+ * @param forbiddenPods descriptions of pods that the drain policy does not allow to be evicted, by node
  */
 public record SafetyFacts(
         List<BudgetFacts> budgets,
@@ -37,7 +38,7 @@ public record SafetyFacts(
         unavailable = unavailable == null ? List.of() : List.copyOf(unavailable);
         deprecatedApis = deprecatedApis == null ? List.of() : List.copyOf(deprecatedApis);
         etcd = etcd == null ? List.of() : List.copyOf(etcd);
-        // Facts of older histories have none of these.
+        // Absent from facts in older histories.
         refusedPods = refusedPods == null ? "" : refusedPods;
         forbiddenPods = forbiddenPods == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(forbiddenPods));
         webhooks = webhooks == null ? List.of() : List.copyOf(webhooks);
@@ -48,30 +49,31 @@ public record SafetyFacts(
     /**
      * A PodDisruptionBudget.
      *
-     * @param name with its namespace: "shop/web"
-     * @param rule what it demands, in its own words: "minAvailable 2"
-     * @param allowed how many pods may be evicted now
-     * @param healthy how many of its pods are healthy
-     * @param wanted how many must stay healthy
-     * @param expected how many pods it is for
+     * @param name namespace and name, such as "shop/web"
+     * @param rule such as "minAvailable 2"
+     * @param allowed the number of disruptions currently allowed
+     * @param healthy the number of healthy pods
+     * @param wanted the minimum number of healthy pods
+     * @param expected the number of pods that the budget covers
      */
     public record BudgetFacts(String name, String rule, int allowed, int healthy, int wanted, int expected) {}
 
     /**
-     * @param api group and version: "flowcontrol.apiserver.k8s.io/v1beta3"
-     * @param removedIn the minor release that no longer has it: "1.32"
-     * @param host the control plane whose API server was asked
+     * @param api group and version, such as "flowcontrol.apiserver.k8s.io/v1beta3"
+     * @param removedIn the minor release that removes the API, such as "1.32"
+     * @param host the control plane host whose API server received the request
      */
     public record ApiUse(String api, String resource, String removedIn, String host) {}
 
     /**
-     * One etcd member as its own host sees it.
+     * The state of an etcd member, observed from its host.
      *
      * @param problem why it is known to be unhealthy, or ""
-     * @param members how many started voting members it knows
-     * @param bytes size of its database
-     * @param alarms alarms that it knows of: "NOSPACE"
-     * @param unlike how the members in its database differ from those that it goes by; etcd 3.6 goes by the database
+     * @param members the number of started voting members in its member list
+     * @param bytes the database size
+     * @param alarms active alarms, such as "NOSPACE"
+     * @param unlike differences between the members in its database and the membership in effect; etcd 3.6 uses the
+     *     database
      * @param unknown probes on the host that failed or timed out, with the reason
      */
     public record EtcdFacts(

@@ -1,10 +1,10 @@
 package dev.kubeone.model.facts;
 
 /**
- * Something that does not work in a running cluster, whatever its cause.
+ * A malfunction in a running cluster, regardless of its cause.
  *
- * @param id the same from look to look, and of no other symptom
- * @param what a sentence, with the reason where the cluster gives one
- * @param next what a person can do
+ * @param id unique, and stable across observations
+ * @param what a description, including the reason if the cluster reports one
+ * @param next the suggested action
  */
 public record Symptom(String id, String what, String next) {}

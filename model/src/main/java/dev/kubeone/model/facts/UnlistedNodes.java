@@ -8,12 +8,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Nodes of the cluster that belong to no host of the manifest, machines of MachineDeployments aside: hosts that were
- * taken out of it.
- */
+/** Finds nodes whose hosts were removed from the manifest. Nodes of MachineDeployments are excluded. */
 public final class UnlistedNodes {
-    /** Annotation of a node with the key that the manifest pins for its host: a manifest forgets it with the host. */
+    /**
+     * The node annotation that stores the pinned host key, so that it is available after the host is removed from the
+     * manifest.
+     */
     public static final String SSH_HOST_KEY = "kubeone.io/ssh-host-key";
 
     private final KubeOneCluster manifest;
@@ -24,7 +24,7 @@ public final class UnlistedNodes {
         this.facts = facts;
     }
 
-    /** A host belongs to the node that has its name, or one of its addresses. */
+    /** Returns the nodes that match no host by name or address. */
     public List<NodeFacts> nodes() {
         return facts.api().nodes().stream()
                 .filter(node -> !machine(node))
@@ -32,12 +32,12 @@ public final class UnlistedNodes {
                 .toList();
     }
 
-    /** Whether it is the node of a host in the manifest. */
+    /** Whether the node belongs to a host in the manifest. */
     public boolean listed(NodeFacts node) {
         return manifest.hosts().stream().anyMatch(host -> belongs(host, node));
     }
 
-    /** The name of a host whose node nobody can tell, because it neither answers nor says its name. */
+    /** Returns a host that cannot be matched to a node because it is unreachable and has no configured hostname. */
     public Optional<String> unknownHost() {
         return manifest.hosts().stream()
                 .filter(host -> host.hostname().isEmpty())
@@ -50,8 +50,9 @@ public final class UnlistedNodes {
     }
 
     /**
-     * How these nodes' hosts are reached: at the node's first address, otherwise like the first host of their role in
-     * the manifest. Empty while {@link #unknownHost()} names one, for its node would be among them.
+     * Returns connection settings for the unlisted nodes: each node's first address, with the other settings of the
+     * first manifest host in the same role. Empty if there is an {@link #unknownHost()}, whose node would be mistaken
+     * for an unlisted one.
      */
     public List<HostConfig> hosts() {
         return unknownHost().isPresent()
@@ -88,7 +89,7 @@ public final class UnlistedNodes {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** Nodes of MachineDeployments come and go without the manifest. */
+    /** Nodes of MachineDeployments are created and deleted independently of the manifest. */
     private static boolean machine(NodeFacts node) {
         return node.annotations().containsKey("cluster.k8s.io/machine")
                 || node.annotations().containsKey("cluster.x-k8s.io/machine")

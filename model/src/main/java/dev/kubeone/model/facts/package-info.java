@@ -1,4 +1,4 @@
-/** The facts: what is, observed over SSH and the Kubernetes API. */
+/** Facts: the current state, observed over SSH and through the Kubernetes API. */
 @NullMarked
 package dev.kubeone.model.facts;
 

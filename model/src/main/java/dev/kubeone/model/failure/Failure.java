@@ -1,17 +1,17 @@
 package dev.kubeone.model.failure;
 
 /**
- * A failure as a person reads it: what was being done, where, why it failed, what to do next.
+ * A user-facing description of a failure.
  *
- * @param kind what sort of failure; decides retry and exit code
- * @param what what was being done, as a verb phrase: "install packages"
- * @param where the host or file, or "" if it is the cluster as a whole
+ * @param kind determines the retry behavior and the exit code
+ * @param what the operation that failed, as a verb phrase such as "install packages"
+ * @param where the host or file, or "" for the whole cluster
  * @param why the cause, redacted
- * @param next what the operator can do
+ * @param next the suggested fix
  */
 public record Failure(FailureKind kind, String what, String where, String why, String next) {
 
-    /** One sentence, for a terminal line or a workflow failure. */
+    /** Formats the failure as one line, for the terminal or a workflow failure. */
     public String sentence() {
         var place = where.isEmpty() ? "" : where + ": ";
         var advice = next.isEmpty() ? "" : " → " + next;

@@ -1,9 +1,9 @@
 package dev.kubeone.model.failure;
 
 /**
- * Every way in which the product fails, with the exit code a script sees and whether waiting may heal it.
+ * The categories of failure, each with its exit code and whether it is retryable.
  *
- * <p>Codes 10 to 18 keep the classes of KubeOne's own exit codes; 20 to 25 say what no peer says.
+ * <p>Codes 10 to 18 match the exit code classes of KubeOne. Codes 20 to 25 are specific to this product.
  */
 public enum FailureKind {
     UNFORESEEN(1, false),
@@ -36,12 +36,12 @@ public enum FailureKind {
         this.retryable = retryable;
     }
 
-    /** The process exit code of a command that ends with this failure. */
+    /** The process exit code for this failure. */
     public int exitCode() {
         return exitCode;
     }
 
-    /** Whether trying the same again may succeed without a person changing something. */
+    /** Whether a retry can succeed without operator intervention. */
     public boolean retryable() {
         return retryable;
     }

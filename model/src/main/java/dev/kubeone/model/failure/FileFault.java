@@ -3,13 +3,13 @@ package dev.kubeone.model.failure;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 
-/** Why a file could not be used, in words: Java's own messages of some failures are nothing but the path. */
+/** Describes file access errors. Some Java exceptions have only the path as their message. */
 public final class FileFault {
     private FileFault() {}
 
     public static String why(Throwable fault) {
         if (fault instanceof NoSuchFileException missing) {
-            return "there is no " + missing.getFile();
+            return missing.getFile() + " does not exist";
         }
         return fault instanceof AccessDeniedException denied
                 ? "permission denied for " + denied.getFile()

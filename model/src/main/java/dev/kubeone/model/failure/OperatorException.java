@@ -2,7 +2,7 @@ package dev.kubeone.model.failure;
 
 import org.jspecify.annotations.Nullable;
 
-/** Carries a {@link Failure} up to whoever shows it. Its message is the failure's sentence. */
+/** Propagates a {@link Failure} to the code that displays it. The message is {@link Failure#sentence}. */
 public final class OperatorException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

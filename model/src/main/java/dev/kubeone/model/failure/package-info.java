@@ -1,4 +1,4 @@
-/** What can go wrong, in one vocabulary: kinds, exit codes and the sentence an operator reads. */
+/** Failure categories, exit codes and user-facing error descriptions. */
 @NullMarked
 package dev.kubeone.model.failure;
 

@@ -3,16 +3,15 @@ package dev.kubeone.model.images;
 /**
  * An image that a cluster pulls.
  *
- * @param image the reference as it is pulled
- * @param part who needs it
+ * @param image the full image reference
  */
 public record ClusterImage(String image, Part part) {
 
-    /** Who needs an image. */
+    /** Whether an image is always required. */
     public enum Part {
-        /** every cluster: Kubernetes itself */
+        /** Required by Kubernetes itself in every cluster. */
         base,
-        /** what the manifest switches on, and the operator's own addons */
+        /** Required by an enabled feature or a user-provided addon. */
         optional
     }
 }

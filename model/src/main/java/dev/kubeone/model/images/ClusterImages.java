@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Which images a cluster is made of, before any host is asked. */
+/** Lists the images that a cluster requires, without contacting any host. */
 public final class ClusterImages {
     private static final KubernetesReleases RELEASES = KubernetesReleases.bundled();
     private static final List<String> OF_KUBERNETES =
@@ -22,7 +22,7 @@ public final class ClusterImages {
 
     private ClusterImages() {}
 
-    /** The images of a manifest that was read and found good, those of its own addons aside. */
+    /** Returns the images for a validated manifest, excluding those of user-provided addons. */
     public static List<ClusterImage> of(KubeOneCluster cluster) {
         var registry = cluster.registryConfiguration().overwriteRegistry();
         var images = new ArrayList<>(base(cluster.versions().kubernetes(), registry));
@@ -34,7 +34,7 @@ public final class ClusterImages {
     }
 
     /**
-     * The images that a manifest of this version may need, from their own registries.
+     * Returns all images that a manifest of this version may need, in their upstream registries.
      *
      * @throws IllegalArgumentException if the version is not supported
      */
@@ -59,19 +59,19 @@ public final class ClusterImages {
                         + plain);
     }
 
-    /** Each image where it is named first: a component may have one of Kubernetes' own. */
+    /** Removes duplicates, because a component can use a Kubernetes image. */
     private static List<ClusterImage> once(Stream<ClusterImage> images) {
         var seen = new HashSet<String>();
         return images.filter(image -> seen.add(image.image())).toList();
     }
 
-    /** What a registry needs so that a cluster of this manifest can name it as {@code overwriteRegistry}. */
+    /** Returns the images to copy to a registry before the manifest can use it as {@code overwriteRegistry}. */
     public static List<ImageCopy> copies(KubeOneCluster cluster, String registry) {
         return copies(cluster.versions().kubernetes(), WantedComponents.of(cluster), registry);
     }
 
     /**
-     * What a registry needs for any manifest of this version.
+     * Returns the images to copy to a registry to support any manifest of this version.
      *
      * @throws IllegalArgumentException if the version is not supported
      */
@@ -90,7 +90,7 @@ public final class ClusterImages {
                 .toList();
     }
 
-    /** What kubeadm asks for: with a registry of one's own it leaves out the folder that CoreDNS has in Kubernetes' own. */
+    /** The images that kubeadm pulls. With a custom registry, kubeadm omits the coredns/ path prefix. */
     private static List<ClusterImage> base(String version, String registry) {
         var plain = KubernetesVersion.trimmed(version);
         var tags = release(version).imageTagsOf(version);

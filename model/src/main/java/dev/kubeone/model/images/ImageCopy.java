@@ -6,15 +6,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * An image that a registry of one's own must have.
+ * An image to copy to a private registry.
  *
- * @param from the reference that has it now
- * @param to the reference under which a cluster pulls it once its manifest names the registry
- * @param part who needs it
+ * @param from the source reference
+ * @param to the reference that the cluster pulls when the manifest specifies the registry
  */
 public record ImageCopy(String from, String to, Part part) {
 
-    /** Of two lists of the same images; one whose reference is the same in both is pulled from where it is. */
+    /** Pairs two lists of the same images, omitting images whose reference is identical in both. */
     public static Stream<ImageCopy> between(List<ClusterImage> from, List<ClusterImage> to) {
         return IntStream.range(0, from.size())
                 .mapToObj(each -> new ImageCopy(

@@ -1,4 +1,4 @@
-/** Which images a cluster is made of. */
+/** The container images that a cluster requires. */
 @NullMarked
 package dev.kubeone.model.images;
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.manifest.KubeOneCluster;
 
-/** A worker set as an object of {@code cluster.x-k8s.io/v1beta2}, the form that the controllers of Cluster API take. */
+/** Renders a worker set as a Cluster API {@code cluster.x-k8s.io/v1beta2} MachineDeployment. */
 final class ClusterApiDeployment {
     private static final String CLUSTER = "cluster.x-k8s.io/cluster-name";
     private static final String DEPLOYMENT = "cluster.x-k8s.io/deployment-name";
@@ -27,7 +27,7 @@ final class ClusterApiDeployment {
         var spec = object.putObject("spec");
         spec.put("clusterName", clusterName)
                 .put("replicas", set.path("replicas").asInt());
-        // Cluster API's webhook would say the same; without it the objects are whole as well.
+        // The Cluster API webhook sets the same defaults. Setting them here makes the objects complete without it.
         labels(spec.putObject("selector").putObject("matchLabels"), clusterName, name);
         var rollout = spec.putObject("rollout").putObject("strategy").put("type", "RollingUpdate");
         rollout.putObject("rollingUpdate").put("maxSurge", 1).put("maxUnavailable", 0);

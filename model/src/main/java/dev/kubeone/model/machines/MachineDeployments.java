@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Worker sets as objects of {@code cluster.k8s.io/v1alpha1}, the form that machine-controller takes, or as {@link
- * ClusterApiDeployment}, in the order of the manifest. Secrets are masked and references stay references: {@link #withheld} names them.
+ * Renders worker sets, in manifest order, as machine-controller {@code cluster.k8s.io/v1alpha1} objects or through
+ * {@link ClusterApiDeployment}. Secrets are masked and references are not resolved; {@link #withheld} lists those
+ * fields.
  */
 public final class MachineDeployments {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -21,7 +22,7 @@ public final class MachineDeployments {
     private static final String OWNER = "workerset";
     private static final String CLUSTER_API = "clusterAPI";
     private static final String KUBELET = "v1.kubelet-config.machine-controller.kubermatic.io/";
-    /** What the machine's own settings are; the rest of a worker set's provider settings has a place of its own. */
+    /** The provider settings that belong in the machine's provider spec. The others map to dedicated fields. */
     private static final List<String> MACHINE = List.of(
             "sshPublicKeys",
             "cloudProviderSpec",
@@ -40,7 +41,7 @@ public final class MachineDeployments {
         this.cluster = cluster;
     }
 
-    /** One object for each worker set of a manifest that was read and found good. */
+    /** Returns one object per worker set of a validated manifest. */
     public static List<JsonNode> of(KubeOneCluster cluster) {
         var made = new MachineDeployments(cluster);
         var objects = new ArrayList<JsonNode>();
@@ -51,7 +52,7 @@ public final class MachineDeployments {
         return objects;
     }
 
-    /** Paths in the manifest whose values have to be filled in by hand. */
+    /** Returns the manifest paths whose values must be filled in manually. */
     public static List<String> withheld(KubeOneCluster cluster) {
         var found = new ArrayList<String>();
         var sets = ManifestWriter.tree(cluster).path("dynamicWorkers");
@@ -88,7 +89,7 @@ public final class MachineDeployments {
         return object;
     }
 
-    /** A machine with a fixed address must go before its successor can have that address. */
+    /** A machine with a static address must be deleted before its replacement can use the address. */
     private static ObjectNode strategy(JsonNode provider) {
         var fixed = !provider.path("network").isEmpty();
         var strategy = JSON.objectNode().put("type", "RollingUpdate");
@@ -120,7 +121,7 @@ public final class MachineDeployments {
                 ? (ObjectNode) provider.path("cloudProviderSpec").deepCopy()
                 : JSON.objectNode();
         if (name.equals("aws")) {
-            // AWS' controllers touch only what carries the cluster's tag.
+            // AWS controllers manage only resources that have the cluster tag.
             var tags = own.path("tags").isObject() ? (ObjectNode) own.path("tags") : own.putObject("tags");
             tags.put("kubernetes.io/cluster/" + cluster.name(), "shared");
         }
@@ -128,7 +129,7 @@ public final class MachineDeployments {
         return machine;
     }
 
-    /** How much the machines' kubelets keep of logs, where it is not the usual. */
+    /** Annotations for non-default kubelet log rotation settings. */
     private ObjectNode kubelet() {
         var usual = LoggingConfig.DEFAULTS;
         var wanted = cluster.loggingConfig();

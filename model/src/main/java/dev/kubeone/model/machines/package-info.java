@@ -1,4 +1,4 @@
-/** Worker sets as machine-controller takes them. */
+/** Rendering of worker sets as MachineDeployments. */
 @NullMarked
 package dev.kubeone.model.machines;
 

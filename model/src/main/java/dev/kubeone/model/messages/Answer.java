@@ -2,5 +2,5 @@ package dev.kubeone.model.messages;
 
 import dev.kubeone.model.run.RunState;
 
-/** Answer to a person's decision: the state of the run after it. */
+/** The response to an operator's decision, with the resulting run state. */
 public record Answer(RunState state, String message) {}

@@ -6,11 +6,11 @@ import dev.kubeone.model.plan.RunKind;
 import java.util.List;
 
 /**
- * Asks for the facts of the Kubernetes API, given what was seen on the hosts.
+ * Requests the Kubernetes API facts, given the host facts.
  *
- * @param kind what the run is for, which decides how much is looked at; null in older histories
- * @param files of a reconcile: the addons that the cluster's objects are compared with; null in older histories
- * @param allDifferences whether every difference of those is told, and not only the first ones
+ * @param kind the kind of run, which determines what is observed; null in older histories
+ * @param files for a reconcile, the addons to compare the cluster's objects with; null in older histories
+ * @param allDifferences whether to report all object differences instead of only the first few
  */
 public record ApiRequest(
         KubeOneCluster manifest, List<HostFacts> hosts, RunKind kind, FileBundle files, boolean allDifferences) {
@@ -19,7 +19,7 @@ public record ApiRequest(
         files = files == null ? FileBundle.EMPTY : files;
     }
 
-    /** Asks for the first differences only. */
+    /** Requests only the first few differences. */
     public ApiRequest(KubeOneCluster manifest, List<HostFacts> hosts, RunKind kind, FileBundle files) {
         this(manifest, hosts, kind, files, false);
     }

@@ -1,9 +1,9 @@
 package dev.kubeone.model.messages;
 
 /**
- * Approves the plan with this hash, or one part of it; nothing else is approved by it.
+ * Approves only the plan with the given hash, or one part of it.
  *
- * @param part title of the stage that a run waits before, or "" for the plan; absent in older histories
+ * @param part the title of the stage that awaits approval, or "" for the plan; absent from older histories
  */
 public record ApproveRequest(String planHash, String who, String part) implements AttributedRequest<ApproveRequest> {
 
@@ -16,7 +16,7 @@ public record ApproveRequest(String planHash, String who, String part) implement
         return new ApproveRequest(planHash, principal, part);
     }
 
-    /** Approves the plan as a whole. */
+    /** Approves the whole plan. */
     public static ApproveRequest ofPlan(String planHash, String who) {
         return new ApproveRequest(planHash, who, "");
     }

@@ -1,14 +1,14 @@
 package dev.kubeone.model.messages;
 
 /**
- * A request that says which person makes it.
+ * A request that identifies the user who sent it.
  *
- * @param <T> the request's own type
+ * @param <T> the concrete request type
  */
 public interface AttributedRequest<T extends AttributedRequest<T>> {
-    /** {@code user@machine} as the client says, or the principal whose signature was proven. */
+    /** The {@code user@machine} reported by the client, or the principal of a verified signature. */
     String who();
 
-    /** The same, by somebody whose name was proven. */
+    /** Returns a copy attributed to a verified principal. */
     T by(String principal);
 }

@@ -9,25 +9,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where a run stood when its history had grown long and it went on in a new one. Nothing was under way then.
+ * The run state that is carried across continue-as-new when the history grows too long. No steps are running at that
+ * point.
  *
- * @param runId the run's own id, which is part of job ids on hosts
- * @param startedAtMs when the run began, epoch milliseconds
- * @param worker what is known of the worker; its voucher proves who began the run
- * @param walking whether the plan was approved and begun; else it waits for approval
- * @param begun how many stages had begun
- * @param inside number of the stage that it is in the middle of, or -1
- * @param stage title of the last one
- * @param plan that is shown or runs
- * @param planChange how the world changed after the plan was shown
- * @param leaving hosts that the manifest does not name any more and that the plan has steps for
- * @param steps those that had been begun or decided about
- * @param quarantined workers that the run goes on without, and why
- * @param decisions of people, so far
- * @param approvedParts titles of stages that were approved one by one
+ * @param runId the original run ID, which is part of job IDs on hosts
+ * @param startedAtMs when the run started, in epoch milliseconds
+ * @param worker the worker's facts, including the voucher that proves who started the run
+ * @param walking whether the plan is approved and started, as opposed to awaiting approval
+ * @param begun the number of stages that have started
+ * @param inside the number of the stage in progress, or -1
+ * @param stage the title of the last stage that started
+ * @param planChange changes detected after the plan was shown
+ * @param leaving hosts that were removed from the manifest and have steps in the plan
+ * @param steps steps that were started or had a decision
+ * @param quarantined workers excluded from the run, with the reason
+ * @param decisions operator decisions so far
+ * @param approvedParts titles of individually approved stages
  * @param pausedSinceMs epoch milliseconds, or 0
- * @param awaitsHostsSinceMs since when it waits for quarantined hosts to answer again, epoch milliseconds, or 0
- * @param notified what somebody was notified of last
+ * @param awaitsHostsSinceMs when the run started waiting for quarantined hosts, in epoch milliseconds, or 0
+ * @param notified the last notification that was sent
  */
 @RecordBuilder
 public record CarriedRun(

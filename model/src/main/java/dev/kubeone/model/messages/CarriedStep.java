@@ -7,15 +7,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a step stood that had been begun, or decided about, when its run went on in a new history.
+ * The state of a started or decided step that is carried across continue-as-new. Timestamps are in epoch milliseconds.
  *
- * @param startedAtMs when it was first started, epoch milliseconds, or 0; as the other times
- * @param sinceMs since when it is in its state
- * @param hostMs time that commands on the host took, in milliseconds
- * @param failure why it is parked, else null
- * @param quarantined whether it is skipped because the run goes on without its host
- * @param forcedBy who forced it, or ""
- * @param warnings of its result; runs of older versions have none
+ * @param startedAtMs when the step first started, or 0
+ * @param sinceMs when the step entered its current state
+ * @param hostMs the duration of commands on the host, in milliseconds
+ * @param failure why the step is parked, or null
+ * @param quarantined whether the step is skipped because its host is quarantined
+ * @param forcedBy the user who forced the step, or ""
+ * @param warnings warnings from the step's result; absent from older histories
  */
 @RecordBuilder
 public record CarriedStep(

@@ -4,11 +4,11 @@ import dev.kubeone.model.manifest.HostConfig;
 import java.util.List;
 
 /**
- * Asks which ports hosts do not reach of each other.
+ * Requests a test of the required ports between hosts.
  *
- * @param controlPlanes hosts that answer, and are control planes or become some
- * @param workers hosts that answer, and are workers or become some
- * @param nodes display names of those on which programs of a cluster run already
+ * @param controlPlanes reachable existing or new control plane hosts
+ * @param workers reachable existing or new worker hosts
+ * @param nodes display names of the hosts that already run cluster components
  */
 public record ConnectionsRequest(List<HostConfig> controlPlanes, List<HostConfig> workers, List<String> nodes) {
     public ConnectionsRequest {
@@ -17,7 +17,7 @@ public record ConnectionsRequest(List<HostConfig> controlPlanes, List<HostConfig
         nodes = List.copyOf(nodes);
     }
 
-    /** Whether there is anything to try: a connection with a host that is no node yet. */
+    /** Whether any connection involves a host that is not yet a node and therefore needs testing. */
     public boolean any() {
         var hosts = controlPlanes.size() + workers.size();
         return hosts > 1 && nodes.size() < hosts;

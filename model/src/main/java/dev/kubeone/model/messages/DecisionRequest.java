@@ -1,11 +1,11 @@
 package dev.kubeone.model.messages;
 
 /**
- * A person's decision about a run.
+ * An operator's decision about a run.
  *
- * @param stepId which parked step, or "" for all of them (retry) or the only one (skip)
+ * @param stepId the parked step, or "" for all parked steps (retry) or the only one (skip)
  * @param who user@machine
- * @param reason why, may be ""
+ * @param reason may be ""
  */
 public record DecisionRequest(String stepId, String who, String reason) implements AttributedRequest<DecisionRequest> {
     @Override

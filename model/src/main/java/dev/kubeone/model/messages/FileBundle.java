@@ -7,29 +7,29 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Files beside the manifest, packed by the client: the worker reads nothing from the client's disk.
+ * The local files of a manifest, bundled by the client because the worker cannot read the client's disk.
  *
- * @param sha256 digest of the addons folder's names and contents in hex, or "" for an empty bundle; equal content has an
- *     equal digest. Older clients took that of the archive
- * @param archive the addons folder: a gzipped tar in base64, entries sorted, without times and owners
- * @param named files that the manifest names one by one; absent in older histories
- * @param credentials the provider's, by who uses them, each sealed for the worker; absent in older histories
+ * @param sha256 hex digest of the file names and contents in the addons directory, or "" for an empty bundle. Older
+ *     clients used the digest of the archive
+ * @param archive the addons directory as a base64 gzipped tar, with sorted entries and no timestamps or owners
+ * @param named files that the manifest references individually; absent from older histories
+ * @param credentials provider credentials by consumer, each sealed for the worker; absent from older histories
  */
 public record FileBundle(String sha256, String archive, NamedFiles named, Map<String, String> credentials) {
-    /** Those that the cloud controller manager and storage drivers use. */
+    /** The key for the credentials of the cloud controller manager and storage drivers. */
     public static final String CLOUD_CONTROLLER = "cloud-controller";
 
     /**
-     * Begins the names of secrets that templates of addons use. What follows is the path in the templates' data:
-     * "Credentials/HCLOUD_TOKEN", "CustomCredentials/KEY", "Params/ADDON/KEY".
+     * The key prefix for secrets used by addon templates. It is followed by the path in the template data:
+     * "Credentials/HCLOUD_TOKEN", "CustomCredentials/KEY" or "Params/ADDON/KEY".
      */
     public static final String TEMPLATES = "template/";
-    /** Those that machines are made with, by the names that machine-controller reads. */
+    /** The key for the credentials used to provision machines, named as machine-controller expects. */
     public static final String MACHINE_CONTROLLER = "machine-controller";
 
     public static final FileBundle EMPTY = ofAddons("", "");
 
-    /** Most bytes before base64, of all together: 32 MB that nothing can compress, in 2,000 files. */
+    /** The maximum total size before base64 encoding. Fits 32 MB of incompressible data in 2,000 files. */
     public static final int MAX_BYTES = 36_000_000;
 
     public FileBundle {
@@ -38,22 +38,22 @@ public record FileBundle(String sha256, String archive, NamedFiles named, Map<St
                 Collections.unmodifiableMap(new TreeMap<>(credentials == null ? Collections.emptyMap() : credentials));
     }
 
-    /** The addons folder alone. */
+    /** Creates a bundle with only the addons directory. */
     public static FileBundle ofAddons(String sha256, String archive) {
         return new FileBundle(sha256, archive, NamedFiles.NONE, Collections.emptyMap());
     }
 
-    /** The same with the files that the manifest names. */
+    /** Returns a copy with the files that the manifest references. */
     public FileBundle with(NamedFiles files) {
         return new FileBundle(sha256, archive, files, credentials);
     }
 
-    /** The same with credentials that were sealed. */
+    /** Returns a copy with the given sealed credentials. */
     public FileBundle withCredentials(Map<String, String> sealed) {
         return new FileBundle(sha256, archive, named, sealed);
     }
 
-    /** The secrets that templates use, by the path in their data. */
+    /** The secrets used by templates, keyed by their path in the template data. */
     public Map<String, String> templateSecrets() {
         var secrets = new TreeMap<String, String>();
         credentials.forEach((name, reference) -> {
@@ -65,8 +65,8 @@ public record FileBundle(String sha256, String archive, NamedFiles named, Map<St
     }
 
     /**
-     * What objects are made of: no files that the manifest names but the certificates that pods trust, and no secrets but
-     * those that templates use.
+     * Returns the subset needed to render objects. Of the referenced files, only the CA bundle for pods is included,
+     * and of the secrets, only those that templates use.
      */
     public FileBundle ofObjects(boolean folder) {
         var used = new TreeMap<>(credentials);
@@ -76,7 +76,7 @@ public record FileBundle(String sha256, String archive, NamedFiles named, Map<St
                 .withCredentials(used);
     }
 
-    /** How many bytes of {@link #MAX_BYTES} it takes. */
+    /** The size in bytes that counts toward {@link #MAX_BYTES}. */
     public int size() {
         return (archive.length()
                         + named.contents().values().stream()

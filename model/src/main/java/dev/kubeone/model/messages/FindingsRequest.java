@@ -5,9 +5,10 @@ import dev.kubeone.model.plan.Finding;
 import java.util.List;
 
 /**
- * Asks to remember in the cluster what was found, so that a later look knows since when, and to tell what is new.
+ * Requests that findings be stored in the cluster and that new ones be reported. Later observations use the stored
+ * findings to determine when each first occurred.
  *
- * @param findings all that there are; what was remembered of others is forgotten
+ * @param findings all current findings; any other stored findings are removed
  */
 public record FindingsRequest(KubeOneCluster manifest, List<Finding> findings) {
     public FindingsRequest {

@@ -3,5 +3,5 @@ package dev.kubeone.model.messages;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 
-/** Asks for the facts of one host. */
+/** Requests the facts of one host. */
 public record HostRequest(KubeOneCluster manifest, HostConfig host) {}

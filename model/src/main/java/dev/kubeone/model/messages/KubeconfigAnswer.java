@@ -1,4 +1,4 @@
 package dev.kubeone.model.messages;
 
-/** The kubeconfig, sealed for the client that asked: {@code sealed:…}. */
+/** The kubeconfig, sealed for the requesting client: {@code sealed:…}. */
 public record KubeconfigAnswer(String sealed) {}

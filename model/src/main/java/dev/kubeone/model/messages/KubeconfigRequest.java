@@ -3,8 +3,8 @@ package dev.kubeone.model.messages;
 import dev.kubeone.model.manifest.KubeOneCluster;
 
 /**
- * Asks for the cluster's admin kubeconfig.
+ * Requests the cluster's admin kubeconfig.
  *
- * @param publicKeyset public keyset of the asking client (JSON of the sealing library); the answer is sealed for it
+ * @param publicKeyset the client's public keyset as JSON, used to seal the response
  */
 public record KubeconfigRequest(KubeOneCluster manifest, String publicKeyset) {}

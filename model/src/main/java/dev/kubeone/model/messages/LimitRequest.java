@@ -1,11 +1,11 @@
 package dev.kubeone.model.messages;
 
 /**
- * Sets how many workers of each group a run may work on at once from the next batch on.
+ * Sets how many workers per group a run can process at once, starting with the next batch.
  *
- * @param maxUnavailable a number of hosts or a percentage: "2", "25%"
+ * @param maxUnavailable a number of hosts or a percentage, such as "2" or "25%"
  * @param who user@machine
- * @param reason why, may be ""
+ * @param reason may be ""
  */
 public record LimitRequest(String maxUnavailable, String who, String reason)
         implements AttributedRequest<LimitRequest> {

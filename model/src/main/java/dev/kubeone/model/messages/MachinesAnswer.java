@@ -9,8 +9,8 @@ public record MachinesAnswer(List<Deployment> machineDeployments) {
     }
 
     /**
-     * @param kubelet version that its machines are to have
-     * @param unfinished what of its rollout is still to come, or ""
+     * @param kubelet the desired kubelet version
+     * @param unfinished a description of the remaining rollout, or ""
      */
     public record Deployment(
             String name, int replicas, String kubelet, boolean paused, String unfinished, List<Machine> machines) {
@@ -20,8 +20,8 @@ public record MachinesAnswer(List<Deployment> machineDeployments) {
     }
 
     /**
-     * @param node name of its node, or ""
-     * @param state "Ready", or what it lacks
+     * @param node the node name, or ""
+     * @param state "Ready", or the reason that the machine is not ready
      */
     public record Machine(String name, String kubelet, String node, String state) {}
 }

@@ -3,18 +3,18 @@ package dev.kubeone.model.messages;
 import dev.kubeone.model.manifest.KubeOneCluster;
 
 /**
- * Asks for a cluster's machines, after a change where one is wanted.
+ * Requests a cluster's machines, optionally after changing a MachineDeployment.
  *
- * @param machineDeployment what is changed, or ""
- * @param replicas how many machines it is to have, where it is scaled
+ * @param machineDeployment the MachineDeployment to change, or ""
+ * @param replicas the desired number of machines when scaling
  */
 public record MachinesRequest(KubeOneCluster manifest, Change change, String machineDeployment, int replicas) {
 
-    /** What is done before the answer. */
+    /** The change to make before listing the machines. */
     public enum Change {
         NONE,
         SCALE,
-        /** Every machine is replaced by a new one like it. */
+        /** Replaces every machine with a new one that has the same configuration. */
         ROLLOUT,
         PAUSE,
         RESUME

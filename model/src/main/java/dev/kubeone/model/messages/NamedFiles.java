@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Texts that a manifest names as files beside it. Each content travels once, however often it is named.
+ * The contents of local files referenced by a manifest. Each content is stored once, however often it is referenced.
  *
- * <p>Whoever needs one in a step writes {@link #reference} into the step's inputs: the plan holds the digest, and the
- * step gets the content beside it.
+ * <p>To use a file in a step, put its {@link #reference} in the step's inputs. The plan then contains only the digest,
+ * and the content is passed to the step separately.
  *
- * @param fields the content's SHA-256 in hex by the manifest's field that names the file
- * @param contents the text, gzipped and in base64, by its SHA-256
+ * @param fields the hex SHA-256 of each file, keyed by the manifest field that references it
+ * @param contents the gzipped, base64-encoded content, keyed by its SHA-256
  */
 public record NamedFiles(Map<String, String> fields, Map<String, String> contents) {
     public static final NamedFiles NONE = new NamedFiles(Collections.emptyMap(), Collections.emptyMap());
@@ -27,7 +27,7 @@ public record NamedFiles(Map<String, String> fields, Map<String, String> content
         contents = Collections.unmodifiableMap(new TreeMap<>(contents == null ? Collections.emptyMap() : contents));
     }
 
-    /** @param texts by the manifest's field that names the file */
+    /** @param texts file contents, keyed by the manifest field that references each file */
     public static NamedFiles pack(Map<String, String> texts) {
         var fields = new TreeMap<String, String>();
         var contents = new TreeMap<String, String>();
@@ -39,22 +39,22 @@ public record NamedFiles(Map<String, String> fields, Map<String, String> content
         return new NamedFiles(fields, contents);
     }
 
-    /** SHA-256 in hex of the file that a field names, or "" if it names none. */
+    /** The hex SHA-256 of the file that a field references, or "" if there is none. */
     public String digestOf(String field) {
         return fields.getOrDefault(field, "");
     }
 
-    /** What stands for the content in a step's inputs, or "" if the field names no file. */
+    /** The placeholder for the file in a step's inputs, or "" if the field references no file. */
     public String reference(String field) {
         return fields.containsKey(field) ? REFERENCE + fields.get(field) : "";
     }
 
-    /** The file that a field names. */
+    /** The content of the file that a field references. */
     public Optional<String> text(String field) {
         return Optional.ofNullable(fields.get(field)).flatMap(this::content);
     }
 
-    /** The same files, only those contents that the values refer to. */
+    /** Returns only the contents that the given values reference. */
     public NamedFiles referredToBy(Collection<String> values) {
         var needed = new TreeMap<String, String>();
         values.stream()
@@ -65,25 +65,25 @@ public record NamedFiles(Map<String, String> fields, Map<String, String> content
         return needed.isEmpty() ? NONE : new NamedFiles(Collections.emptyMap(), needed);
     }
 
-    /** The file that one field names, and no other. */
+    /** Returns only the file that the given field references. */
     public NamedFiles only(String field) {
         return text(field)
                 .map(text -> pack(Collections.singletonMap(field, text)))
                 .orElse(NONE);
     }
 
-    /** Whether a step's input stands for a content. */
+    /** Whether a step input is a content reference. */
     public static boolean isReference(String value) {
         return value.length() == REFERENCE.length() + DIGITS && value.startsWith(REFERENCE);
     }
 
-    /** The text that a step's input stands for; itself if it stands for none. */
+    /** Resolves a content reference. Other values are returned unchanged. */
     public String resolve(String value) {
         if (!isReference(value)) {
             return value;
         }
         return content(value.substring(REFERENCE.length()))
-                .orElseThrow(() -> new IllegalStateException("no content came with " + value));
+                .orElseThrow(() -> new IllegalStateException("missing content for " + value));
     }
 
     private Optional<String> content(String digest) {

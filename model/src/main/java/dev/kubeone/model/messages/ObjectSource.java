@@ -5,31 +5,32 @@ import dev.kubeone.model.plan.PlannedStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a step makes Kubernetes objects of. Plans hold their keys and their digest only: whoever runs the step makes them
- * again and compares.
+ * The inputs from which a step renders Kubernetes objects. A plan contains only the objects' keys and digest, so the
+ * worker renders the objects again and compares them.
  *
- * @param manifest of the run
- * @param files the addons folder where the step applies that, secrets that templates use, the provider's credentials where
- *     its objects are made of them; never null
+ * @param files the addons directory, template secrets and provider credentials, each only if the step needs it; never
+ *     null
  */
 public record ObjectSource(KubeOneCluster manifest, FileBundle files) {
-    /** The input of steps that need a source: keys of their objects. */
+    /** The input that lists the object keys. Steps with this input need a source. */
     public static final String OBJECTS = "OBJECTS";
 
-    /** The input with the digest of the addons folder where its objects are made of that. */
+    /** The input with the digest of the addons directory, if the objects are rendered from it. */
     public static final String FOLDER = "FOLDER";
 
-    /** The input that tells those objects from others; older plans have the addons folder's own digest there. */
+    /** The input with the digest of the objects. Older plans store the digest of the addons directory here. */
     public static final String DIGEST = "DIGEST";
 
-    /** The input of steps whose objects are made of what was given for the provider. */
+    /** The input that marks steps whose objects depend on the provider's credentials or configuration. */
     public static final String CLOUD = "CLOUD";
 
     public ObjectSource {
         files = files == null ? FileBundle.EMPTY : files;
     }
 
-    /** What a planned step needs of these, and no more, since every input stays in the history; null if it needs nothing. */
+    /**
+     * Returns only what the step needs, because every input is stored in the history. Returns null if it needs nothing.
+     */
     public static @Nullable ObjectSource of(PlannedStep step, KubeOneCluster manifest, @Nullable FileBundle files) {
         if (!step.inputs().containsKey(OBJECTS)) {
             return null;

@@ -5,7 +5,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.RunKind;
 
 /**
- * Asks for the plan that leads from the facts to the manifest.
+ * Requests a plan from the observed facts to the state in the manifest.
  *
  * @param options as in {@link RunRequest}
  */

@@ -3,8 +3,8 @@ package dev.kubeone.model.messages;
 import dev.kubeone.model.facts.ClusterFacts;
 
 /**
- * A rehearsal with what it begins from.
+ * A rehearsal request with its initial state.
  *
- * @param facts what was seen of the real cluster; without hosts where nobody looked
+ * @param facts the facts of the real cluster; contains no hosts if the cluster was not observed
  */
 public record RehearsalOrder(RehearsalRequest request, ClusterFacts facts) {}

@@ -8,15 +8,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Asks to try a run on models.
+ * Requests a rehearsal of a run on simulated hosts.
  *
- * @param kind what the run would be for
- * @param run what it would be started with
- * @param from the version of the models' cluster; no real host is looked at then. "" to look at the real ones
- * @param startsAtMs when the run is taken to start, epoch milliseconds; 0 for now
- * @param held display names of workers that a disruption budget is assumed to keep the pods of
- * @param usual how long steps usually take on this cluster, the medians of {@link StepTimes}; of others the models
- *     know it
+ * @param run the request that would start the real run
+ * @param from the initial version of the simulated cluster, or "" to observe the real hosts instead
+ * @param startsAtMs the simulated start time, in epoch milliseconds; 0 for now
+ * @param held display names of workers whose drain is assumed to be blocked by a disruption budget
+ * @param usual the median step durations for this cluster, from {@link StepTimes}; other steps use the simulation's
+ *     defaults
  */
 public record RehearsalRequest(
         RunKind kind, RunRequest run, String from, long startsAtMs, List<String> held, Map<String, Long> usual) {
@@ -24,7 +23,7 @@ public record RehearsalRequest(
         held = List.copyOf(held);
         usual = Collections.unmodifiableMap(new TreeMap<>(usual));
     }
-    /** How long steps usually take. */
+
     public StepTimes times() {
         return new StepTimes(usual);
     }

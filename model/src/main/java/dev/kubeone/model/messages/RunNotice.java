@@ -4,14 +4,14 @@ import dev.kubeone.model.plan.RunKind;
 import java.util.List;
 
 /**
- * What is told elsewhere of a run.
+ * A notification about a run.
  *
- * @param event "waiting" when it needs a person, "fixed" when it brought something back, "ended" when it ended otherwise
- *     than well
- * @param state of the run: "needs attention", "failed"
- * @param what in one sentence: what it waits for, or why it ended so
- * @param next the command to go on with
- * @param done what it did, step by step; only of "fixed"
+ * @param event "waiting" if the run needs an operator, "fixed" if it repaired drift, or "ended" if it finished
+ *     unsuccessfully
+ * @param state the run state, such as "needs attention" or "failed"
+ * @param what one sentence that describes what the run is waiting for or why it finished
+ * @param next the suggested command
+ * @param done the completed steps; only for "fixed"
  */
 public record RunNotice(
         String event,

@@ -5,15 +5,15 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a run.
+ * The input that starts a run.
  *
- * @param manifest what is wanted; holds references to secrets, never their values
- * @param files the files beside the manifest that the worker needs
- * @param autoApprove whether the plan runs without a person's approval
- * @param planOnly whether the run ends when the plan is there
+ * @param manifest the desired state; contains secret references but never secret values
+ * @param files the local files that the worker needs
+ * @param autoApprove whether the plan runs without approval
+ * @param planOnly whether the run stops after planning
  * @param requestedBy user@machine
- * @param options what else was asked of this kind of run; absent in older histories
- * @param carried where the run stood when it went on in a new history; null at its beginning
+ * @param options options specific to the kind of run; absent from older histories
+ * @param carried the state carried across continue-as-new; null for a new run
  */
 public record RunRequest(
         KubeOneCluster manifest,
@@ -27,7 +27,7 @@ public record RunRequest(
         options = options == null ? RunOptions.NONE : options;
     }
 
-    /** A run that begins. */
+    /** Creates the request for a new run. */
     public RunRequest(
             KubeOneCluster manifest,
             FileBundle files,
@@ -38,12 +38,12 @@ public record RunRequest(
         this(manifest, files, autoApprove, planOnly, requestedBy, options, null);
     }
 
-    /** The same, asked for something else. */
+    /** Returns a copy with different options. */
     public RunRequest with(RunOptions other) {
         return new RunRequest(manifest, files, autoApprove, planOnly, requestedBy, other, carried);
     }
 
-    /** The same, from where the run stands now. */
+    /** Returns a copy that resumes from the given state. */
     public RunRequest from(@Nullable CarriedRun now) {
         return new RunRequest(manifest, files, autoApprove, planOnly, requestedBy, options, now);
     }

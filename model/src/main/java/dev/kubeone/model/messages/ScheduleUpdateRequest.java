@@ -4,7 +4,7 @@ import dev.kubeone.model.plan.DriftKind;
 import java.util.List;
 
 /**
- * Requests that the cluster's schedule gets the manifest of the run that has just succeeded.
+ * Requests that the cluster's schedule be updated with the manifest of the run that just succeeded.
  *
  * @param remainingDrift the kinds of drift that the run reported and did not fix
  */

@@ -1,9 +1,9 @@
 package dev.kubeone.model.messages;
 
 /**
- * What a schedule starts, each time it fires.
+ * The input for each run that a schedule starts.
  *
- * @param run the run; it approves itself, because nobody is there
- * @param summary what lists say about it
+ * @param run the run request, which is auto-approved because it is unattended
+ * @param summary the description shown in lists
  */
 public record ScheduledRequest(RunRequest run, String summary) {}

@@ -1,10 +1,10 @@
 package dev.kubeone.model.messages;
 
 /**
- * What a running step says of itself, with its heartbeats, to anyone who asks the server for the activity.
+ * The heartbeat details of a running step, available by describing its activity on the Temporal server.
  *
- * @param step the step's id
- * @param says its last line, redacted, or ""
- * @param waitsFor what it waits for, such as "node cp-1 to become Ready", or "" while it works
+ * @param step the step ID
+ * @param says the last line of output, redacted, or ""
+ * @param waitsFor what the step is waiting for, such as "node cp-1 to become Ready", or ""
  */
 public record StepHeartbeat(String step, String says, String waitsFor) {}

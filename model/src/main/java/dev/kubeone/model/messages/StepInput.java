@@ -7,17 +7,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Input of every step's activity.
+ * The input of every step activity.
  *
- * @param cluster the cluster's name
- * @param runId id of the run; with the step's id it makes the job id on the host, the same for every attempt
- * @param fence grows from run to run: a host refuses work of a run older than the newest it has seen
- * @param step what to do
- * @param target the host it works on; for steps on the cluster the first control plane
- * @param controlPlanes control planes of the manifest that may hold the cluster's credentials, the leader first
- * @param leftOut display names of workers that the run goes on without; absent in older histories
- * @param files contents that the step's inputs refer to; absent in older histories
- * @param source what the step makes objects of, where its inputs name them by digest; null for all others and in older
+ * @param runId combined with the step ID to form the job ID on the host, which is the same for every attempt
+ * @param fence a fencing token that increases with each run; a host rejects work from a run older than the newest it
+ *     has seen
+ * @param target the host to operate on, or the first control plane host for cluster steps
+ * @param controlPlanes control plane hosts that may have the cluster's credentials, leader first
+ * @param leftOut display names of workers excluded from the run; absent from older histories
+ * @param files the contents that the step's inputs reference; absent from older histories
+ * @param source the inputs for rendering objects that the step identifies by digest; null for other steps and in older
  *     histories
  */
 @RecordBuilder
@@ -37,7 +36,6 @@ public record StepInput(
         leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
     }
 
-    /** Starts a variation of this input: what is not said stays. */
     public StepInputBuilder toBuilder() {
         return StepInputBuilder.builder(this);
     }

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
- * Result of every step's activity.
+ * The result of every step activity.
  *
- * @param changed whether anything was changed; false means it was already right
- * @param message what was done, in a few words
- * @param hostMs time that the commands on the host took, in milliseconds
- * @param warnings for the run's closing summary; results of older versions have none
+ * @param changed false if the target was already up to date
+ * @param message a short description of what was done
+ * @param hostMs the duration of commands on the host, in milliseconds
+ * @param warnings for the run's closing summary; absent from results of older versions
  */
 public record StepResult(
         boolean changed,

@@ -1,18 +1,16 @@
 package dev.kubeone.model.messages;
 
 /**
- * What a run should know about the worker that carries it out.
+ * Information about the worker that executes a run.
  *
- * @param simulated whether its hosts are models, not machines
- * @param version the product's version
- * @param publicKeyset public keyset (JSON of the sealing library) that clients seal secrets for; "" in histories of
- *     workers that had none
- * @param tells whether there is somebody who is told of runs; false in histories of workers that told nobody
- * @param askedBy the principal whose signature started the run; "" where signatures are not checked, and in older
- *     histories
- * @param voucher by which workers know later that this principal has started the run, when its beginning is no longer
- *     kept; "" where signatures are not checked, and in older histories
- * @param tracksSchedules whether it has the activities that keep a cluster's schedule current; false in rehearsals and in
+ * @param simulated whether its hosts are simulated
+ * @param version the product version
+ * @param publicKeyset the JSON public keyset for which clients seal secrets; "" in histories of workers without one
+ * @param tells whether notifications are configured; false in histories of workers without notifications
+ * @param askedBy the principal who signed the request; "" if signatures are not checked, and in older histories
+ * @param voucher proves that the principal started the run after the start event is no longer available; "" if
+ *     signatures are not checked, and in older histories
+ * @param tracksSchedules whether it has the activities that update a cluster's schedule; false in rehearsals and in
  *     older histories
  */
 public record WorkerFacts(
@@ -29,12 +27,12 @@ public record WorkerFacts(
         voucher = voucher == null ? "" : voucher;
     }
 
-    /** A worker that notifies nobody. */
+    /** Creates the facts for a worker without notifications. */
     public static WorkerFacts silent(boolean simulated, String version, String publicKeyset) {
         return new WorkerFacts(simulated, version, publicKeyset, false, "", "", false);
     }
 
-    /** The same, for a run that this principal has asked for. */
+    /** Returns a copy for a run requested by the given principal. */
     public WorkerFacts askedBy(String principal, String proof) {
         return new WorkerFacts(simulated, version, publicKeyset, tells, principal, proof, tracksSchedules);
     }

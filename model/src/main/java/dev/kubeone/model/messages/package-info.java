@@ -1,4 +1,4 @@
-/** One input and one result record per workflow, update and activity; fields are added, never reused. */
+/** Input and result records for workflows, updates and activities. Fields can be added but are never repurposed. */
 @NullMarked
 package dev.kubeone.model.messages;
 

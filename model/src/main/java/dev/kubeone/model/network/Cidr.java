@@ -2,12 +2,10 @@ package dev.kubeone.model.network;
 
 import java.util.Optional;
 
-/**
- * A network: an address and how many of its leading bits are fixed. The address may have host bits.
- */
+/** A network in CIDR notation. The address can have host bits set. */
 public record Cidr(IpAddress address, int prefix) {
 
-    /** The network that {@code text} means: {@code 10.244.0.0/16}. */
+    /** Parses a network such as {@code 10.244.0.0/16}. */
     public static Optional<Cidr> parse(String text) {
         int slash = text.indexOf('/');
         if (slash < 0) {
@@ -33,13 +31,13 @@ public record Cidr(IpAddress address, int prefix) {
         return prefix <= other.prefix ? contains(other.address) : other.contains(address);
     }
 
-    /** Whether the address is the network's first, as it is usually written. */
+    /** Whether the address has no host bits set. */
     public boolean canonical() {
         int lowest = address.value().getLowestSetBit();
         return lowest < 0 || lowest >= address.bits() - prefix;
     }
 
-    /** The address so many behind the first of this IPv4 network, in dotted form. */
+    /** Returns the address at an offset from the start of this IPv4 network, in dotted notation. */
     public String ipv4At(int offset) {
         int free = address.bits() - prefix;
         long value = (address.value().longValue() >> free << free) + offset;

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record IpAddress(int bits, BigInteger value) {
 
-    /** The address that {@code text} is a literal of; never looks a name up. */
+    /** Parses an IP address literal. Never performs a DNS lookup. */
     public static Optional<IpAddress> parse(String text) {
         return text.indexOf(':') >= 0 ? Ipv6Text.parse(text) : parse4(text);
     }
@@ -32,7 +32,7 @@ public record IpAddress(int bits, BigInteger value) {
         return Optional.of(new IpAddress(32, BigInteger.valueOf(value)));
     }
 
-    /** No leading zeros: half the world reads them as octal. */
+    /** Rejects leading zeros, which many parsers interpret as octal. */
     private static int octet(String part) {
         boolean digits = !part.isEmpty() && part.length() <= 3 && part.chars().allMatch(c -> c >= '0' && c <= '9');
         if (!digits || (part.length() > 1 && part.charAt(0) == '0')) {

@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads the text form of IPv6 addresses (RFC 4291, 2.2), without zones. */
+/** Parses IPv6 addresses (RFC 4291, section 2.2). Zone IDs are not supported. */
 final class Ipv6Text {
     private static final Pattern GROUP = Pattern.compile("[0-9a-fA-F]{1,4}");
     private static final int GROUPS = 8;

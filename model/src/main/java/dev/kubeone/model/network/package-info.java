@@ -1,4 +1,4 @@
-/** IP addresses and networks, parsed without ever asking a name server. */
+/** Parsing of IP addresses and networks, without DNS lookups. */
 @NullMarked
 package dev.kubeone.model.network;
 

@@ -1,6 +1,6 @@
 package dev.kubeone.model.plan;
 
-/** Before what a run waits for a person, beside the approval of its plan. */
+/** The points at which a run waits for an additional approval after its plan is approved. */
 public enum ApproveEach {
     CONTROL_PLANE,
     BATCH

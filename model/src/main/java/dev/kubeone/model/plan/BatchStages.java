@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** The stages of work that is done batch by batch, each batch with a gate behind it. Pure. */
+/** Builds the stages of a batched rollout, with a gate after each batch. Has no side effects. */
 public final class BatchStages {
     private final Rollout rollout;
 
@@ -14,20 +14,20 @@ public final class BatchStages {
     }
 
     /**
-     * @param of the work: "Upgrade workers"
-     * @param lanes one for each worker
-     * @param gate the step between two batches, without a number
+     * @param of the title of the rollout, such as "Upgrade workers"
+     * @param lanes one lane per worker
+     * @param gate the unnumbered step to run between batches
      */
     public List<Stage> of(String of, List<Lane> lanes, PlannedStep gate) {
         return of(of, lanes, List.of(gate));
     }
 
-    /** The same with several steps between two batches, one after another. */
+    /** Builds the stages with several sequential gate steps between batches. */
     public List<Stage> of(String of, List<Lane> lanes, List<PlannedStep> gates) {
         return of(of, lanes, gates, 0);
     }
 
-    /** Regroups what has not begun, by the limits of this rollout; what is not done in batches stays as it is. */
+    /** Regroups the remaining batches using this rollout's limits. Other stages are unchanged. */
     public List<Stage> recut(List<Stage> left) {
         var recut = new ArrayList<Stage>();
         var cut = new LinkedHashSet<String>();
@@ -83,6 +83,6 @@ public final class BatchStages {
                         .map(PlannedStep::withoutNumber)
                         .toList())
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("every batch has a gate behind it"));
+                .orElseThrow(() -> new IllegalStateException("batch is not followed by a gate"));
     }
 }

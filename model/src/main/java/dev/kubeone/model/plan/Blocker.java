@@ -3,22 +3,22 @@ package dev.kubeone.model.plan;
 import dev.kubeone.model.failure.FailureKind;
 
 /**
- * Why a plan must not run.
+ * A condition that prevents a plan from running.
  *
- * @param guard name of the guard that failed: "EnoughMemory"
+ * @param guard the name of the failed guard, such as "EnoughMemory"
  * @param where the host, or "" for the cluster
- * @param why what was found, with figures
- * @param next what the operator can do about it
- * @param kind what sort of failure it is; decides the exit code of a refused run
+ * @param why the problem, including observed values
+ * @param next the suggested fix
+ * @param kind determines the exit code of the refused run
  */
 public record Blocker(String guard, String where, String why, String next, FailureKind kind) {
 
     public Blocker {
-        // Plans of older histories have none.
+        // Absent from plans in older histories.
         kind = kind == null ? FailureKind.REFUSED_BY_GUARD : kind;
     }
 
-    /** A blocker that a guard found. */
+    /** Creates a blocker for a failed guard. */
     public static Blocker of(String guard, String where, String why, String next) {
         return new Blocker(guard, where, why, next, FailureKind.REFUSED_BY_GUARD);
     }

@@ -1,6 +1,6 @@
 package dev.kubeone.model.plan;
 
-/** A number of things in a sentence. */
+/** Formats a count with a singular or plural noun. */
 public final class Count {
     private Count() {}
 

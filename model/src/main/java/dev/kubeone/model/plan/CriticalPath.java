@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * The longest way through stages: stages follow on each other, steps follow on each other in their lane, and a step may
- * start after one of a lane before its own, never of one behind it.
+ * Computes the critical path through a plan. Stages run sequentially, as do the steps in a lane. A step may also depend
+ * on a step in an earlier lane, but not in a later one.
  */
 public final class CriticalPath {
     private final ToLongFunction<PlannedStep> length;
@@ -17,7 +17,7 @@ public final class CriticalPath {
         this.length = length;
     }
 
-    /** @param length of a step, in any unit; the answer is in the same one */
+    /** @param length the duration of a step, in the unit to use for the result */
     public static long of(List<Stage> stages, ToLongFunction<PlannedStep> length) {
         var path = new CriticalPath(length);
         var end = 0L;

@@ -4,18 +4,18 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 
 /**
- * One respect in which something is not as it should be. Reasons of steps, findings, drift of files and of objects are all
- * made of these.
+ * A single difference between observed and desired state. Step reasons, findings, file drift and object drift are all
+ * expressed as differences.
  *
- * @param path what of the subject differs: a file, a setting, a field; "" where {@code is} is a whole sentence
- * @param is what was seen; {@link #ABSENT} for nothing
- * @param should what the manifest wants; {@link #ABSENT} for nothing, {@link #PRESENT} where more need not be said
+ * @param path the file, setting or field that differs; "" if {@code is} is a complete sentence
+ * @param is the observed value, or {@link #ABSENT}
+ * @param should the desired value, {@link #ABSENT}, or {@link #PRESENT} if the value does not matter
  */
 public record Difference(String path, String is, String should) {
-    /** There is no such thing. */
+    /** The item does not exist. */
     public static final String ABSENT = "absent";
 
-    /** There is such a thing; what it holds is of no interest, or too long to be told. */
+    /** The item exists, and its value is irrelevant or too long to show. */
     public static final String PRESENT = "present";
 
     private static final String DIGEST = "sha256:";
@@ -26,27 +26,27 @@ public record Difference(String path, String is, String should) {
         should = should == null ? "" : should;
     }
 
-    /** A value that is another. */
+    /** A value that differs from the desired value. */
     public static Difference of(String path, String is, String should) {
         return new Difference(path, is, should);
     }
 
-    /** Something that should be there, and is not. */
+    /** A required item that is missing. */
     public static Difference missing(String path) {
         return new Difference(path, ABSENT, PRESENT);
     }
 
-    /** Something that should not be there, and is. */
+    /** An item that exists but should not. */
     public static Difference unwanted(String path) {
         return new Difference(path, PRESENT, ABSENT);
     }
 
-    /** A text whose content is another; both are named by their SHA-256. */
+    /** Content that differs. Both versions are identified by their SHA-256 digests. */
     public static Difference content(String path, String is, String should) {
         return new Difference(path, DIGEST + is, DIGEST + should);
     }
 
-    /** A reason that is no value: "the host belongs to no cluster yet". */
+    /** A free-text reason, such as "the host has not joined a cluster". */
     public static Difference because(String sentence) {
         return new Difference("", sentence, "");
     }
@@ -65,7 +65,7 @@ public record Difference(String path, String is, String should) {
         return is.startsWith(DIGEST) ? path + " differs" : path + " is " + is + ", not " + should;
     }
 
-    /** All of them in one line. */
+    /** Formats the differences as a single line. */
     public static String sentences(Collection<Difference> differences) {
         return differences.stream().map(Difference::sentence).collect(Collectors.joining("; "));
     }

@@ -4,23 +4,22 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** In what respect a cluster may differ from its manifest while nobody works on it. The names are words of operators. */
+/** The categories of drift between a cluster and its manifest. The constant names are user-facing. */
 public enum DriftKind {
-    os("swap, kernel modules and settings, the journal's limit, proxies", true),
+    os("swap, kernel modules and parameters, journal size limit, proxies", true),
     repositories("package repositories and their keys", true),
     containerd("containerd, its version and its configuration", true),
     packages("versions and holds of kubelet, kubeadm and kubectl", true),
     files("static pods, kubelet configuration, units, drop-ins and file modes", true),
-    labels("Node objects that were deleted; labels, annotations and taints of nodes", true),
-    addons("objects of addons, field by field", true),
-    machines("MachineDeployments, field by field, and machines that are not as theirs says", true),
-    hosts("hosts that do not answer or are no nodes", false),
-    nodes("nodes that are not Ready, or of no host in the manifest", false),
-    etcd("etcd members that are missing", false),
-    system("pods of kube-system that are not available; APIs that nobody serves; namespaces that cannot go", false),
+    labels("deleted Node objects; node labels, annotations and taints", true),
+    addons("addon objects, field by field", true),
+    machines("MachineDeployments, field by field, and machines that do not match their MachineDeployment", true),
+    hosts("hosts that are unreachable or have not joined the cluster", false),
+    nodes("nodes that are not Ready, or not in the manifest", false),
+    etcd("missing etcd members", false),
+    system("unavailable kube-system pods; unavailable APIs; namespaces stuck in Terminating", false),
     certificates(
-            "certificates of control planes that end soon, and names that they lack; those of kubelets that have ended",
-            true);
+            "control plane certificates that expire soon or lack required names; expired kubelet certificates", true);
 
     private final String covers;
     private final boolean fixable;
@@ -30,22 +29,22 @@ public enum DriftKind {
         this.fixable = fixable;
     }
 
-    /** What it is about. */
+    /** A user-facing description of the category. */
     public String covers() {
         return covers;
     }
 
-    /** Whether it can be brought back without a person's decision. */
+    /** Whether this drift can be repaired automatically. */
     public boolean fixable() {
         return fixable;
     }
 
-    /** The kind of a name, or empty. */
+    /** Returns the kind with this name, if any. */
     public static Optional<DriftKind> of(String name) {
         return Arrays.stream(values()).filter(kind -> kind.name().equals(name)).findFirst();
     }
 
-    /** All that can be fixed: "os, repositories". */
+    /** The names of all repairable kinds, such as "os, repositories". */
     public static String fixableNames() {
         return Arrays.stream(values())
                 .filter(DriftKind::fixable)

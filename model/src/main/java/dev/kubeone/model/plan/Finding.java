@@ -3,31 +3,31 @@ package dev.kubeone.model.plan;
 import java.util.List;
 
 /**
- * Something that is not as the manifest wants it, and that this plan leaves as it is.
+ * A deviation from the manifest that the plan reports but does not repair.
  *
- * @param id the same in every plan that finds it
- * @param host display name of the host, or {@link PlannedStep#CLUSTER}
- * @param what what is, and what should be, in one line
- * @param next what a fix would do, or what a person should do
- * @param sinceMs when it was first found, in milliseconds since 1970; 0 if now
- * @param differences the same one by one; plans of older versions have the line only
+ * @param id stable across plans
+ * @param host the host's display name, or {@link PlannedStep#CLUSTER}
+ * @param what the observed and desired state, in one line
+ * @param next what a repair would do, or the suggested manual action
+ * @param sinceMs when it was first detected, in epoch milliseconds; 0 if it is new
+ * @param differences the individual differences; plans from older versions have only {@code what}
  */
 public record Finding(
         String id, DriftKind kind, String host, String what, String next, long sinceMs, List<Difference> differences) {
-    /** What follows the host in the id of a node that is not Ready. */
+    /** The suffix after the host name in the ID of a finding for a node that is not Ready. */
     public static final String NOT_READY = "ready";
 
     public Finding {
         differences = differences == null ? List.of(Difference.because(what)) : List.copyOf(differences);
     }
 
-    /** A finding that says all its differences. */
+    /** Creates a finding whose description lists all of its differences. */
     public static Finding of(
             String id, DriftKind kind, String host, List<Difference> differences, String next, long sinceMs) {
         return new Finding(id, kind, host, Difference.sentences(differences), next, sinceMs, differences);
     }
 
-    /** In one sentence, without what to do. */
+    /** Formats the finding as one line, without the suggested action. */
     public String sentence() {
         return host + ": " + what;
     }

@@ -3,22 +3,22 @@ package dev.kubeone.model.plan;
 import java.util.List;
 
 /**
- * Steps in order, each started when the one before it is done.
+ * A list of steps that run sequentially.
  *
- * @param title a host's display name, or what the lane is about: "control planes, one by one"
+ * @param title a host's display name or a description of the lane
  */
 public record Lane(String title, List<PlannedStep> steps) {
     public Lane {
         steps = List.copyOf(steps);
     }
 
-    /** The host that it is about: batches are made of such lanes. */
+    /** The host that this lane operates on, used to assign the lane to a batch. */
     String host() {
         return steps.stream()
                 .map(PlannedStep::subject)
                 .filter(Subject::host)
                 .map(Subject::name)
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("lane " + title + " is about no host"));
+                .orElseThrow(() -> new IllegalStateException("lane " + title + " has no host"));
     }
 }

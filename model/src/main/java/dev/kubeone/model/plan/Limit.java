@@ -3,10 +3,10 @@ package dev.kubeone.model.plan;
 import java.util.regex.Pattern;
 
 /**
- * How many of some hosts: a number, or a share of them.
+ * A number or percentage of hosts.
  *
  * @param number at least 0
- * @param percent whether the number is a share, 0 to 100
+ * @param percent whether the number is a percentage, from 0 to 100
  */
 public record Limit(int number, boolean percent) {
     private static final Pattern FORM = Pattern.compile("(\\d{1,5})(%?)");
@@ -17,7 +17,7 @@ public record Limit(int number, boolean percent) {
         return form.matches() && (form.group(2).isEmpty() || Integer.parseInt(form.group(1)) <= 100);
     }
 
-    /** @throws IllegalArgumentException with a sentence for the person who wrote it */
+    /** @throws IllegalArgumentException with a user-facing message if the text is invalid */
     public static Limit parse(String text) {
         if (!wellFormed(text)) {
             throw new IllegalArgumentException(
@@ -29,12 +29,14 @@ public record Limit(int number, boolean percent) {
                 : new Limit(0, false);
     }
 
-    /** Of so many hosts; a share is rounded down, as Kubernetes does with {@code maxUnavailable}. */
+    /**
+     * Resolves the limit for a host count. Percentages are rounded down, as for {@code maxUnavailable} in Kubernetes.
+     */
     public int of(int hosts) {
         return percent ? hosts * number / 100 : number;
     }
 
-    /** The same, but never none: work that may take nobody away would never begin. */
+    /** Like {@link #of}, but at least 1, because a rollout with a limit of 0 could not start. */
     public int atLeastOneOf(int hosts) {
         return Math.max(1, of(hosts));
     }

@@ -1,27 +1,27 @@
 package dev.kubeone.model.plan;
 
 /**
- * What a stage is to a person who wants to hold a run before it.
+ * Classifies a stage so that a run can pause or request approval before it.
  *
- * @param of of a batch or its gate: the work that is done batch by batch: "Upgrade workers to 1.35.4"; else ""
- * @param number of a batch or its gate: which, from 1; else 0
+ * @param of the title of the rollout that a batch or gate belongs to, such as "Upgrade workers to 1.35.4"; otherwise ""
+ * @param number the 1-based number of a batch or gate; otherwise 0
  */
 public record Part(Kind kind, String of, int number) {
-    /** No place to stop at: it belongs to what goes before. */
+    /** Not a stopping point. The stage is treated as part of the preceding one. */
     public static final Part NONE = new Part(Kind.OTHER, "", 0);
 
-    /** A control plane, or its kubelet. */
+    /** Work on a control plane node or its kubelet. */
     public static final Part CONTROL_PLANE = new Part(Kind.CONTROL_PLANE, "", 0);
 
     public enum Kind {
         OTHER,
         CONTROL_PLANE,
         BATCH,
-        /** What must hold after a batch before the next may begin. */
+        /** A check that must pass before the next batch starts. */
         GATE
     }
 
-    /** Whether something may stop answering while it is done, so that there are better and worse times for it. */
+    /** Whether the stage can disrupt services, which makes its timing relevant. */
     public boolean disturbs() {
         return kind == Kind.CONTROL_PLANE || kind == Kind.BATCH;
     }

@@ -8,19 +8,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What a run will do, computed from manifest and facts.
+ * The changes that a run will make, computed from the manifest and the facts.
  *
- * @param cluster the cluster's name
- * @param kubernetesVersion the version wanted, without a leading v
- * @param hosts display names of all hosts of the manifest, control planes first
- * @param stages what will happen, in order; empty means nothing to do
- * @param kept what is already right and will be left alone
- * @param blockers why the plan must not run; empty means it may
- * @param warnings what the operator should know but what stops nothing
- * @param findings what differs from the manifest and is left as it is; only a reconcile has any
- * @param hash digest of all of the above but the findings: two plans with the same hash do the same
- * @param rollout how workers are moved in batches; plans of older histories have none
- * @param quarantined workers that the run goes on without from its start, and why; none in plans of older histories
+ * @param kubernetesVersion the desired version, without a leading v
+ * @param hosts display names of all hosts in the manifest, control plane hosts first
+ * @param stages in execution order; empty if there is nothing to do
+ * @param kept items that are already up to date
+ * @param blockers conditions that prevent the plan from running
+ * @param warnings problems that do not prevent the plan from running
+ * @param findings drift that is reported but not repaired; only present in a reconcile
+ * @param hash digest of the preceding fields except the findings; plans with the same hash make the same changes
+ * @param rollout how workers are batched; absent from older histories
+ * @param quarantined workers that are excluded from the start of the run, with the reason; absent from older histories
  */
 @RecordBuilder
 public record Plan(
@@ -44,19 +43,19 @@ public record Plan(
         kept = List.copyOf(kept);
         blockers = List.copyOf(blockers);
         warnings = List.copyOf(warnings);
-        // Plans of older histories have none.
+        // Absent from plans in older histories.
         findings = findings == null ? List.of() : List.copyOf(findings);
     }
 
-    /** The same plan, known by its digest. */
+    /** Returns a copy with the given hash. */
     public Plan signed(String digest) {
         return toBuilder().hash(digest).build();
     }
 
     /**
-     * The same work with other batches from some stage on. The hash stays that of the plan that was approved.
+     * Returns a copy with the remaining batches regrouped for a new limit. The hash of the approved plan is preserved.
      *
-     * @param begun how many stages have begun
+     * @param begun the number of stages that have started
      */
     public Plan limitedTo(Limit limit, int begun) {
         var changed = rollout.limitedTo(limit);
@@ -65,12 +64,11 @@ public record Plan(
         return toBuilder().stages(all).rollout(changed).build();
     }
 
-    /** Starts a variation of this plan: what is not said stays. */
     public PlanBuilder toBuilder() {
         return PlanBuilder.builder(this);
     }
 
-    /** All steps in the order of the plan. */
+    /** All steps, in plan order. */
     public Stream<PlannedStep> steps() {
         return stages.stream().flatMap(stage -> stage.lanes().stream()).flatMap(lane -> lane.steps().stream());
     }
@@ -79,6 +77,6 @@ public record Plan(
         return stages.isEmpty() && blockers.isEmpty();
     }
 
-    /** Something of a host that is already as the manifest wants it. */
+    /** An item on a host that already matches the manifest. */
     public record Kept(String host, String title) {}
 }

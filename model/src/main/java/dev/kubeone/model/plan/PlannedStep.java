@@ -7,20 +7,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One retryable unit of work on one host, or on the cluster as a whole.
+ * A retryable unit of work on one host or on the whole cluster.
  *
- * @param id unique in its plan and stable between plans: "cp-1/KubeadmInit"; part of the job id on the host
- * @param name the step's name, which is also its activity type: "KubeadmInit"
- * @param host display name of the host it works on, or {@link #CLUSTER}
- * @param title what it does, as a verb phrase: "kubeadm init"
- * @param reason why it is needed: "the host has no cluster yet"; where none is given, its differences in one line
- * @param inputs everything it needs, in sorted order; references to secrets, never their values
- * @param policy how long, how often, and whether a person may skip it
- * @param mayInterrupt whether a service on the host may stop answering while it runs
- * @param after ids of steps in other lanes of its stage that end before it starts; empty in plans of older versions
- * @param kind what it is for; plans of older versions have none: their gates are told by their names
- * @param subject what it is about; plans of older versions have none
- * @param differences all that the step is needed for; plans of older versions have a reason only
+ * @param id unique within a plan and stable across plans, such as "cp-1/KubeadmInit"; part of the job ID on the host
+ * @param name the step name, which is also its activity type, such as "KubeadmInit"
+ * @param host the display name of the target host, or {@link #CLUSTER}
+ * @param title a verb phrase that describes the step, such as "kubeadm init"
+ * @param reason why the step is needed; defaults to a one-line summary of the differences
+ * @param inputs all parameters, sorted; contains secret references but never secret values
+ * @param policy the timeout, the number of attempts, and whether the step can be skipped
+ * @param mayInterrupt whether the step can interrupt a service on the host
+ * @param after IDs of steps in other lanes of the stage that must finish first; empty in plans from older versions
+ * @param kind absent from plans from older versions, whose gates are identified by name
+ * @param subject absent from plans from older versions
+ * @param differences the differences that the step resolves; plans from older versions have only a reason
  */
 @RecordBuilder
 public record PlannedStep(
@@ -37,10 +37,10 @@ public record PlannedStep(
         Subject subject,
         List<Difference> differences) {
 
-    /** The host of steps that work on the cluster through its API. */
+    /** The host value for steps that operate on the cluster through its API. */
     public static final String CLUSTER = "cluster";
 
-    /** The input of a step that a person may force while it is parked: who did, or "" for nobody. */
+    /** The input of a step that can be forced while parked. Its value is the user who forced it, or "". */
     public static final String FORCE = "FORCE";
 
     public PlannedStep {
@@ -52,34 +52,34 @@ public record PlannedStep(
         reason = reason == null || reason.isEmpty() ? Difference.sentences(differences) : reason;
     }
 
-    /** Whether its reason is that of its differences, word by word: histories need not hold it twice. */
+    /** Whether the reason can be derived from the differences, in which case the history can omit it. */
     public boolean toldByDifferences() {
         return reason.equals(Difference.sentences(differences));
     }
 
-    /** What it is needed for: all its differences, or its reason where it has none. */
+    /** Returns the differences, or the reason as a single difference if there are none. */
     public List<Difference> why() {
         return differences.isEmpty() ? List.of(Difference.because(reason)) : differences;
     }
 
-    /** Whether it changes nothing and only holds what comes after it. */
+    /** Whether the step makes no changes and only blocks later steps. */
     public boolean gate() {
         return kind == StepKind.GATE;
     }
 
-    /** Whether a person may force it. */
+    /** Whether an operator can force the step. */
     public boolean mayBeForced() {
         return inputs.containsKey(FORCE);
     }
 
-    /** The same step, forced by somebody. */
+    /** Returns a copy that is marked as forced by the given user. */
     public PlannedStep forcedBy(String who) {
         var changed = new TreeMap<>(inputs);
         changed.put(FORCE, who);
         return toBuilder().inputs(changed).build();
     }
 
-    /** The same step on the way to a version that is passed through: told from the one of the last part by id and title. */
+    /** Returns a copy for an intermediate upgrade version, with a distinct ID and title. */
     public PlannedStep passing(String version) {
         return toBuilder()
                 .id(id + "/" + version)
@@ -87,7 +87,7 @@ public record PlannedStep(
                 .build();
     }
 
-    /** One of several such steps in a plan. */
+    /** Returns a numbered copy, for a step that occurs several times in a plan. */
     PlannedStep numbered(int number, String why) {
         return toBuilder().id(id + "-" + number).reason(why).build();
     }
@@ -96,12 +96,11 @@ public record PlannedStep(
         return toBuilder().id(id.substring(0, id.lastIndexOf('-'))).build();
     }
 
-    /** The same step, held back until those have ended. */
+    /** Returns a copy that starts only after the given steps have finished. */
     public PlannedStep startingAfter(List<String> ids) {
         return toBuilder().after(ids).build();
     }
 
-    /** Starts a variation of this step: what is not said stays. */
     public PlannedStepBuilder toBuilder() {
         return PlannedStepBuilder.builder(this);
     }

@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How workers are moved in batches. The planner and a running run cut batches by the same rules.
+ * The rules for processing workers in batches, shared by the planner and by runs in progress.
  *
- * @param groups every worker of the manifest in one of them
- * @param growing whether batches double from one to the next, up to the limit
- * @param failureBudget how many workers may be quarantined because something on them fails, before a person is asked
+ * @param groups each worker in the manifest belongs to one group
+ * @param growing whether the batch size doubles with each batch, up to the limit
+ * @param failureBudget how many failed workers can be quarantined before the run waits for an operator
  */
 public record Rollout(List<Group> groups, boolean growing, int failureBudget) {
     public static final Rollout NONE = new Rollout(List.of(), false, 0);
 
-    /** From this batch on, doubling could only overflow. */
+    /** Caps the number of doublings to prevent overflow. */
     private static final int MOST_DOUBLINGS = 20;
 
     public Rollout {
@@ -23,9 +23,9 @@ public record Rollout(List<Group> groups, boolean growing, int failureBudget) {
     /**
      * Workers that share a limit.
      *
-     * @param name what the group is: its labels, or "" for workers of no other group
-     * @param maxUnavailable how many of them are worked on at once: "2", "25%"
-     * @param hosts all of them, whether or not anything is to be done on them
+     * @param name the group's labels, or "" for the default group
+     * @param maxUnavailable how many workers are processed at once, such as "2" or "25%"
+     * @param hosts all workers in the group, including those that need no changes
      */
     public record Group(String name, String maxUnavailable, List<String> hosts) {
         public Group {
@@ -41,7 +41,7 @@ public record Rollout(List<Group> groups, boolean growing, int failureBudget) {
         return groups.stream().anyMatch(group -> group.hosts().contains(host));
     }
 
-    /** The same with another limit for every group. */
+    /** Returns a copy with the given limit for every group. */
     public Rollout limitedTo(Limit limit) {
         var changed = groups.stream()
                 .map(group -> new Group(group.name(), limit.toString(), group.hosts()))
@@ -50,10 +50,11 @@ public record Rollout(List<Group> groups, boolean growing, int failureBudget) {
     }
 
     /**
-     * Cuts batches: first a single worker, the canary of all; then as many of each group as may be away at once.
+     * Splits workers into batches. The first batch is a single canary, and each later batch takes up to the limit from
+     * each group.
      *
-     * @param left the workers that are still to be moved, in their order
-     * @param begun how many batches have begun before
+     * @param left the remaining workers, in order
+     * @param begun the number of batches that have already started
      */
     public List<List<String>> batches(List<String> left, int begun) {
         var rest = new ArrayList<>(left);
@@ -80,7 +81,7 @@ public record Rollout(List<Group> groups, boolean growing, int failureBudget) {
         if (batch.isEmpty()) {
             return List.of(rest.get(0));
         }
-        // The order of the manifest, not of the groups: it is what an operator reads.
+        // Use manifest order instead of group order, because operators see this list.
         return rest.stream().filter(batch::contains).toList();
     }
 

@@ -28,7 +28,7 @@ public enum RunKind {
             Facts.PROBE_PODS,
             Facts.SAFETY),
     RECONCILE(
-            new Names("reconcile", "Reconcile %s %s", "Look for drift of %s %s", "drift"),
+            new Names("reconcile", "Reconcile %s %s", "Check %s %s for drift", "drift"),
             Effect.REPAIRS_DRIFT,
             Role.OPERATOR,
             Confirmation.YES,
@@ -41,9 +41,9 @@ public enum RunKind {
             Role.ADMIN,
             Confirmation.CLUSTER_NAME,
             Unreachable.TOLERATED),
-    /** Whatever of install, upgrade and reconcile is needed; its plan has one of these kinds. */
+    /** Runs an install, upgrade or reconcile as needed. The resulting plan has one of those kinds. */
     APPLY(
-            new Names("apply", "Apply the manifest of %s %s", "Plan what is needed of %s %s", "plan"),
+            new Names("apply", "Apply the manifest of %s %s", "Plan changes to %s %s", "plan"),
             Effect.APPLIES_MANIFEST,
             Role.OPERATOR,
             Confirmation.YES,

@@ -3,11 +3,11 @@ package dev.kubeone.model.plan;
 import java.util.List;
 
 /**
- * A part of a plan that must be over before the next begins.
+ * A part of a plan that must finish before the next one starts.
  *
- * @param title what the stage is for: "Join nodes"
- * @param lanes run side by side; what must go one after another shares a lane, or names the step it starts after
- * @param part what the stage is in a run that can be held; plans of older histories have none
+ * @param title such as "Join nodes"
+ * @param lanes run in parallel; dependent steps share a lane or declare their dependencies
+ * @param part the stage's role as a stopping point; absent from older histories
  */
 public record Stage(String title, List<Lane> lanes, Part part) {
     public Stage {
@@ -15,7 +15,7 @@ public record Stage(String title, List<Lane> lanes, Part part) {
         part = part == null ? Part.NONE : part;
     }
 
-    /** A stage of a run that is held nowhere. */
+    /** Creates a stage that is not a stopping point. */
     public static Stage of(String title, List<Lane> lanes) {
         return new Stage(title, lanes, Part.NONE);
     }

@@ -1,16 +1,16 @@
 package dev.kubeone.model.plan;
 
-/** What a step is for. */
+/** Distinguishes steps that make changes from steps that only check a condition. */
 public enum StepKind {
-    /** It makes something as the manifest wants it. */
+    /** Changes something to match the manifest. */
     WORK,
-    /** It changes nothing and holds what comes after it until a condition is true. */
+    /** Makes no changes and blocks later steps until a condition is true. */
     GATE;
 
-    /** What the names of gates began with before steps had a kind. */
+    /** The name prefix that identifies gates in histories of older versions. */
     private static final String OLDER_GATES = "Check";
 
-    /** The kind of a step that was planned before steps had one. */
+    /** Derives the kind of a step from an older history, where it is not recorded. */
     public static StepKind ofOlder(String name) {
         return name.startsWith(OLDER_GATES) ? GATE : WORK;
     }

@@ -3,13 +3,14 @@ package dev.kubeone.model.plan;
 import com.fasterxml.jackson.annotation.JsonInclude;
 
 /**
- * Bounds of a step.
+ * The timeout and retry policy of a step.
  *
- * @param timeoutSeconds longest time of one attempt
- * @param attempts how often it is tried before the run stands still and asks a person; unreachable hosts count too
- * @param skippable whether a person may decide to go on without it
- * @param interruptible whether a cancel interrupts it instead of waiting for its end: it waits for others, and what it has
- *     done so far is undone. False, and not written, in plans of older histories
+ * @param timeoutSeconds the timeout for each attempt
+ * @param attempts the number of attempts before the run waits for an operator, including attempts on an unreachable
+ *     host
+ * @param skippable whether an operator can skip the step
+ * @param interruptible whether cancellation interrupts the step instead of waiting for it. Applies to steps that wait
+ *     on an external condition and roll back their changes. Omitted, and therefore false, in older histories
  */
 public record StepPolicy(
         int timeoutSeconds,

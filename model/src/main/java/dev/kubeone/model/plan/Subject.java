@@ -1,25 +1,21 @@
 package dev.kubeone.model.plan;
 
 /**
- * What a step is about.
+ * The target of a step.
  *
- * @param kind what it is
- * @param name its name among those of its kind: a host's display name, a component's; {@link PlannedStep#CLUSTER} for the
- *     cluster as a whole
+ * @param name unique within its kind: a host's display name, a component name, or {@link PlannedStep#CLUSTER}
  */
 public record Subject(Kind kind, String name) {
-    /** The cluster as a whole. */
     public static final Subject WHOLE_CLUSTER = new Subject(Kind.CLUSTER, PlannedStep.CLUSTER);
 
-    /** Kinds of subjects. */
     public enum Kind {
         CONTROL_PLANE,
         WORKER,
-        /** A host whose role is not known: in plans of older versions. */
+        /** A host with an unknown role, in plans from older versions. */
         HOST,
-        /** What runs in the cluster beside Kubernetes itself. */
+        /** A cluster component other than Kubernetes itself. */
         COMPONENT,
-        /** Machines that are made from one MachineDeployment. */
+        /** The machines of one MachineDeployment. */
         MACHINES,
         CLUSTER
     }
@@ -32,7 +28,7 @@ public record Subject(Kind kind, String name) {
         return new Subject(Kind.WORKER, host);
     }
 
-    /** What tables tell a step under: its MachineDeployment, else the host that it works on. */
+    /** The table row for a step: its MachineDeployment if it has one, otherwise its host. */
     public String row(String host) {
         return kind == Kind.MACHINES ? name : host;
     }
@@ -41,24 +37,23 @@ public record Subject(Kind kind, String name) {
         return new Subject(Kind.COMPONENT, name);
     }
 
-    /** What a plan of an older version says: a host's name, or the cluster's. */
+    /** Derives the subject from the host field of a plan from an older version. */
     public static Subject ofHost(String host) {
         return PlannedStep.CLUSTER.equals(host) ? WHOLE_CLUSTER : new Subject(Kind.HOST, host);
     }
 
-    /** Whether it is a host, of whatever role. */
+    /** Whether the subject is a host of any role. */
     public boolean host() {
         return kind == Kind.CONTROL_PLANE || kind == Kind.WORKER || kind == Kind.HOST;
     }
 
-    /** Whether it is a host whose role in the cluster is not known. */
+    /** Whether the subject is a host with an unknown role. */
     public boolean withoutRole() {
         return kind == Kind.HOST;
     }
 
     /**
-     * What steps of one name are compared by when it is asked how long they take: hosts by their role, components and
-     * machines one by one.
+     * The key for grouping step durations. Hosts are grouped by role, and components and MachineDeployments by name.
      */
     public String group() {
         return switch (kind) {

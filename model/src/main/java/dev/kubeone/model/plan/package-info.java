@@ -1,4 +1,4 @@
-/** The plan: the difference between manifest and facts, as data. What is shown is what is stored is what runs. */
+/** The plan: the difference between manifest and facts, as data. The same plan is displayed, stored and executed. */
 @NullMarked
 package dev.kubeone.model.plan;
 

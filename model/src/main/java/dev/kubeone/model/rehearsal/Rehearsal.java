@@ -9,23 +9,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run did on simulated hosts. All moments are those of the rehearsal's own time, in which nobody waits for a
- * person.
+ * The result of a run on simulated hosts. All times are simulated and exclude time spent waiting for an operator.
  *
- * @param from the version that the simulated cluster began at, or "" where there was none
- * @param to the version wanted
- * @param observed whether the plan is made from what was seen on the real hosts
- * @param basis what the simulated cluster was made from, in a sentence for the operator
- * @param planHash hash of the plan; the same as that of the real plan if it was observed
- * @param startsAtMs when it was taken to start, epoch milliseconds
- * @param end how the run ended, or the state in which it stood still for good
- * @param failure why it ended otherwise than well, else null
- * @param stages what happened, in order
- * @param waits what was waited for: gates, maintenance windows
- * @param questions what a person was asked
+ * @param from the initial version of the simulated cluster, or "" if there was no cluster
+ * @param to the desired version
+ * @param observed whether the plan is based on facts from the real hosts
+ * @param basis a user-facing description of how the simulated cluster was set up
+ * @param planHash equal to the hash of the real plan if {@code observed} is true
+ * @param startsAtMs the simulated start time, in epoch milliseconds
+ * @param end the final state, or the state in which the run was permanently blocked
+ * @param failure why the run did not succeed, or null
+ * @param stages in execution order
+ * @param waits waits for gates and maintenance windows
+ * @param questions prompts for an operator
  * @param blockers why the run would be refused
- * @param durationMs from its start to its end
- * @param windowMs how much of that it waited for maintenance windows
+ * @param durationMs the total duration
+ * @param windowMs the part of the duration spent waiting for maintenance windows
  */
 @RecordBuilder
 public record Rehearsal(
@@ -55,24 +54,23 @@ public record Rehearsal(
         warnings = List.copyOf(warnings);
     }
 
-    /** What is worked, without the time for which no window was open. */
+    /** The duration excluding waits for maintenance windows. */
     public long workMs() {
         return durationMs - windowMs;
     }
 
-    /** What a wait is for. */
     public enum WaitKind {
         GATE,
         WINDOW
     }
 
-    /** @param what for the operator: "check that workloads are available, after batch 1" */
+    /** @param what a user-facing description of the wait */
     public record Wait(WaitKind kind, String what, long fromMs, long untilMs) {}
 
     /**
-     * @param asks what the run waited for, in its own words
-     * @param answer the command that answers it
-     * @param assumed what the rehearsal answered, so that it could go on
+     * @param asks what the run reported that it was waiting for
+     * @param answer the command that responds to the prompt
+     * @param assumed the response that the rehearsal used to continue
      */
     public record Question(long atMs, String asks, String answer, String assumed) {}
 }

@@ -4,12 +4,12 @@ import dev.kubeone.model.plan.Part;
 import java.util.List;
 
 /**
- * A stage as it went.
+ * The result of a stage in a rehearsal.
  *
- * @param part what the stage is in a run that can be held
- * @param startedAtMs when its first step started, epoch milliseconds; 0 if none did
- * @param endedAtMs when its last step ended, or 0
- * @param steps in the order in which they started
+ * @param part the stage's role as a stopping point
+ * @param startedAtMs when its first step started, in epoch milliseconds, or 0
+ * @param endedAtMs when its last step finished, or 0
+ * @param steps in start order
  */
 public record RehearsedStage(
         String title, Part.Kind part, long startedAtMs, long endedAtMs, List<RehearsedStep> steps) {

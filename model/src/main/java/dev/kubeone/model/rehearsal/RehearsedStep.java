@@ -4,12 +4,12 @@ import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.run.StepState;
 
 /**
- * A step as it went.
+ * The result of a step in a rehearsal.
  *
- * @param startedAtMs when it was first started, epoch milliseconds, or 0
- * @param endedAtMs when it ended, or 0
- * @param message its result in a few words
- * @param kind what it is for; rehearsals of older workers have none: their gates are told by the names in their ids
+ * @param startedAtMs when it first started, in epoch milliseconds, or 0
+ * @param endedAtMs when it finished, or 0
+ * @param message a short description of the result
+ * @param kind absent from rehearsals by older workers, whose gates are identified by the name in the ID
  */
 public record RehearsedStep(
         String id,

@@ -1,4 +1,4 @@
-/** A run that was tried on models: its order, its waits, and what it would ask. */
+/** The results of a simulated run: its step order, waits and prompts. */
 @NullMarked
 package dev.kubeone.model.rehearsal;
 

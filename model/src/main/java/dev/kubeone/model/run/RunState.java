@@ -1,6 +1,6 @@
 package dev.kubeone.model.run;
 
-/** Where a run stands. */
+/** The lifecycle state of a run. */
 public enum RunState {
     OBSERVING(false),
     PLANNING(false),
@@ -12,7 +12,7 @@ public enum RunState {
     DONE(false),
     NOTHING_TO_DO(false),
     DONE_IN_PART(false),
-    /** Something is not as the manifest wants it, and was to be reported only. */
+    /** Drift was detected and reported but not repaired. */
     DRIFT_FOUND(false),
     REFUSED(false),
     CANCELLED(false),

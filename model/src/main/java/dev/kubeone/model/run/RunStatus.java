@@ -8,19 +8,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run at one moment; the answer to the query "status" and the end result alike.
+ * A snapshot of a run, used both as the response to the "status" query and as the workflow result.
  *
- * @param kubernetesVersion the version wanted
- * @param requestedBy user@machine that started it
- * @param waitingFor what is being waited for, or "": "approval of plan 1a2b3c", "cp-2: kubeadm join"
- * @param waitingSinceMs since when, epoch milliseconds, or 0
- * @param waitingUntilMs until when, or 0 for as long as it takes
- * @param planHash hash of the plan that is shown or runs, or ""
- * @param planChange how the world changed after the plan was shown, one line each; empty if it did not
- * @param failure why the run was refused or failed, else null
- * @param simulated whether the hosts are models, not machines
- * @param awaitedPart title of the part of the plan that waits for an approval of its own, or ""
- * @param continued whether the run went on in a new history, which knows more; see the latest run of its workflow
+ * @param kubernetesVersion the desired version
+ * @param requestedBy the user@machine that started the run
+ * @param waitingFor what the run is waiting for, such as "approval of plan 1a2b3c", or ""
+ * @param waitingSinceMs when the wait started, in epoch milliseconds, or 0
+ * @param waitingUntilMs when the wait expires, or 0 for no limit
+ * @param planHash the hash of the current plan, or ""
+ * @param planChange changes detected after the plan was shown, one per line
+ * @param failure why the run was refused or failed, or null
+ * @param simulated whether the hosts are simulated
+ * @param awaitedPart the title of the plan part that awaits a separate approval, or ""
+ * @param continued whether the run continued as new; query the latest workflow run for the current status
  */
 @RecordBuilder
 public record RunStatus(
@@ -44,29 +44,28 @@ public record RunStatus(
         String awaitedPart,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean continued) {
     public RunStatus {
-        // Runs of older versions have none.
+        // Absent from runs of older versions.
         awaitedPart = awaitedPart == null ? "" : awaitedPart;
         planChange = List.copyOf(planChange);
         steps = List.copyOf(steps);
         decisions = List.copyOf(decisions);
     }
 
-    /** The same run, waiting for something else and with other words of its steps. */
+    /** Returns a copy with a different wait description and step statuses. */
     public RunStatus with(String otherWait, List<StepStatus> otherSteps) {
         return toBuilder().waitingFor(otherWait).steps(otherSteps).build();
     }
 
-    /** Starts a variation of this status: what is not said stays. */
     public RunStatusBuilder toBuilder() {
         return RunStatusBuilder.builder(this);
     }
 
-    /** How many steps count as progress, see {@link StepState#counts}. */
+    /** The number of steps that count as progress; see {@link StepState#counts}. */
     public long doneSteps() {
         return steps.stream().filter(step -> step.state().counts()).count();
     }
 
-    /** Share of steps that count as progress, 0 to 100. */
+    /** The percentage of steps that count as progress. */
     public int percent() {
         return steps.isEmpty() ? (state.over() ? 100 : 0) : (int) (100 * doneSteps() / steps.size());
     }

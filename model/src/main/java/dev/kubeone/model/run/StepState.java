@@ -1,6 +1,8 @@
 package dev.kubeone.model.run;
 
-/** Where a step stands. {@code PARKED}: its attempts are used up and a person decides. */
+/**
+ * The lifecycle state of a step. A {@code PARKED} step has exhausted its attempts and awaits an operator's decision.
+ */
 public enum StepState {
     PENDING,
     RUNNING,
@@ -9,14 +11,14 @@ public enum StepState {
     SKIPPED,
     CANCELLED;
 
-    /** Whether nothing more happens with the step in this run: nobody waits for it, and it takes no more time. */
+    /** Whether the state is terminal for this run. */
     public boolean over() {
         return counts() || this == CANCELLED;
     }
 
     /**
-     * Whether the step counts as progress: it was done, or somebody decided that the run does without it. A cancelled one
-     * does not, although it is over: a run that was cancelled at its half is at 50 percent.
+     * Whether the step counts as progress, which applies to completed and skipped steps. Canceled steps do not count,
+     * so a run canceled halfway shows 50 percent.
      */
     public boolean counts() {
         return this == DONE || this == SKIPPED;

@@ -9,16 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a run.
+ * The status of one step in a run.
  *
- * @param startedAtMs when it was first started, epoch milliseconds, or 0
- * @param endedAtMs when it ended, or 0
- * @param hostMs time that commands on the host took in the attempt that succeeded, in milliseconds
- * @param message its result in a few words, why it is parked, or what holds it back: "waits for cp-1: kubeadm init"
- * @param failure the last failure of a parked step, else null
- * @param kind what it is for; runs of older versions have none: their gates are told by their names
- * @param subject what it is about; runs of older versions have none
- * @param warnings what a step that succeeded reports for the closing summary
+ * @param startedAtMs when it first started, in epoch milliseconds, or 0
+ * @param endedAtMs when it finished, or 0
+ * @param hostMs the duration of commands on the host in the successful attempt, in milliseconds
+ * @param message a short result, the reason that the step is parked, or what it is waiting for
+ * @param failure the last failure of a parked step, or null
+ * @param kind absent from runs of older versions, whose gates are identified by name
+ * @param subject absent from runs of older versions
+ * @param warnings warnings from a successful step, for the closing summary
  */
 @RecordBuilder
 public record StepStatus(
@@ -43,12 +43,11 @@ public record StepStatus(
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
     }
 
-    /** The same step with another message. */
+    /** Returns a copy with a different message. */
     public StepStatus saying(String other) {
         return toBuilder().message(other).build();
     }
 
-    /** Starts a variation of this status: what is not said stays. */
     public StepStatusBuilder toBuilder() {
         return StepStatusBuilder.builder(this);
     }

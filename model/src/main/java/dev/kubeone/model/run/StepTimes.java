@@ -10,18 +10,18 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
- * How long steps usually take: the median of earlier ones, by name and group of subjects. A group without any is taken to
- * need as long as all steps of the name.
+ * Typical step durations: the medians from previous runs, by step name and subject group. A group without data falls
+ * back to the median for the step name.
  *
- * @param medians in milliseconds: by "NAME@GROUP", and over all groups by "NAME", which is all that runs of older versions
- *     give and that older workers read
+ * @param medians in milliseconds, keyed by "NAME@GROUP" and, across all groups, by "NAME". Older versions write and
+ *     read only the latter
  */
 public record StepTimes(Map<String, Long> medians) {
     public StepTimes {
         medians = Map.copyOf(medians);
     }
 
-    /** @param runs that are over, whatever they were for */
+    /** @param runs finished runs of any kind */
     public static StepTimes of(Collection<RunStatus> runs) {
         var took = new HashMap<String, List<Long>>();
         runs.stream()
@@ -49,7 +49,7 @@ public record StepTimes(Map<String, Long> medians) {
         return name + "@" + subject.group();
     }
 
-    /** Milliseconds; empty if no step of the name ever ran. */
+    /** Returns the median in milliseconds, or empty if no step with this name has run. */
     public OptionalLong of(String name, Subject subject) {
         var known = medians.getOrDefault(key(name, subject), medians.get(name));
         return known == null ? OptionalLong.empty() : OptionalLong.of(known);

@@ -1,4 +1,4 @@
-/** A run as those see it who watch: states, progress, decisions, report. */
+/** The observable state of a run: states, progress, decisions and reports. */
 @NullMarked
 package dev.kubeone.model.run;
 

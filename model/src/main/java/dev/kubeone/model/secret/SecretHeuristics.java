@@ -4,11 +4,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * By what a secret is known where somebody else defines the fields: settings of providers, values of charts, parameters
- * of addons. The one list for reading and for masking, so that what is masked in one place is not bare in another.
+ * Detects secrets in fields with externally defined schemas, such as provider settings, chart values and addon
+ * parameters. Parsing and masking share these rules so that a value is masked consistently.
  */
 public final class SecretHeuristics {
-    /** Of a key without what is no letter, in lower case: providers read {@code Password} as {@code password}. */
+    /** Matched against the lowercase letters of a key, because providers treat {@code Password} as {@code password}. */
     private static final Pattern KEY =
             Pattern.compile("pass|pwd|.*(passwords?|passwd|passphrase|secrets?|tokens?|apikeys?"
                     + "|accesskeys?|accesskeyid|secretkeys?|privatekeys?|encryptionkeys?|signingkeys?|credentials?|serviceaccount"
@@ -25,18 +25,18 @@ public final class SecretHeuristics {
                 .matches();
     }
 
-    /** Whether a text holds a private key, or a URL with a user's password, whatever its key is. */
+    /** Whether a value contains a private key or a URL with credentials, regardless of its key. */
     public static boolean inText(String text) {
         return PRIVATE_KEY.matcher(text).find() || IN_URL.matcher(text).find();
     }
 
-    /** Whether a text under a key is a secret, where no truth value is one. */
+    /** Whether a value is a secret, based on its key or content. Booleans are never secrets. */
     public static boolean shown(String key, String text) {
         boolean says = !text.isEmpty() && !text.equals("true") && !text.equals("false");
         return says && (inKey(key) || inText(text));
     }
 
-    /** The text with {@code mask} instead of users and passwords in URLs; nothing of it if it holds a private key. */
+    /** Replaces credentials in URLs with {@code mask}, or the entire text if it contains a private key. */
     public static String masked(String text, String mask) {
         return PRIVATE_KEY.matcher(text).find() ? mask : IN_URL.matcher(text).replaceAll("//" + mask + "@");
     }

@@ -5,20 +5,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Where a secret is. Safe to store, show and log: it never holds the secret in the clear.
+ * A reference to a secret. It never contains the plaintext, so it is safe to store, display and log.
  *
- * @param source who can give the secret
- * @param value a variable's name, a file's path, or the sealed text
+ * @param value a variable name, a file path or the sealed text
  */
 public record SecretRef(Source source, String value) {
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
     private static final Pattern SEALED = Pattern.compile("[A-Za-z0-9+/=_-]+");
 
-    /** Who can give the secret. */
+    /** Where the secret is stored. */
     public enum Source {
-        /** An environment variable of the worker. */
+        /** An environment variable on the worker. */
         ENV("env:"),
-        /** A file of the worker; its content without a final line break is the secret. */
+        /** A file on the worker. A trailing newline is not part of the secret. */
         FILE("file:"),
         /** The value itself, encrypted for the worker. */
         SEALED("sealed:");
@@ -30,7 +29,7 @@ public record SecretRef(Source source, String value) {
         }
     }
 
-    /** The reference that {@code text} is; none if it is something else, which may be the secret itself. */
+    /** Parses a reference. Returns empty for any other text, which may be a plaintext secret. */
     public static Optional<SecretRef> parse(String text) {
         for (Source source : Source.values()) {
             if (text.startsWith(source.prefix)) {
@@ -41,7 +40,7 @@ public record SecretRef(Source source, String value) {
         return Optional.empty();
     }
 
-    /** Whether somebody meant a reference, well-formed or not. */
+    /** Whether the text has a reference prefix, even if it is malformed. */
     public static boolean looksLike(String text) {
         return Stream.of(Source.values()).anyMatch(source -> text.startsWith(source.prefix));
     }
@@ -54,7 +53,7 @@ public record SecretRef(Source source, String value) {
         };
     }
 
-    /** The text that {@link #parse} makes the same reference from. */
+    /** Formats the reference so that {@link #parse} can read it. */
     public String text() {
         return source.prefix + value;
     }

@@ -1,4 +1,4 @@
-/** References to secrets: what travels and is stored instead of a secret itself. */
+/** Secret references, which are transmitted and stored in place of secret values. */
 @NullMarked
 package dev.kubeone.model.secret;
 

@@ -1,7 +1,7 @@
-# What each provider needs to know its caller. A name such as A|B is given by either of the two.
-# required: all of them. oneOf: at least one whole alternative; of an exclusive list, no part of a second one.
-# environmentOnly: not taken from the credentials file. machineController: names under which the machine-controller and
-# the operating-system-manager expect them, with what is done to the value: base64, or https (put in front).
+# The credentials that each provider requires. A name such as A|B is satisfied by either variable.
+# required: all must be set. oneOf: at least one alternative must be complete; if exclusive, no other may be partly set.
+# environmentOnly: never read from the credentials file. machineController: the names that machine-controller and
+# operating-system-manager expect, with an optional transformation: base64, or https (adds the scheme).
 aws:
   oneOf: [[AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY], [AWS_PROFILE]]
   environmentOnly: [AWS_PROFILE]

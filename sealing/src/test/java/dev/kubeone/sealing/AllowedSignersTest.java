@@ -66,7 +66,7 @@ class AllowedSignersTest {
     @Test
     void aKeyOfAnotherTypeIsRefused() throws Exception {
         run("ssh-keygen", "-q", "-t", "ecdsa", "-N", "", "-f", "ecdsa");
-        assertThatThrownBy(() -> SigningKey.read(folder.resolve("ecdsa"))).hasMessageContaining("another type");
+        assertThatThrownBy(() -> SigningKey.read(folder.resolve("ecdsa"))).hasMessageContaining("unsupported key type");
     }
 
     @Test

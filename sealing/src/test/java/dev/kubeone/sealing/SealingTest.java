@@ -57,7 +57,7 @@ final class SealingTest {
     @Test
     void textThatWasNeverSealedIsCalledSo() {
         assertThatThrownBy(() -> key.opener().open("plain", "x")).hasMessageContaining("not a sealed value");
-        assertThatThrownBy(() -> key.opener().open("sealed:%%", "x")).hasMessageContaining("not base64");
+        assertThatThrownBy(() -> key.opener().open("sealed:%%", "x")).hasMessageContaining("invalid base64");
     }
 
     @Test
@@ -69,6 +69,6 @@ final class SealingTest {
     void aKeysetThatIsNoneIsRefused() {
         assertThatThrownBy(() -> Sealer.seal("{}", PLAIN, "x"))
                 .isInstanceOf(SealingException.class)
-                .hasMessageContaining("not usable");
+                .hasMessageContaining("keyset is invalid");
     }
 }

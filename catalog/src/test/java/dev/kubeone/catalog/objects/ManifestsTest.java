@@ -110,12 +110,12 @@ class ManifestsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "just a text | document 2, line 5: it is no object but a single value",
-                "- one | document 2, line 5: it is no object but a list",
-                "kind: A | document 2, line 5: it has no apiVersion",
-                "apiVersion: v1 | document 2, line 5: it has no kind",
-                "{apiVersion: v1, kind: A} | document 2, line 5: it has no metadata.name",
-                "{apiVersion: v1, kind: A, metadata: {name: [a]}} | document 2, line 5: it has no metadata.name"
+                "just a text | document 2, line 5: expected an object, got a scalar",
+                "- one | document 2, line 5: expected an object, got a list",
+                "kind: A | document 2, line 5: apiVersion is required",
+                "apiVersion: v1 | document 2, line 5: kind is required",
+                "{apiVersion: v1, kind: A} | document 2, line 5: metadata.name is required",
+                "{apiVersion: v1, kind: A, metadata: {name: [a]}} | document 2, line 5: metadata.name is required"
             })
     void whatIsNoObjectIsSaidWithItsDocumentAndLine(String document, String message) {
         assertThatThrownBy(() -> Manifests.parse(CONFIG + "---\n" + document + "\n"))
@@ -127,13 +127,13 @@ class ManifestsTest {
     void whatIsNoYamlIsSaidWithItsLine() {
         assertThatThrownBy(() -> Manifests.parse(CONFIG + "---\na: b\nc: [\n"))
                 .isInstanceOf(BadManifestException.class)
-                .hasMessageStartingWith("document 2, line 7: it is not valid YAML: ");
+                .hasMessageStartingWith("document 2, line 7: invalid YAML: ");
         assertThatThrownBy(() -> Manifests.parse(CONFIG + "kind: Secret\n"))
-                .hasMessageStartingWith("document 1, line 4: it is not valid YAML: found duplicate key kind");
+                .hasMessageStartingWith("document 1, line 4: invalid YAML: found duplicate key kind");
         assertThatThrownBy(() -> Manifests.parse("a: {{ .Values.b }}\n"))
                 .hasMessageStartingWith("document 1, line 1: ");
         assertThatThrownBy(() -> Manifests.parse("a: !ruby/object {}\n"))
-                .hasMessageStartingWith("document 1, line 1: it is not valid YAML: ");
+                .hasMessageStartingWith("document 1, line 1: invalid YAML: ");
     }
 
     @Test

@@ -65,7 +65,7 @@ class FamilyDirectoryTest {
                 "method",
                 "packages.holdsContainerd",
                 "packages.repositories.containerd.file",
-                "packages.repositories.containerd.content (nothing stands for @CODENAME@; known are "
+                "packages.repositories.containerd.content (unknown placeholder @CODENAME@; valid placeholders are "
                         + RepositoryFiles.PLACEHOLDERS + ")",
                 "certificates.folder",
                 "unitsOff",

@@ -186,7 +186,7 @@ class CommandIT extends SshTestBase {
             var address = at().through(bastion.address()).build();
 
             assertThatThrownBy(() -> run(address, "true"))
-                    .hasMessageContaining("the bastion forbids forwarding")
+                    .hasMessageContaining("the bastion does not allow TCP forwarding")
                     .isInstanceOfSatisfying(
                             HostException.class, e -> assertThat(e.next()).contains("AllowTcpForwarding"));
         }
@@ -197,7 +197,7 @@ class CommandIT extends SshTestBase {
         var modern = "KexAlgorithms sntrup761x25519-sha512@openssh.com";
         try (var other = SshServer.start(directory.resolve("modern"), modern)) {
             assertThatThrownBy(() -> run(other.address(), "true"))
-                    .hasMessageContaining("offers no algorithm that this client has")
+                    .hasMessageContaining("offers no algorithm that this client supports")
                     .isInstanceOfSatisfying(
                             HostException.class, e -> assertThat(e.next()).contains("KexAlgorithms"));
         }
@@ -244,7 +244,7 @@ class CommandIT extends SshTestBase {
     void saysThatALoginRunsNoCommands() throws Exception {
         try (var other = SshServer.start(directory.resolve("nologin"), "ForceCommand /usr/sbin/nologin")) {
             assertRefused(other.address(), Kind.NO_SUDO)
-                    .withMessageContaining("does not run our command: \"This account is currently not available.");
+                    .withMessageContaining("did not run the command: \"This account is currently not available.");
         }
     }
 
@@ -252,7 +252,7 @@ class CommandIT extends SshTestBase {
     void saysThatOneKeyIsNotEnough() throws Exception {
         try (var other = SshServer.start(directory.resolve("two"), "AuthenticationMethods publickey,publickey")) {
             assertRefused(other.address(), Kind.AUTHENTICATION_REJECTED)
-                    .withMessageContaining("does not let a key alone in");
+                    .withMessageContaining("does not accept public key authentication alone");
         }
     }
 

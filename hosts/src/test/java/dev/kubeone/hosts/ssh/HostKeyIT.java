@@ -26,17 +26,17 @@ class HostKeyIT extends SshTestBase {
         var other = Files.readString(server.file("user_key.pub"));
 
         assertRefused(at().pinned(other).build(), Kind.HOST_KEY_MISMATCH)
-                .withMessageContaining("shows the key "
+                .withMessageContaining("presented the host key "
                         + HostKey.parse(server.hostKey()).orElseThrow().fingerprint())
                 .withMessageContaining(HostKey.parse(other).orElseThrow().fingerprint() + " was expected (pinned)")
-                .withMessageContaining("somebody is in between");
+                .withMessageContaining("man-in-the-middle attack");
     }
 
     @Test
     void refusesAnUnknownKeyUnlessToldOtherwise() {
         try (var strict = new SshHosts(strict())) {
             assertRefused(strict, server.address(), Kind.HOST_KEY_MISMATCH)
-                    .withMessageContaining("no key of it is known")
+                    .withMessageContaining("presented the unknown host key")
                     .matches(failure -> failure.next().contains("KUBEONE_ACCEPT_NEW_HOST_KEYS"));
         }
     }

@@ -26,13 +26,13 @@ class IdentityIT extends SshTestBase {
         SshServer.keygen(directory, "foreign", "-t", "ed25519", "-N", "");
 
         assertRefused(at().key(directory.resolve("foreign")).build(), Kind.AUTHENTICATION_REJECTED)
-                .withMessageContaining("does not let us in with the key " + directory.resolve("foreign"));
+                .withMessageContaining("rejected authentication with the key " + directory.resolve("foreign"));
     }
 
     @Test
     void refusesAMissingKeyFile() {
         assertRefused(at().key(directory.resolve("nothing")).build(), Kind.CREDENTIALS)
-                .withMessageContaining("there is no such file");
+                .withMessageContaining("no such file");
     }
 
     @Test
@@ -154,7 +154,7 @@ class IdentityIT extends SshTestBase {
         try (var agent = new Agent(directory)) {
             agent.add(directory.resolve("held"));
             var address = at().noKey().agent(agent.socket.toString());
-            assertRefused(address.build(), Kind.AUTHENTICATION_REJECTED).withMessageContaining("keys of the agent");
+            assertRefused(address.build(), Kind.AUTHENTICATION_REJECTED).withMessageContaining("keys of the SSH agent");
             assertThat(run(address.certificate(certificate).build(), "echo in").stdout())
                     .isEqualTo("in\n");
         }
@@ -170,8 +170,8 @@ class IdentityIT extends SshTestBase {
 
             assertThatThrownBy(agent::keys)
                     .isInstanceOf(HostException.class)
-                    .hasMessageContaining("does not tell its keys")
-                    .hasMessageContaining("it did not answer within 1 s");
+                    .hasMessageContaining("failed to list its keys")
+                    .hasMessageContaining("no response within 1 s");
         }
     }
 
@@ -182,7 +182,7 @@ class IdentityIT extends SshTestBase {
 
         SshServer.keygen(directory, "unknown", "-t", "ed25519", "-N", "");
         assertRefused(at().key(directory.resolve("unknown")).agent(socket).build(), Kind.AUTHENTICATION_REJECTED)
-                .withMessageContainingAll("does not let us in with the key", socket.replace("env:", ""));
+                .withMessageContainingAll("rejected authentication with the key", socket.replace("env:", ""));
     }
 
     @Test
@@ -208,14 +208,14 @@ class IdentityIT extends SshTestBase {
                                 .agent(directory.resolve("no.sock").toString())
                                 .build(),
                         Kind.CREDENTIALS)
-                .withMessageContaining("does not tell its keys");
+                .withMessageContaining("failed to list its keys");
     }
 
     @Test
     void saysThatTheAgentHoldsNothing() throws Exception {
         try (var agent = new Agent(directory)) {
             assertRefused(at().noKey().agent(agent.socket.toString()).build(), Kind.CREDENTIALS)
-                    .withMessageContaining("holds no key");
+                    .withMessageContaining("has no usable key");
         }
     }
 

@@ -405,7 +405,7 @@ class JobE2E {
 
         var refused = host.run(Ledger.removal());
         assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.stderr()).contains("jobs are still running").contains("kubeone-busy.service");
+        assertThat(refused.stderr()).contains("while jobs are running").contains("kubeone-busy.service");
         assertThat(running.get(20, TimeUnit.SECONDS).succeeded()).isTrue();
         assertThat(host.run(Ledger.removal()).exitCode()).isZero();
         assertThat(LabHost.look("ls -d /var/lib/kubeone 2>&1 || true")).contains("No such file");
@@ -436,7 +436,7 @@ class JobE2E {
         assertThatExceptionOfType(HostException.class)
                 .isThrownBy(() -> plain.run(new Command("look", "id", Map.of(), Duration.ofSeconds(5))))
                 .matches(failure -> failure.kind() == Kind.NO_SUDO)
-                .withMessageContaining("the user plain may not become root")
+                .withMessageContaining("user plain cannot become root")
                 .withMessageContaining("password");
         assertThatExceptionOfType(HostException.class)
                 .isThrownBy(() -> plain.runJob(job("no-sudo", "id", Map.of()), line -> {}))

@@ -69,7 +69,7 @@ class CredentialsTest {
                 .singleElement()
                 .asString()
                 .contains("AWS_SECRET_ACCESS_KEY is missing")
-                .contains("or give AWS_PROFILE instead");
+                .contains("or provide AWS_PROFILE instead");
     }
 
     @Test
@@ -91,7 +91,7 @@ class CredentialsTest {
         assertThat(of("openstack", application, user, Role.ANY).problems())
                 .singleElement()
                 .asString()
-                .contains("only one of these");
+                .contains("mutually exclusive");
         assertThat(of("openstack", base).problems())
                 .singleElement()
                 .asString()

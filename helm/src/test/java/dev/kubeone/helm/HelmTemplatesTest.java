@@ -8,7 +8,7 @@ import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** Templates mean what they mean to Go, sprig and Helm. */
+/** Verifies that templates follow Go, sprig and Helm semantics. */
 class HelmTemplatesTest {
     private static final Map<String, ?> DATA = Map.of("Params", Map.of("a", "1", "list", "x,y"), "Config", Map.of());
 

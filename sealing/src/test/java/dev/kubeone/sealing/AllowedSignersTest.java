@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against OpenSSH's own program wherever it has a word to say. */
+/** Tests signatures and key files against ssh-keygen where possible. */
 class AllowedSignersTest {
     private static final byte[] MESSAGE = "start cluster/demo".getBytes(UTF_8);
     private static final Instant NOW = Instant.parse("2026-12-01T05:00:00Z");

@@ -165,7 +165,7 @@ class CommandIT extends SshTestBase {
         }
     }
 
-    /** Nothing on the host keeps our time limit then. */
+    /** In this case, nothing on the host enforces the timeout. */
     @Test
     void aLoginThatHangsCostsItsTimeLimit() throws Exception {
         try (var hanging = SshServer.start(directory.resolve("hanging"), "ForceCommand exec sleep 120")) {

@@ -123,7 +123,7 @@ class IdentityIT extends SshTestBase {
         }
     }
 
-    /** sshd closes a connection over which six keys were shown in vain. */
+    /** sshd closes the connection after six rejected keys. */
     @Test
     void findsTheRightOneAmongMoreKeysThanAHostLooksAt() throws Exception {
         try (var agent = new Agent(directory)) {

@@ -200,7 +200,7 @@ class JobE2E {
                     .containsExactly(lines("line ", 1, 6));
         }
         assertThat(journal("orphan")).containsExactly("start 1 -", "end 1 0");
-        // Nobody is left who reads the output for us.
+        // No process is left to stream the output.
         Awaitility.await()
                 .atMost(Duration.ofSeconds(5))
                 .until(() -> LabHost.look("pgrep -c tail || true").strip().equals("0"));
@@ -221,7 +221,7 @@ class JobE2E {
         try {
             result = running.get(60, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            // Booting took longer than one call waits: the durable caller comes back.
+            // The boot took longer than one call waits, so retry as the workflow would.
             assertThat(((HostException) e.getCause()).kind()).isEqualTo(Kind.UNREACHABLE);
             LabHost.up();
             result = run(job);
@@ -311,7 +311,7 @@ class JobE2E {
 
         var running = CompletableFuture.supplyAsync(() -> run(job("secret", script, secrets)));
         waitForOutput("join [redacted]");
-        // The brackets keep the question itself out of the answer.
+        // The brackets prevent the pattern from matching the search command itself.
         assertThat(LabHost.look("grep -alE 'planted[0]815|of-key-[4]711' /proc/[0-9]*/cmdline || true"))
                 .isEmpty();
 
@@ -454,7 +454,7 @@ class JobE2E {
         return IntStream.rangeClosed(from, to).mapToObj(i -> prefix + i).toArray(String[]::new);
     }
 
-    /** The starts and ends of a job, without times. */
+    /** The start and end events of a job, without timestamps. */
     private static List<String> journal(String id) throws Exception {
         return LabHost.look("cat /var/lib/kubeone/journal")
                 .lines()

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class KeyFormatTest {
 
-    /** One ed25519 key in 256 has such a line, by the last byte of its random number. */
+    /** One in 256 ed25519 keys has such a line, depending on the last byte of its random check value. */
     @Test
     void aPrivateKeyWithALineLikeAPublicOnesIsPrivate() {
         var bytes = Arrays.copyOf("openssh-key-v1\0".getBytes(StandardCharsets.US_ASCII), 210);
@@ -21,7 +21,7 @@ class KeyFormatTest {
         assertThat(KeyFormat.problem(key, false)).isEmpty();
     }
 
-    /** PuTTY's files hold both halves. */
+    /** PuTTY key files contain both the public and the private key. */
     @Test
     void aKeyOfPuttyIsPrivate() {
         var key = """

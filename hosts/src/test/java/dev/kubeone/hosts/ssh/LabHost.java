@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The lab host of these tests: a container with systemd and sshd, made by the lab's host.sh. */
+/** The lab host for these tests: a container with systemd and sshd, created by the lab's host.sh. */
 final class LabHost {
     static final String NAME = "e2e-hosts";
     private static final String IP = "172.30.0.41";
@@ -36,7 +36,7 @@ final class LabHost {
         call(List.of("docker", "restart", NAME));
     }
 
-    /** Nothing on it runs or answers any more, as in a network that is cut. */
+    /** Freezes the host so that it stops responding, as in a network partition. */
     static void freeze() throws Exception {
         call(List.of("docker", "pause", NAME));
     }
@@ -45,7 +45,7 @@ final class LabHost {
         call(List.of("docker", "unpause", NAME));
     }
 
-    /** As root, past SSH. */
+    /** Runs a command as root, bypassing SSH. */
     static String look(String script) throws Exception {
         return call(List.of("docker", "exec", NAME, "bash", "-c", script));
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A hundred hosts at a time: each costs one login, however often it is asked. */
+/** Verifies that each of 100 concurrent hosts needs only one login, regardless of the number of commands. */
 class ManyLoginsIT extends SshTestBase {
     private static final int HOSTS = 100;
 

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 
-/** A real sshd on a loopback port, with a host key of its own, that lets the user of this process in. */
+/** A real sshd on a loopback port that has a generated host key and accepts the current user. */
 final class SshServer implements AutoCloseable {
     static final String USER = System.getProperty("user.name");
     private static final Path SSHD = Path.of("/usr/sbin/sshd");
@@ -30,8 +30,8 @@ final class SshServer implements AutoCloseable {
     }
 
     /**
-     * @param directory empty; gets host_key, user_key, authorized_keys, user_ca and sshd.log
-     * @param settings more lines of its configuration
+     * @param directory an empty directory for host_key, user_key, authorized_keys, user_ca and sshd.log
+     * @param settings additional configuration lines
      */
     static SshServer start(Path directory, String... settings) throws Exception {
         assumeTrue(
@@ -83,13 +83,13 @@ final class SshServer implements AutoCloseable {
                 "KbdInteractiveAuthentication no",
                 "PermitRootLogin prohibit-password",
                 "LogLevel VERBOSE",
-                // A home of its own: what this user's shells do at their start is none of a test's business.
+                // Use a separate home directory so that the user's shell startup files do not affect tests.
                 "SetEnv HOME=" + directory + " PATH=" + sudoThatLetsEverybody(directory)
                         + ":/usr/sbin:/usr/bin:/sbin:/bin",
                 "");
     }
 
-    /** So that these tests need no rights of root: the real sudo is tested on lab hosts. */
+    /** Lets these tests run without root privileges. The real sudo is tested on lab hosts. */
     private static Path sudoThatLetsEverybody(Path directory) throws IOException {
         var bin = Files.createDirectories(directory.resolve("bin"));
         var sudo = Files.writeString(bin.resolve("sudo"), "#!/bin/sh\nshift 2\nexec \"$@\"\n");
@@ -97,7 +97,7 @@ final class SshServer implements AutoCloseable {
         return bin;
     }
 
-    /** How to get in, without any expectation about the host key. */
+    /** Returns the login settings, without a pinned host key. */
     HostAddress address() {
         return new Address(this).build();
     }
@@ -126,11 +126,11 @@ final class SshServer implements AutoCloseable {
                 .count();
     }
 
-    /** Cuts all connections, as a crash would; new ones are welcome. */
+    /** Drops all connections, as a crash would. New connections are still accepted. */
     void cutConnections() {
         var sessions = process.children().toList();
         sessions.forEach(session -> {
-            // The session first: a command that ended before it would be a result.
+            // Stop the session first, or the command's exit would be reported as a result.
             var below = session.descendants().toList();
             session.destroyForcibly();
             below.forEach(ProcessHandle::destroyForcibly);
@@ -176,7 +176,7 @@ final class SshServer implements AutoCloseable {
         process.destroy();
     }
 
-    /** An address of this server, with one thing or another changed. */
+    /** A builder for variations of this server's address. */
     static final class Address {
         private final SshServer server;
         private String key;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server and sessions for each test. */
+/** Provides a server and sessions for each test. */
 abstract class SshTestBase {
     @TempDir
     Path directory;

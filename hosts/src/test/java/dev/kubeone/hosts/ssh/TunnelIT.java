@@ -107,7 +107,7 @@ class TunnelIT extends SshTestBase {
 
         tunnel.close();
 
-        // The kernel may finish one more handshake while the listener goes.
+        // The kernel can complete one more handshake while the listener is closing.
         Awaitility.await()
                 .untilAsserted(() -> assertThatExceptionOfType(ConnectException.class)
                         .isThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close()));

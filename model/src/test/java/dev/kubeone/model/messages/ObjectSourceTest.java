@@ -7,7 +7,7 @@ import dev.kubeone.model.plan.StepPolicy;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Every input stays in the history: a step gets what it needs and no more. */
+/** Verifies that a step receives only what it needs, because every input is stored in the history. */
 class ObjectSourceTest {
     private static final FileBundle FILES =
             FileBundle.ofAddons("abc", "YXJjaGl2ZQ==").withCredentials(Map.of("cloud-controller", "sealed:x"));

@@ -64,7 +64,7 @@ class CidrTest {
         for (int i = 0; i < 300; i++) {
             byte[] bytes = new byte[i % 2 == 0 ? 4 : 16];
             random.nextBytes(bytes);
-            // Zeros are what the texts of addresses leave out.
+            // Include zeros, because the text form of an address omits them.
             Arrays.fill(bytes, 0, random.nextInt(bytes.length), (byte) 0);
             InetAddress address = InetAddress.getByAddress(bytes);
 

@@ -34,7 +34,7 @@ final class CriticalPathTest {
         assertThat(length()).isZero();
     }
 
-    /** A step is as long as its name. */
+    /** A step's duration is the length of its name. */
     private static long length(Stage... stages) {
         return CriticalPath.of(List.of(stages), step -> step.id().length());
     }

@@ -111,7 +111,7 @@ class AllowedSignersTest {
     @Test
     void whoseNamespaceTheLineDoesNotNameIsRefused() throws IOException {
         allow("alice namespaces=\"kubeone:view\" " + key.publicLine());
-        assertRefused(OPERATE, MESSAGE, "of alice is not allowed kubeone:operate");
+        assertRefused(OPERATE, MESSAGE, "of alice is not currently authorized for kubeone:operate");
     }
 
     @Test

@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Manifests that are applied beside Kubernetes' own.
+ * Kubernetes manifests to apply to the cluster.
  *
- * @param enable false applies none of them
- * @param globalParams parameters of every addon; an addon's own win
- * @param path the folder with the operator's own manifests, relative to the manifest file; empty means none
- * @param addons those that are named, of the product or of the folder
- * @param deleteData objects that pruning may delete although they have user data
+ * @param enable false disables all addons
+ * @param globalParams template parameters for all addons; an addon's parameters take precedence
+ * @param path the directory of user-provided manifests, relative to the manifest file, or ""
+ * @param addons the listed addons, either built-in or from the directory
+ * @param deleteData objects that pruning may delete although they contain user data
  */
 public record Addons(
         Boolean enable, Map<String, String> globalParams, String path, List<Addon> addons, List<String> deleteData) {
     public Addons {
-        // Manifests of older histories have only a path.
+        // Manifests in histories of older versions have only a path.
         enable = enable == null || enable;
         globalParams = globalParams == null ? Map.of() : Sorted.copyOf(globalParams);
         path = path == null ? "" : path;
@@ -23,18 +23,18 @@ public record Addons(
         deleteData = deleteData == null ? List.of() : List.copyOf(deleteData);
     }
 
-    /** The manifests of a folder alone. */
+    /** Returns addons that consist only of the manifests in a directory. */
     public static Addons ofFolder(String path) {
         return new Addons(true, Map.of(), path, List.of(), List.of());
     }
 
     /**
-     * An addon that is named.
+     * An addon listed in the manifest.
      *
-     * @param params values for its templates
-     * @param disableTemplating its files are applied as they are
-     * @param delete it is removed from the cluster
-     * @param dependsOn names of the Helm releases that are deployed before it
+     * @param params template parameters
+     * @param disableTemplating whether to apply its files without rendering them
+     * @param delete whether to remove it from the cluster
+     * @param dependsOn the Helm releases to deploy before it
      */
     public record Addon(
             String name,

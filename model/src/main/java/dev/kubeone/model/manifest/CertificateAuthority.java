@@ -1,12 +1,12 @@
 package dev.kubeone.model.manifest;
 
 /**
- * Certificates that are trusted, and how long the cluster's own live.
+ * Trusted CA certificates and the validity periods of cluster certificates.
  *
  * @param bundle PEM certificates, or ""
- * @param file a file with PEM certificates beside the manifest, taken instead of {@code bundle}; or ""
- * @param certificateValidityPeriod of certificates; "" leaves kubeadm's
- * @param caCertificateValidityPeriod of the authorities; "" leaves kubeadm's
+ * @param file a PEM file relative to the manifest that takes precedence over {@code bundle}, or ""
+ * @param certificateValidityPeriod validity of non-CA certificates, or "" for the kubeadm default
+ * @param caCertificateValidityPeriod validity of CA certificates, or "" for the kubeadm default
  */
 public record CertificateAuthority(
         String bundle, String file, String certificateValidityPeriod, String caCertificateValidityPeriod) {

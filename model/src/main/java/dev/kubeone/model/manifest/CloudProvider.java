@@ -8,13 +8,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The provider of the hosts: exactly one of the blocks is not null.
+ * The cloud provider of the hosts. Exactly one provider block is non-null.
  *
- * @param external nodes wait for a cloud controller manager
- * @param disableBundledCSIDrivers no storage driver of the provider is deployed
- * @param cloudConfig reference to the configuration of the provider's controllers, or ""
- * @param csiConfig reference to the configuration of the storage driver, or ""
- * @param secretProviderClassName where controllers get their credentials instead of a secret, or ""
+ * @param external whether an external cloud controller manager initializes nodes
+ * @param cloudConfig a reference to the configuration of the provider's controllers, or ""
+ * @param csiConfig a reference to the CSI driver configuration, or ""
+ * @param secretProviderClassName the source of controller credentials if not a Secret, or ""
  */
 @RecordBuilder
 public record CloudProvider(
@@ -37,22 +36,21 @@ public record CloudProvider(
         String secretProviderClassName) {
     private static final Map<String, Function<CloudProvider, Object>> BLOCKS = blocks();
 
-    /** Names of all providers there are, as they are called in a manifest. */
+    /** The manifest names of all providers. */
     public static final List<String> NAMES = List.copyOf(BLOCKS.keySet());
 
     public CloudProvider {
-        // Manifests of older histories have none of these.
+        // These fields are absent in histories of older versions.
         cloudConfig = cloudConfig == null ? "" : cloudConfig;
         csiConfig = csiConfig == null ? "" : csiConfig;
         secretProviderClassName = secretProviderClassName == null ? "" : secretProviderClassName;
     }
 
-    /** Starts a variation of this provider: what is not said stays. */
     public CloudProviderBuilder toBuilder() {
         return CloudProviderBuilder.builder(this);
     }
 
-    /** Names of the providers that are given, as they are called in a manifest. */
+    /** Returns the manifest names of the providers that are set. */
     public List<String> named() {
         return BLOCKS.entrySet().stream()
                 .filter(block -> block.getValue().apply(this) != null)
@@ -77,21 +75,20 @@ public record CloudProvider(
         return blocks;
     }
 
-    /** Name of the provider; "" while none or several are given. */
+    /** Returns the provider name, or "" unless exactly one provider is set. */
     public String name() {
         return named().size() == 1 ? named().get(0) : "";
     }
 
-    /** Marks a provider without settings of its own. */
+    /** Marks a provider that has no settings. */
     public record Plain() {}
 
-    /** Marks a cluster on hosts without a cloud. */
+    /** Marks a cluster without a cloud provider. */
     public record None() {}
 
     /** @param controlPlane the managed control plane, or null */
     public record Hetzner(String networkID, @Nullable HetznerControlPlane controlPlane) {}
 
-    /** What is made for a managed control plane on Hetzner. */
     public record HetznerControlPlane(HetznerLoadBalancer loadBalancer) {}
 
     /** The load balancer in front of a managed control plane on Hetzner. */
@@ -109,7 +106,7 @@ public record CloudProvider(
             boolean loadBalancerEnabled,
             @Nullable KubevirtControlPlane controlPlane) {}
 
-    /** @param loadBalancer null: the operator names an API endpoint */
+    /** @param loadBalancer null if the operator sets the API endpoint */
     public record KubevirtControlPlane(@Nullable KubevirtLoadBalancer loadBalancer) {}
 
     /** The service in front of a managed control plane on KubeVirt. */
@@ -122,12 +119,11 @@ public record CloudProvider(
     /** @param controlPlane the managed control plane, or null */
     public record Openstack(@Nullable OpenstackControlPlane controlPlane) {}
 
-    /** What is made for a managed control plane on OpenStack. */
     public record OpenstackControlPlane(OpenstackLoadBalancer loadBalancer) {}
 
     /** The load balancer in front of a managed control plane on OpenStack. */
     public record OpenstackLoadBalancer(String name, String poolID) {}
 
-    /** Where machines are put in VMware Cloud Director. */
+    /** Machine placement in VMware Cloud Director. */
     public record VmwareCloudDirector(String vApp, String storageProfile) {}
 }

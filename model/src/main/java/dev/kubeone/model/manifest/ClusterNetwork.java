@@ -3,12 +3,12 @@ package dev.kubeone.model.manifest;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * Addresses and network components of the cluster.
+ * The address ranges and network components of the cluster.
  *
- * @param podSubnetIPv6 "" without IPv6
- * @param serviceSubnetIPv6 "" without IPv6
- * @param nodeCIDRMaskSizeIPv4 prefix of each node's part of the pod network
- * @param nodeCIDRMaskSizeIPv6 the same for IPv6
+ * @param podSubnetIPv6 "" if IPv6 is disabled
+ * @param serviceSubnetIPv6 "" if IPv6 is disabled
+ * @param nodeCIDRMaskSizeIPv4 the prefix length of each node's IPv4 pod CIDR
+ * @param nodeCIDRMaskSizeIPv6 the prefix length of each node's IPv6 pod CIDR
  */
 @RecordBuilder
 public record ClusterNetwork(
@@ -32,7 +32,7 @@ public record ClusterNetwork(
     private static final int MASK_IPV6 = 64;
 
     public ClusterNetwork {
-        // Manifests of older histories have IPv4 alone.
+        // Manifests in histories of older versions are IPv4-only.
         podSubnetIPv6 = podSubnetIPv6 == null ? "" : podSubnetIPv6;
         serviceSubnetIPv6 = serviceSubnetIPv6 == null ? "" : serviceSubnetIPv6;
         ipFamily = ipFamily == null ? IPV4 : ipFamily;
@@ -40,12 +40,10 @@ public record ClusterNetwork(
         nodeCIDRMaskSizeIPv6 = nodeCIDRMaskSizeIPv6 == null ? MASK_IPV6 : nodeCIDRMaskSizeIPv6;
     }
 
-    /** The same with another pod network. */
     public ClusterNetwork with(Cni other) {
         return toBuilder().cni(other).build();
     }
 
-    /** Starts a variation of this network: what is not said stays. */
     public ClusterNetworkBuilder toBuilder() {
         return ClusterNetworkBuilder.builder(this);
     }

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A network whose addresses pods or Services get.
+ * A subnet from which pod or Service addresses are allocated.
  *
  * @param kind "pod network" or "service network"
- * @param field where the manifest names it, below {@code clusterNetwork}
- * @param text as it stands there
+ * @param field the field name under {@code clusterNetwork}
+ * @param text the CIDR as written in the manifest
  */
 public record ClusterSubnet(String kind, String field, String text, Cidr range) {
 
-    /** Those of a cluster; what is no network is left out. */
+    /** Returns the cluster's subnets, omitting values that are not valid CIDRs. */
     public static List<ClusterSubnet> of(ClusterNetwork network) {
         return Stream.of(
                         subnet("pod network", "podSubnet", network.podSubnet()),
@@ -25,12 +25,12 @@ public record ClusterSubnet(String kind, String field, String text, Cidr range) 
                 .toList();
     }
 
-    /** What it is and its range: "pod network 10.244.0.0/16". */
+    /** Returns a display name such as "pod network 10.244.0.0/16". */
     public String name() {
         return kind + " " + text;
     }
 
-    /** Whether Services get its addresses, rather than pods. */
+    /** Returns whether this is a Service subnet rather than a pod subnet. */
     public boolean ofServices() {
         return field.startsWith("service");
     }

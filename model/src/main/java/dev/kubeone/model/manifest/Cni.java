@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The pod network: exactly one of the blocks is not null. {@code external}: brought as an addon by the operator. */
+/** The CNI plugin. Exactly one block is non-null. With {@code external}, the operator deploys a plugin as an addon. */
 public record Cni(
         @Nullable Canal canal,
         @Nullable Cilium cilium,
@@ -12,17 +12,15 @@ public record Cni(
         @Nullable External external,
         @Nullable Flannel flannel) {
 
-    /** A pod network that the operator brings. */
     public static Cni ofExternal() {
         return new Cni(null, null, null, new External(), null);
     }
 
-    /** The same with Canal as given. */
     public Cni with(Canal other) {
         return new Cni(other, cilium, weaveNet, external, flannel);
     }
 
-    /** Names of the pod networks that are given. */
+    /** Returns the names of the CNI plugins that are set. */
     public List<String> named() {
         List<String> names = new ArrayList<>();
         add(names, "canal", canal);
@@ -39,7 +37,7 @@ public record Cni(
         }
     }
 
-    /** @param mtu largest packet of pods; null before defaults are filled, then by the provider */
+    /** @param mtu the pod MTU; null until the provider-specific default is applied */
     public record Canal(@Nullable Integer mtu) {}
 
     /** @param kubeProxyReplacement {@code strict} or {@code disabled} */
@@ -50,29 +48,28 @@ public record Cni(
             boolean enableGatewayAPI,
             boolean enableLocalRedirectPolicy) {
 
-        /** Whether Cilium does what kube-proxy would do. */
         public boolean replacesKubeProxy() {
             return "strict".equals(kubeProxyReplacement);
         }
     }
 
-    /** Weave Net, which nobody maintains any more. */
+    /** Weave Net, which is no longer maintained. */
     public record WeaveNet(boolean encrypted) {}
 
-    /** Marks a pod network that the operator brings. */
+    /** Marks a user-managed CNI plugin. */
     public record External() {}
 
     /**
-     * Flannel: pods reach each other, and nothing besides.
+     * Flannel, which provides only pod-to-pod connectivity.
      *
-     * @param backend how packets reach another node: {@link #VXLAN} or {@link #HOST_GW}
-     * @param mtu largest packet of pods, or null for what the hosts' network leaves
+     * @param backend {@link #VXLAN} or {@link #HOST_GW}
+     * @param mtu the pod MTU, or null to derive it from the host network
      */
     public record Flannel(String backend, @Nullable Integer mtu) {
-        /** Packets travel in a tunnel; any network between the nodes will do. */
+        /** Tunnels traffic between nodes. Works on any network. */
         public static final String VXLAN = "vxlan";
 
-        /** Nodes are each other's gateways; all of them share one network. */
+        /** Routes traffic directly between nodes, which must be on the same network. */
         public static final String HOST_GW = "host-gw";
     }
 }

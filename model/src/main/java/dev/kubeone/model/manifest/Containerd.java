@@ -2,7 +2,7 @@ package dev.kubeone.model.manifest;
 
 import java.util.Map;
 
-/** What is configured in containerd beyond the defaults. */
+/** containerd settings that override the defaults. */
 public record Containerd(
         Map<String, ContainerdRegistry> registries, boolean deviceOwnershipFromSecurityContext, String sandboxImage) {
     public Containerd {

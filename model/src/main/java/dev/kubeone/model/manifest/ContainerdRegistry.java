@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mirrors, TLS and credentials of one registry; the key {@code *} stands for every other.
+ * Mirrors, TLS settings and credentials for a registry. The key {@code *} matches all other registries.
  *
- * @param auth credentials, or null where none are needed
+ * @param auth the credentials, or null if none are required
  */
 public record ContainerdRegistry(
         List<String> mirrors,

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The hosts that run the control plane with stacked etcd.
  *
- * @param nodeSets machines to make for it at the provider, instead of hosts that are there
+ * @param nodeSets machines to provision at the provider instead of using pre-existing hosts
  */
 public record ControlPlane(List<HostConfig> hosts, List<NodeSet> nodeSets) {
     public ControlPlane {
@@ -13,7 +13,7 @@ public record ControlPlane(List<HostConfig> hosts, List<NodeSet> nodeSets) {
         nodeSets = nodeSets == null ? List.of() : List.copyOf(nodeSets);
     }
 
-    /** A control plane on hosts that are there. */
+    /** Returns a control plane on pre-existing hosts. */
     public static ControlPlane of(List<HostConfig> hosts) {
         return new ControlPlane(hosts, List.of());
     }

@@ -3,7 +3,7 @@ package dev.kubeone.model.manifest;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of the control plane's programs; they win over those of the product. */
+/** Settings for control plane components. They take precedence over the built-in settings. */
 public record ControlPlaneComponents(Component controllerManager, Component scheduler, Component apiServer, Etcd etcd) {
     static final ControlPlaneComponents DEFAULTS =
             new ControlPlaneComponents(Component.DEFAULTS, Component.DEFAULTS, Component.DEFAULTS, Etcd.DEFAULTS);
@@ -15,7 +15,7 @@ public record ControlPlaneComponents(Component controllerManager, Component sche
         etcd = etcd == null ? Etcd.DEFAULTS : etcd;
     }
 
-    /** @param flags without dashes in front: {@code v: "4"} */
+    /** @param flags flags without leading dashes, such as {@code v: "4"} */
     public record Component(Map<String, String> flags, Map<String, Boolean> featureGates) {
         static final Component DEFAULTS = new Component(Map.of(), Map.of());
 
@@ -26,8 +26,8 @@ public record ControlPlaneComponents(Component controllerManager, Component sche
     }
 
     /**
-     * @param quotaBackendBytes most bytes of the database; null leaves etcd's
-     * @param autoCompactionRetention how long history is kept; "" leaves the API server's own compaction alone
+     * @param quotaBackendBytes the maximum database size, or null for the etcd default
+     * @param autoCompactionRetention how much history to retain, or "" to rely on compaction by the API server
      * @param autoCompactionMode {@code periodic}, {@code revision}, or ""
      */
     public record Etcd(@Nullable Long quotaBackendBytes, String autoCompactionRetention, String autoCompactionMode) {

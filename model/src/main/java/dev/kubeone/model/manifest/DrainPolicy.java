@@ -1,16 +1,17 @@
 package dev.kubeone.model.manifest;
 
 /**
- * How nodes are emptied before they are worked on. Each time is the clock of one rung, counted from the
- * end of the rung before.
+ * Controls how nodes are drained. Each duration applies to one escalation level and starts when the previous level
+ * ends.
  *
- * @param waitSeconds how long evictions are asked for every few seconds, quietly
- * @param notifySeconds after that, an event on each budget and pod in the way tells their owners, who get this time
- * @param retrySeconds how long evictions are asked for after that, less often
- * @param then what happens when nothing helped
- * @param forcedBy who answers for {@code then: force}; recorded in the run
+ * @param waitSeconds how long to retry evictions every few seconds without notifying anyone
+ * @param notifySeconds how long to wait after notifying owners with an event on each blocking pod and
+ *     PodDisruptionBudget
+ * @param retrySeconds how long to retry evictions after that, at a longer interval
+ * @param then the action if evictions are still blocked
+ * @param forcedBy the person responsible for {@code then: force}; recorded in the run
  * @param emptyDir whether pods with emptyDir volumes may be evicted
- * @param unmanaged whether pods without a controller may be evicted, which nobody starts again
+ * @param unmanaged whether pods without a controller, which are not recreated, may be evicted
  */
 public record DrainPolicy(
         int waitSeconds,
@@ -22,17 +23,17 @@ public record DrainPolicy(
         Pods unmanaged) {
     public static final DrainPolicy DEFAULT = new DrainPolicy(120, 180, 600, Then.park, "", Pods.evict, Pods.refuse);
 
-    /** The last rung. */
+    /** The final escalation level. */
     public enum Then {
-        /** The run stands still and asks a person. */
+        /** Wait for an operator's decision. */
         park,
-        /** The node is left as it is, and the run goes on with the others. */
+        /** Leave the node unchanged and continue with the others. */
         skip,
-        /** The pods are deleted past their budgets. */
+        /** Delete the pods regardless of their PodDisruptionBudgets. */
         force
     }
 
-    /** What may be done with pods of a sort. */
+    /** Whether a category of pods may be evicted. */
     public enum Pods {
         evict,
         refuse

@@ -5,10 +5,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Workers that a controller makes and replaces: one MachineDeployment.
+ * A set of workers that a controller provisions and replaces. Corresponds to one MachineDeployment.
  *
- * @param providerSpec for machine-controller
- * @param clusterAPI for the controllers of Cluster API instead, or null
+ * @param providerSpec the settings for machine-controller
+ * @param clusterAPI the settings for Cluster API, or null to use machine-controller
  */
 public record DynamicWorker(
         String name,
@@ -16,17 +16,16 @@ public record DynamicWorker(
         ProviderSpec providerSpec,
         @Nullable ClusterApi clusterAPI) {
 
-    /** Whether machine-controller makes the machines. */
+    /** Returns whether machine-controller provisions the machines. */
     public boolean ofMachineController() {
         return clusterAPI == null;
     }
 
     /**
-     * What a MachineDeployment of {@code cluster.x-k8s.io} says beyond how many machines there are and of which version.
+     * The settings of a {@code cluster.x-k8s.io} MachineDeployment other than replicas and version.
      *
-     * @param clusterName of the Cluster object, or "" for the cluster's own name
-     * @param namespace of the MachineDeployment and its templates
-     * @param annotations of the MachineDeployment
+     * @param clusterName the name of the Cluster object, or "" to use the cluster name
+     * @param namespace the namespace of the MachineDeployment and its templates
      */
     public record ClusterApi(
             String clusterName,
@@ -39,20 +38,18 @@ public record DynamicWorker(
         }
     }
 
-    /** A template that machines are made from. */
+    /** A reference to a machine template. */
     public record Template(String apiGroup, String kind, String name) {}
 
     /**
-     * How the machines are made.
+     * Machine provisioning settings.
      *
-     * @param cloudProviderSpec what the provider is told, in its own words
-     * @param annotations of the MachineDeployment
-     * @param nodeAnnotations of the nodes
-     * @param machineObjectAnnotations of the Machine objects
-     * @param labels of the nodes
-     * @param operatingSystemSpec settings of the operating system, in its own words
-     * @param network a fixed network instead of DHCP, or null
-     * @param overwriteCloudConfig reference to what replaces the generated start-up configuration, or ""
+     * @param cloudProviderSpec provider-specific settings, passed through unchanged
+     * @param annotations the annotations of the MachineDeployment
+     * @param labels the labels of the nodes
+     * @param operatingSystemSpec settings specific to the operating system
+     * @param network a static network configuration, or null for DHCP
+     * @param overwriteCloudConfig a reference to a replacement for the generated cloud config, or ""
      */
     public record ProviderSpec(
             Map<String, Object> cloudProviderSpec,
@@ -79,10 +76,10 @@ public record DynamicWorker(
         }
     }
 
-    /** A fixed network of a machine. */
+    /** The static network configuration of a machine. */
     public record Network(String cidr, String gateway, Dns dns, String ipFamily) {}
 
-    /** Name servers of a machine. */
+    /** The DNS servers of a machine. */
     public record Dns(List<String> servers) {
         public Dns {
             servers = servers == null ? List.of() : List.copyOf(servers);

@@ -3,7 +3,7 @@ package dev.kubeone.model.manifest;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
-/** Features that can be switched. */
+/** Optional cluster features. */
 @RecordBuilder
 public record Features(
         CoreDns coreDNS,
@@ -18,7 +18,7 @@ public record Features(
         PodSecurity podSecurity,
         NodeLocalDns nodeLocalDNS) {
     public Features {
-        // Manifests of older histories have metrics-server alone.
+        // Manifests in histories of older versions have only metrics-server.
         coreDNS = coreDNS == null ? CoreDns.DEFAULTS : coreDNS;
         alwaysPullImages = alwaysPullImages == null ? Toggle.OFF : alwaysPullImages;
         eventRateLimit = eventRateLimit == null ? EventRateLimit.OFF : eventRateLimit;
@@ -32,20 +32,19 @@ public record Features(
         nodeLocalDNS = nodeLocalDNS == null ? new NodeLocalDns(true) : nodeLocalDNS;
     }
 
-    /** Starts a variation of these features: what is not said stays. */
     public FeaturesBuilder toBuilder() {
         return FeaturesBuilder.builder(this);
     }
 
-    /** Something that is on or off. */
+    /** A feature that has no settings other than {@code enable}. */
     public record Toggle(boolean enable) {
         static final Toggle OFF = new Toggle(false);
     }
 
     /**
-     * Names inside the cluster.
+     * Cluster DNS settings.
      *
-     * @param imageRepository where its image comes from instead of the others' repository, or ""
+     * @param imageRepository overrides the image repository for CoreDNS, or ""
      */
     public record CoreDns(int replicas, boolean deployPodDisruptionBudget, String imageRepository) {
         static final CoreDns DEFAULTS = new CoreDns(2, true, "");
@@ -54,30 +53,30 @@ public record Features(
     /** Whether metrics-server is deployed. */
     public record MetricsServer(boolean enable) {}
 
-    /** Whether a cache of names runs on each node. */
+    /** Whether a DNS cache runs on each node. */
     public record NodeLocalDns(boolean deploy) {}
 
     /**
-     * What pods may do in namespaces that say nothing of it themselves: {@code privileged}, {@code baseline} or {@code
+     * Pod Security levels for namespaces without Pod Security labels: {@code privileged}, {@code baseline} or {@code
      * restricted}.
      *
-     * @param enforce pods that need more are refused
-     * @param audit they are noted in the audit log
-     * @param warn whoever makes them is warned
+     * @param enforce violating pods are rejected
+     * @param audit violations are recorded in the audit log
+     * @param warn violations produce a warning for the client
      */
     public record PodSecurity(String enforce, String audit, String warn, Exemptions exemptions) {
-        /** Everything is allowed, as in a cluster that says nothing. */
+        /** The unrestricted level, which is the Kubernetes default. */
         public static final String PRIVILEGED = "privileged";
 
         static final PodSecurity OFF = new PodSecurity(PRIVILEGED, PRIVILEGED, PRIVILEGED, Exemptions.NONE);
 
-        /** Whether any level forbids something. */
+        /** Returns whether any level is stricter than {@code privileged}. */
         public boolean restricts() {
             return !List.of(enforce, audit, warn).stream().allMatch(PRIVILEGED::equals);
         }
     }
 
-    /** Pods of which nothing is asked: those in a namespace, of a user, or with a runtime class. */
+    /** Exemptions from Pod Security admission by namespace, user or runtime class. */
     public record Exemptions(List<String> namespaces, List<String> usernames, List<String> runtimeClasses) {
         static final Exemptions NONE = new Exemptions(List.of(), List.of(), List.of());
 
@@ -88,38 +87,38 @@ public record Features(
         }
     }
 
-    /** A bound on events, by the API server. */
+    /** The EventRateLimit admission plugin. */
     public record EventRateLimit(boolean enable, AdmissionFile config) {
         static final EventRateLimit OFF = new EventRateLimit(false, AdmissionFile.NONE);
     }
 
-    /** Node selectors by namespace, by the API server. */
+    /** The PodNodeSelector admission plugin. */
     public record PodNodeSelector(boolean enable, AdmissionFile config) {
         static final PodNodeSelector OFF = new PodNodeSelector(false, AdmissionFile.NONE);
     }
 
-    /** A file beside the manifest that configures an admission plugin; "" where there is none. */
+    /** The path of an admission plugin's configuration file relative to the manifest, or "". */
     public record AdmissionFile(String configFilePath) {
         static final AdmissionFile NONE = new AdmissionFile("");
     }
 
-    /** A log of requests to the API server. */
+    /** Audit logging of API server requests. */
     public record StaticAuditLog(boolean enable, AuditLogConfig config) {
         static final StaticAuditLog OFF = new StaticAuditLog(false, AuditLogConfig.DEFAULTS);
     }
 
     /**
-     * @param policyFilePath a policy beside the manifest; "" takes the product's own
-     * @param logMaxAge days
-     * @param logMaxBackup files
-     * @param logMaxSize megabytes
+     * @param policyFilePath an audit policy relative to the manifest, or "" for the built-in policy
+     * @param logMaxAge in days
+     * @param logMaxBackup the number of files
+     * @param logMaxSize in megabytes
      */
     public record AuditLogConfig(
             String policyFilePath, String logPath, int logMaxAge, int logMaxBackup, int logMaxSize) {
         static final AuditLogConfig DEFAULTS = new AuditLogConfig("", "/var/log/kubernetes/audit.log", 30, 3, 100);
     }
 
-    /** Users from an OpenID Connect provider. */
+    /** Authentication with an OpenID Connect provider. */
     public record OpenIdConnect(boolean enable, OpenIdConnectConfig config) {
         static final OpenIdConnect OFF = new OpenIdConnect(false, OpenIdConnectConfig.DEFAULTS);
     }
@@ -139,7 +138,7 @@ public record Features(
                 new OpenIdConnectConfig("", "kubernetes", "sub", "oidc:", "groups", "oidc:", "", "RS256", "");
     }
 
-    /** @param customEncryptionConfiguration reference to a configuration of the operator's own, or "" */
+    /** @param customEncryptionConfiguration a reference to a user-provided configuration, or "" */
     public record EncryptionProviders(boolean enable, String customEncryptionConfiguration) {
         static final EncryptionProviders OFF = new EncryptionProviders(false, "");
     }

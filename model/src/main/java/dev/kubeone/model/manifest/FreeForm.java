@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Values whose form somebody else decides: texts, numbers, truth values, lists and maps of them. */
+/** Helpers for schemaless values: strings, numbers, booleans, and lists and maps of them. */
 final class FreeForm {
     private FreeForm() {}
 
-    /** The same, sorted and unchangeable all the way down; nothing is an empty map. */
+    /** Returns a sorted, deeply immutable copy, or an empty map for null. */
     static Map<String, Object> copyOf(Map<String, Object> map) {
         Map<String, Object> copy = new TreeMap<>();
         if (map != null) {

@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Helm chart that is kept installed.
+ * A managed Helm release.
  *
- * @param chart its name in {@code repoURL}, or a folder or {@code .tgz} archive beside the manifest
- * @param chartURL where the packed chart is, instead of {@code chart} and {@code repoURL}
- * @param waitUntilReady {@code wait} in a manifest, a name that records cannot have
- * @param timeout how long to wait for Helm
- * @param auth credentials of the repository, or null
+ * @param chart the chart name in {@code repoURL}, or a directory or {@code .tgz} archive relative to the manifest
+ * @param chartURL the URL of the packaged chart, as an alternative to {@code chart} and {@code repoURL}
+ * @param waitUntilReady the manifest field {@code wait}, which is not a legal record component name
+ * @param timeout the timeout for Helm operations
+ * @param auth the repository credentials, or null
  */
 public record HelmRelease(
         String chart,
@@ -33,7 +33,7 @@ public record HelmRelease(
 
     private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(h|ms|m|s)");
 
-    /** Whether its chart is a folder or an archive beside the manifest. */
+    /** Returns whether the chart is a local directory or archive. */
     public boolean besideManifest() {
         return !chart.isEmpty() && chartURL.isEmpty() && repoURL.isEmpty() && !chart.startsWith("oci://");
     }
@@ -56,7 +56,7 @@ public record HelmRelease(
         };
     }
 
-    /** Values of a chart: a file beside the manifest, or in place. */
+    /** Chart values, either inline or in a file relative to the manifest. */
     public record HelmValues(String valuesFile, Map<String, Object> inline) {
         public HelmValues {
             inline = FreeForm.copyOf(inline);

@@ -4,7 +4,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 
-/** A host of the manifest and how to reach it over SSH. */
+/** A host in the manifest and its SSH connection settings. */
 @RecordBuilder
 public record HostConfig(
         String publicAddress,
@@ -38,9 +38,9 @@ public record HostConfig(
     }
 
     /**
-     * Another host that is reached the same way and of which the manifest says nothing else.
+     * Returns a host at another address with the same SSH settings and no other configuration.
      *
-     * @param hostKey its public key, or "" where known_hosts has to know it
+     * @param hostKey its public key, or "" to verify it against known_hosts
      */
     public HostConfig at(String name, String address, String hostKey) {
         return toBuilder()
@@ -58,12 +58,11 @@ public record HostConfig(
                 .build();
     }
 
-    /** Starts a variation of this host: what is not said stays. */
     public HostConfigBuilder toBuilder() {
         return HostConfigBuilder.builder(this);
     }
 
-    /** How this host is called in plans, logs and messages: its hostname if the manifest gives one, else its address. */
+    /** Returns the name used in plans, logs and messages: the hostname if it is set, otherwise the address. */
     public String displayName() {
         return hostname.isEmpty() ? publicAddress : hostname;
     }

@@ -1,36 +1,36 @@
 package dev.kubeone.model.manifest;
 
 /**
- * What may be done about things that are on the hosts already and in the way of a node.
+ * Controls how pre-existing host configuration that conflicts with Kubernetes is handled.
  *
- * @param firewall what becomes of ufw and firewalld where they are active
- * @param selinux what becomes of SELinux where it is enforcing
- * @param containerRuntimes whether Docker, podman and the distribution's containerd may be removed where the package of
- *     containerd conflicts with them
+ * @param firewall the action if ufw or firewalld is active
+ * @param selinux the action if SELinux is enforcing
+ * @param containerRuntimes whether Docker, podman and the distribution's containerd may be removed if they conflict
+ *     with the containerd package
  */
 public record HostPolicy(Firewall firewall, Selinux selinux, ContainerRuntimes containerRuntimes) {
     public static final HostPolicy DEFAULT = new HostPolicy(Firewall.open, Selinux.keep, ContainerRuntimes.keep);
 
-    /** What becomes of a firewall. */
+    /** The action for an active firewall. */
     public enum Firewall {
-        /** It lets the cluster's hosts and pods in, and everybody to the API server. */
+        /** Allow traffic from the cluster's hosts and pods, and to the API server from any source. */
         open,
-        /** Somebody else sees to it. */
+        /** Leave the firewall to the operator. */
         keep,
-        /** It is switched off until a reset. */
+        /** Disable the firewall until a reset. */
         disable
     }
 
-    /** What becomes of SELinux. */
+    /** The action for enforcing SELinux. */
     public enum Selinux {
         keep,
-        /** It is permissive until a reset. */
+        /** Set SELinux to permissive until a reset. */
         permissive
     }
 
-    /** What becomes of other container runtimes. */
+    /** The action for conflicting container runtimes. */
     public enum ContainerRuntimes {
-        /** A plan that would remove them is refused. */
+        /** Block a plan that would remove them. */
         keep,
         replace
     }

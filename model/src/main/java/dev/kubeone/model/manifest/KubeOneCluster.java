@@ -4,7 +4,10 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A cluster as its operator wants it: one {@code KubeOneCluster} document of {@code kubeone.k8c.io/v1beta2}, defaults filled. */
+/**
+ * The desired state of a cluster: a {@code kubeone.k8c.io/v1beta2} {@code KubeOneCluster} document with defaults
+ * applied.
+ */
 @RecordBuilder
 public record KubeOneCluster(
         String apiVersion,
@@ -37,7 +40,7 @@ public record KubeOneCluster(
         UpgradePolicy upgrade,
         HostPolicy hostPolicy) {
     public KubeOneCluster {
-        // Manifests of older histories have none of these.
+        // These fields are absent in histories of older versions.
         kubeletConfig = kubeletConfig == null ? KubeletConfig.DEFAULTS : kubeletConfig;
         dynamicWorkers = dynamicWorkers == null ? List.of() : List.copyOf(dynamicWorkers);
         machineController = machineController == null ? new MachineController(null) : machineController;
@@ -55,7 +58,6 @@ public record KubeOneCluster(
         hostPolicy = hostPolicy == null ? HostPolicy.DEFAULT : hostPolicy;
     }
 
-    /** The same cluster with other hosts. */
     public KubeOneCluster withHosts(ControlPlane controlPlane, StaticWorkers staticWorkers) {
         return toBuilder()
                 .controlPlane(controlPlane)
@@ -63,18 +65,17 @@ public record KubeOneCluster(
                 .build();
     }
 
-    /** Starts a variation of this manifest: what is not said stays. */
     public KubeOneClusterBuilder toBuilder() {
         return KubeOneClusterBuilder.builder(this);
     }
 
-    /** Control planes first, then static workers, in the manifest's order. */
+    /** Returns the control planes followed by the static workers, in manifest order. */
     public List<HostConfig> hosts() {
         return Stream.concat(controlPlane.hosts().stream(), staticWorkers.hosts().stream())
                 .toList();
     }
 
-    /** The control plane that is initialised first: the one marked as leader, else the first. */
+    /** Returns the control plane that initializes the cluster: the one marked as leader, otherwise the first. */
     public HostConfig leader() {
         return controlPlane.hosts().stream()
                 .filter(HostConfig::isLeader)
@@ -82,7 +83,7 @@ public record KubeOneCluster(
                 .orElseGet(() -> controlPlane.hosts().get(0));
     }
 
-    /** {@code host:port} under which clients and nodes reach the API server. */
+    /** Returns the {@code host:port} that clients and nodes use to reach the API server. */
     public String controlPlaneEndpoint() {
         return apiEndpoint.host() + ":" + apiEndpoint.port();
     }

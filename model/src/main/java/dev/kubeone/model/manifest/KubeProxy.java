@@ -3,7 +3,7 @@ package dev.kubeone.model.manifest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How services are reached on nodes; no mode at all means iptables. */
+/** kube-proxy settings. The mode defaults to iptables. */
 public record KubeProxy(
         boolean skipInstallation,
         @Nullable Ipvs ipvs,
@@ -16,12 +16,12 @@ public record KubeProxy(
     /** Marks kube-proxy in nftables mode. */
     public record NfTables() {}
 
-    /** Name of its mode, as kube-proxy's configuration has it. */
+    /** Returns the mode name used in the kube-proxy configuration. */
     public String mode() {
         return ipvs != null ? "ipvs" : nftables != null ? "nftables" : "iptables";
     }
 
-    /** Settings of kube-proxy in ipvs mode; empty texts leave kube-proxy's own default. */
+    /** Settings for IPVS mode. Empty strings select the kube-proxy defaults. */
     public record Ipvs(
             String scheduler,
             List<String> excludeCIDRs,

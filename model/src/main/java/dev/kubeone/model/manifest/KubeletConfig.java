@@ -4,7 +4,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Kubelet settings of one host; null numbers and empty texts mean: leave the kubelet's own default. */
+/** Kubelet settings for a host. Null numbers and empty strings select the kubelet defaults. */
 @RecordBuilder
 public record KubeletConfig(
         Map<String, String> systemReserved,
@@ -16,7 +16,7 @@ public record KubeletConfig(
         String imageMinimumGCAge,
         String imageMaximumGCAge,
         @Nullable Long podPidsLimit) {
-    /** Everything as the kubelet itself has it. */
+    /** Overrides no kubelet defaults. */
     public static final KubeletConfig DEFAULTS =
             new KubeletConfig(Map.of(), Map.of(), Map.of(), null, null, null, "", "", null);
 
@@ -26,7 +26,7 @@ public record KubeletConfig(
         evictionHard = evictionHard == null ? Map.of() : Sorted.copyOf(evictionHard);
     }
 
-    /** These settings, and where they say nothing the others. */
+    /** Returns these settings with unset values taken from {@code others}. */
     public KubeletConfig orElse(KubeletConfig others) {
         return new KubeletConfig(
                 systemReserved.isEmpty() ? others.systemReserved : systemReserved,
@@ -40,7 +40,6 @@ public record KubeletConfig(
                 podPidsLimit == null ? others.podPidsLimit : podPidsLimit);
     }
 
-    /** Starts a variation of these settings: what is not said stays. */
     public KubeletConfigBuilder toBuilder() {
         return KubeletConfigBuilder.builder(this);
     }

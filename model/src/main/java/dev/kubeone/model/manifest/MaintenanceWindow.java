@@ -12,22 +12,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * When a cluster may be disturbed, week by week.
+ * A weekly time window in which disruptive operations may start.
  *
- * @param days on which it opens, in lower case: "saturday"; empty for every day
- * @param from when it opens: "22:00"
- * @param until when it closes, on the next day where that is not after {@code from}
- * @param timeZone whose clock that is: "Europe/Berlin"
+ * @param days lowercase day names such as "saturday"; empty for every day
+ * @param from the start time, such as "22:00"
+ * @param until the end time; on the next day if it is not later than {@code from}
+ * @param timeZone a time zone ID such as "Europe/Berlin"
  */
 public record MaintenanceWindow(List<String> days, String from, String until, String timeZone) {
-    /** A week ahead each of its days comes again; one day more bears the change of a clock. */
+    /** Every day recurs within a week. The extra day allows for daylight saving time changes. */
     private static final int DAYS_AHEAD = 8;
 
     public MaintenanceWindow {
         days = List.copyOf(days);
     }
 
-    /** The moment, from now on, at which one of the windows is open; now itself if one is. */
+    /** Returns the earliest time at or after {@code now} at which one of the windows is open. */
     public static long earliest(List<MaintenanceWindow> windows, long nowMs) {
         return windows.stream()
                 .mapToLong(window -> window.earliest(nowMs))
@@ -38,13 +38,13 @@ public record MaintenanceWindow(List<String> days, String from, String until, St
     private long earliest(long nowMs) {
         var zone = ZoneId.of(timeZone);
         var today = LocalDate.ofInstant(Instant.ofEpochMilli(nowMs), zone);
-        // One that opened yesterday may still be open.
+        // A window that opened yesterday may still be open.
         return IntStream.rangeClosed(-1, DAYS_AHEAD)
                 .mapToObj(today::plusDays)
                 .filter(this::opens)
                 .flatMap(day -> moment(day, zone, nowMs))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("a window that opens every week opens within one"));
+                .orElseThrow(() -> new IllegalStateException("a weekly maintenance window must open within a week"));
     }
 
     private boolean opens(LocalDate day) {

@@ -2,14 +2,15 @@ package dev.kubeone.model.manifest;
 
 import java.nio.file.Path;
 
-/** Makes the paths of a manifest independent of where a program was started. */
+/** Makes the paths in a manifest independent of the working directory. */
 public final class ManifestPaths {
     private ManifestPaths() {}
 
     /**
-     * The same manifest with absolute paths of SSH files and of the addons folder.
+     * Returns the manifest with absolute paths for SSH files and the addons directory.
      *
-     * @param baseDir the folder of the manifest file, which relative paths start at; {@code ~} is the home directory
+     * @param baseDir the manifest's directory, against which relative paths are resolved; {@code ~} is the home
+     *     directory
      */
     public static KubeOneCluster absolute(KubeOneCluster cluster, Path baseDir) {
         Path base = baseDir.toAbsolutePath();
@@ -47,7 +48,7 @@ public final class ManifestPaths {
         return path.isEmpty() ? path : resolve(path, base).toString();
     }
 
-    /** A path of the manifest as it is on this machine: relative ones start at {@code base}, {@code ~} is the home directory. */
+    /** Resolves a manifest path against {@code base} and expands {@code ~} to the home directory. */
     public static Path resolve(String path, Path base) {
         boolean home = path.equals("~") || path.startsWith("~/");
         Path start = home ? Path.of(System.getProperty("user.home")) : base;

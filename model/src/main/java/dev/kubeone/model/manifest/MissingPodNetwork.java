@@ -2,11 +2,11 @@ package dev.kubeone.model.manifest;
 
 import java.util.Optional;
 
-/** A manifest that leaves the pod network to others and names nothing that could bring one. */
+/** Detects a manifest that uses an external CNI plugin but has nothing that could deploy one. */
 public final class MissingPodNetwork {
     private MissingPodNetwork() {}
 
-    /** What to tell of such a manifest; empty for any other. */
+    /** Returns a warning for such a manifest, or empty otherwise. */
     public static Optional<String> warning(KubeOneCluster manifest) {
         var addons = manifest.addons();
         return manifest.clusterNetwork().cni().external() != null
@@ -14,7 +14,8 @@ public final class MissingPodNetwork {
                         && addons.addons().isEmpty()
                         && manifest.helmReleases().isEmpty()
                 ? Optional.of(
-                        "clusterNetwork.cni is external and no addon brings a pod network: nodes stay not Ready until you apply one, and an install waits for that at its end")
+                        "clusterNetwork.cni is external, but no addon provides a CNI plugin. Nodes remain NotReady "
+                                + "until you deploy one, and the last step of an install waits for it")
                 : Optional.empty();
     }
 }

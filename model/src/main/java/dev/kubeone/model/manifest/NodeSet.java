@@ -5,10 +5,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Machines of one kind that are made at the provider for a managed control plane.
+ * A set of identical control plane machines to provision at the provider.
  *
- * @param generation counts changes; null where none is given
- * @param cloudProviderSpec what the provider is told, in its own words
+ * @param generation a revision counter, or null
+ * @param cloudProviderSpec provider-specific settings, passed through unchanged
  */
 public record NodeSet(
         String name,
@@ -23,7 +23,7 @@ public record NodeSet(
         cloudProviderSpec = FreeForm.copyOf(cloudProviderSpec);
     }
 
-    /** What the nodes carry. */
+    /** The labels, annotations and taints of the nodes. */
     public record NodeSettings(Map<String, String> labels, Map<String, String> annotations, List<Taint> taints) {
         public NodeSettings {
             labels = labels == null ? Map.of() : Sorted.copyOf(labels);
@@ -32,10 +32,10 @@ public record NodeSet(
         }
     }
 
-    /** @param distUpgradeOnBoot packages are upgraded when a machine starts for the first time */
+    /** @param distUpgradeOnBoot whether to upgrade packages on first boot */
     public record OperatingSystemSpec(boolean distUpgradeOnBoot) {}
 
-    /** How the machines are reached. */
+    /** The SSH settings for the machines. */
     public record Ssh(
             List<String> publicKeys,
             int port,

@@ -1,22 +1,24 @@
 package dev.kubeone.model.manifest;
 
-/** Where software comes from. Our own block: every base URL can point to a mirror. */
+/**
+ * Download locations for software. This block extends the KubeOne manifest, and every base URL can point to a mirror.
+ */
 public record PackageSources(Kubernetes kubernetes, ContainerdPackages containerd, CniPlugins cniPlugins) {
 
-    /** How the Kubernetes programs are installed. */
+    /** How the Kubernetes binaries are installed. */
     public enum Method {
         /** From a package repository of the host's distribution. */
         packages,
         /** As release binaries with checksums. */
         binaries,
-        /** {@link #packages} where the catalog knows a repository for the family, else {@link #binaries}. */
+        /** {@link #packages} if the catalog has a repository for the OS family, otherwise {@link #binaries}. */
         auto
     }
 
     /**
-     * @param method packages, binaries, or auto
-     * @param repositoryURL base of repositories in the layout of the community's: {@code <base>/v1.34/deb/}
-     * @param binariesURL base of release binaries: {@code <base>/v1.34.4/bin/linux/amd64/kubeadm} and {@code .sha256}
+     * @param repositoryURL the base URL of repositories in the community layout: {@code <base>/v1.34/deb/}
+     * @param binariesURL the base URL of release binaries: {@code <base>/v1.34.4/bin/linux/amd64/kubeadm} and {@code
+     *     .sha256}
      */
     public record Kubernetes(Method method, String repositoryURL, String binariesURL) {}
 

@@ -1,4 +1,4 @@
 package dev.kubeone.model.manifest;
 
-/** A registry that all images come from; empty means each image's own. */
+/** Overrides the registry for all images. If empty, each image uses its default registry. */
 public record RegistryConfiguration(String overwriteRegistry, boolean insecureRegistry) {}

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warns about a Kubernetes release that can be installed but is not supported upstream. The result depends on the date, so
- * the client reports it and it is not part of a plan's hash.
+ * Warns about a Kubernetes release that can be installed but is not supported upstream. The result depends on the date,
+ * so the client reports it and it is not part of a plan's hash.
  */
 public final class ReleaseSupport {
     private static final KubernetesReleases RELEASES = KubernetesReleases.bundled();
@@ -40,7 +40,7 @@ public final class ReleaseSupport {
                 .filter(release -> release.supportedOn(today))
                 .findFirst()
                 .map(release -> "Set versions.kubernetes to a supported version, such as " + release.newest() + ".")
-                .orElse("Update KubeOne: this version knows no release that is still supported.");
+                .orElse("Update KubeOne. All Kubernetes releases in this version have reached their end of support.");
     }
 
     private static Optional<String> tooNewForMachines(KubernetesRelease release, KubeOneCluster manifest) {

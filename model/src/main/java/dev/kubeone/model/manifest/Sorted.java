@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Maps whose order never changes, so that whatever is rendered from a manifest is the same bytes each time. */
+/** Creates sorted maps, so that output rendered from a manifest is deterministic. */
 final class Sorted {
     private Sorted() {}
 

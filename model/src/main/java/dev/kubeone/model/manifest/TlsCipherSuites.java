@@ -2,7 +2,7 @@ package dev.kubeone.model.manifest;
 
 import java.util.List;
 
-/** Cipher suites that are offered, by program; an empty list leaves the program's own. */
+/** TLS cipher suites per component. An empty list selects the component's defaults. */
 public record TlsCipherSuites(List<String> apiServer, List<String> etcd, List<String> kubelet) {
     static final TlsCipherSuites DEFAULTS = new TlsCipherSuites(List.of(), List.of(), List.of());
 

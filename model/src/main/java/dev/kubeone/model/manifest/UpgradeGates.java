@@ -3,11 +3,11 @@ package dev.kubeone.model.manifest;
 import java.util.List;
 
 /**
- * What must hold behind each batch of workers besides the built-in gate.
+ * Checks that must pass after each batch of workers, in addition to the built-in gate.
  *
- * @param passes how many times in a row an HTTP check must pass
- * @param intervalSeconds between two of them
- * @param timeoutSeconds how long each gate is waited for before a person is asked
+ * @param passes the number of consecutive times that an HTTP check must pass
+ * @param intervalSeconds the interval between HTTP checks
+ * @param timeoutSeconds how long to wait for each gate before waiting for an operator
  */
 public record UpgradeGates(int passes, int intervalSeconds, int timeoutSeconds, List<Http> http, List<Job> jobs) {
     public static final UpgradeGates NONE = new UpgradeGates(3, 5, 600, List.of(), List.of());
@@ -18,18 +18,18 @@ public record UpgradeGates(int passes, int intervalSeconds, int timeoutSeconds, 
     }
 
     /**
-     * A GET that is answered with a status.
+     * An HTTP GET request that must return the expected status.
      *
-     * @param name what status and history call it
-     * @param url a service of the cluster (its host ends in ".svc") is asked through the API server, all else by the worker
+     * @param name the name shown in status and history
+     * @param url requested through the API server if its host ends in ".svc", otherwise directly by the worker
      */
     public record Http(String name, String url, int expectStatus) {}
 
     /**
      * A Kubernetes Job that must succeed.
      *
-     * @param name what status and history call it
-     * @param fromCronJob the CronJob in the namespace whose template it is made from
+     * @param name the name shown in status and history
+     * @param fromCronJob the CronJob in the same namespace that provides the Job template
      */
     public record Job(String name, String namespace, String fromCronJob) {}
 }

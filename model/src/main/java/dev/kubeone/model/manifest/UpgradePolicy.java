@@ -7,18 +7,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How an upgrade goes. How many hosts is a number or a percentage: "2", "25%".
+ * Controls how an upgrade is rolled out. Host counts are numbers or percentages, such as "2" or "25%".
  *
- * @param through patch versions of the minor releases that an upgrade over several of them passes through; the newest
- *     known one where none is named
- * @param maxUnavailable how many workers of no group are worked on at once
- * @param growing whether batches double from one to the next, up to the limit
- * @param failureBudget how many workers may be quarantined because something on them fails, before a person is asked
- * @param groups workers with limits of their own; a worker belongs to the first that its labels match
- * @param windows when the cluster may be disturbed; always where there are none
- * @param gates what must hold behind each batch besides the built-in gate; absent in older histories
- * @param returnMinutes how long the run waits at its end for quarantined workers that could not be reached, to
- *     finish them; 0 for not at all
+ * @param through patch versions for intermediate minor releases; defaults to the latest known version
+ * @param maxUnavailable the maximum number of ungrouped workers to upgrade in parallel
+ * @param growing whether the batch size doubles after each batch, up to the limit
+ * @param failureBudget the number of failed workers that can be quarantined before the run waits for an operator
+ * @param groups worker groups with separate limits; a worker belongs to the first matching group
+ * @param windows the maintenance windows; empty means no restriction
+ * @param gates additional checks after each batch; absent in histories of older versions
+ * @param returnMinutes how long the run waits at the end to upgrade unreachable quarantined workers; 0 disables waiting
  */
 @RecordBuilder
 public record UpgradePolicy(
@@ -42,15 +40,14 @@ public record UpgradePolicy(
         gates = gates == null ? UpgradeGates.NONE : gates;
     }
 
-    /** Starts a variation of this policy: what is not said stays. */
     public UpgradePolicyBuilder toBuilder() {
         return UpgradePolicyBuilder.builder(this);
     }
 
     /**
-     * Workers that share a limit.
+     * A group of workers that share a limit.
      *
-     * @param matchLabels labels of the manifest that all of them have
+     * @param matchLabels selects workers by their labels in the manifest
      */
     public record Group(Map<String, String> matchLabels, String maxUnavailable) {
         public Group {

@@ -1,4 +1,4 @@
 package dev.kubeone.model.manifest;
 
-/** The Kubernetes version wanted, without a leading v. */
+/** The desired Kubernetes version, without a leading v. */
 public record Versions(String kubernetes) {}

@@ -1,4 +1,7 @@
-/** The manifest: what is wanted, as records; reading, defaults and rules turn a YAML file into one. */
+/**
+ * The manifest, which describes the desired state of a cluster. Parsing, defaulting and validation turn a YAML file
+ * into these records.
+ */
 @NullMarked
 package dev.kubeone.model.manifest;
 

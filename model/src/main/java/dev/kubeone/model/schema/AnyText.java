@@ -1,6 +1,6 @@
 package dev.kubeone.model.schema;
 
-/** Takes every text. */
+/** Accepts any string. */
 public record AnyText() implements Check<String> {
     @Override
     public String label() {
@@ -9,7 +9,7 @@ public record AnyText() implements Check<String> {
 
     @Override
     public String expects() {
-        return "a text";
+        return "a string";
     }
 
     @Override

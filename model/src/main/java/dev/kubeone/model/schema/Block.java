@@ -3,7 +3,7 @@ package dev.kubeone.model.schema;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Text of several lines that a check accepts; blank text is the same as none. What was found is not repeated: it is long. */
+/** A validated multiline string. A blank string counts as absent. Messages omit the value because of its length. */
 public record Block(Check<String> check) implements Type<String> {
     @Override
     public String read(Node node, YamlPath path, Findings findings) {
@@ -16,7 +16,7 @@ public record Block(Check<String> check) implements Type<String> {
             return empty();
         }
         if (!check.holds(value)) {
-            findings.problem(path, node, "expected " + expects() + ", got another text", check.hint());
+            findings.problem(path, node, "expected " + expects() + ", got a different value", check.hint());
             return empty();
         }
         return value;

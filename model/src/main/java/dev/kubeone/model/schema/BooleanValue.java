@@ -6,7 +6,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** True or false, in any of YAML's plain spellings. */
+/** A boolean in any of the unquoted YAML spellings. */
 public record BooleanValue() implements Type<Boolean> {
     private static final Set<String> TRUE = Set.of("true", "yes", "on");
 
@@ -19,7 +19,7 @@ public record BooleanValue() implements Type<Boolean> {
         return empty();
     }
 
-    /** Whether one of the spellings means true. */
+    /** Returns whether the spelling means true. */
     public static boolean isTrue(String word) {
         return TRUE.contains(word.toLowerCase(Locale.ROOT));
     }

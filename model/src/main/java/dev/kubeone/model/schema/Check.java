@@ -1,14 +1,14 @@
 package dev.kubeone.model.schema;
 
-/** What a single value must be, whatever else the document says. */
+/** A constraint on a single value, independent of the rest of the document. */
 public interface Check<T> {
-    /** One or two words for the reference: "port". */
+    /** A short type name for the reference, such as "port". */
     String label();
 
-    /** What a value must be, to follow "expected": "a number from 1 to 65535". */
+    /** The phrase that follows "expected" in messages, such as "a number from 1 to 65535". */
     String expects();
 
-    /** A sentence for somebody who got it wrong, or "". */
+    /** A suggested fix for an invalid value, or "". */
     String hint();
 
     boolean holds(T value);

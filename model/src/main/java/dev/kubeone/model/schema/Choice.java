@@ -4,7 +4,7 @@ import java.util.List;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** One of a few words; an empty text is the same as none. */
+/** One of a fixed set of strings. An empty string counts as absent. */
 public record Choice(List<String> words) implements Type<String> {
     public Choice {
         words = List.copyOf(words);

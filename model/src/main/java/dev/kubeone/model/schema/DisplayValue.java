@@ -2,7 +2,7 @@ package dev.kubeone.model.schema;
 
 import java.util.regex.Pattern;
 
-/** How a value from a file appears in a message: quoted, on one line, never long, without passwords of URLs. */
+/** Formats a value for a message: quoted, on one line, truncated, and without URL credentials. */
 public final class DisplayValue {
     private static final int LONGEST = 60;
 

@@ -16,14 +16,14 @@ import org.yaml.snakeyaml.nodes.Tag;
 public record Entry(String name, Node key, Node value) {
 
     /**
-     * The entries of a mapping, those that {@code <<} merges in last; own keys win. A key that stands twice or is not a
-     * text is told to {@code findings}.
+     * Returns the entries of a mapping, followed by those merged with {@code <<}. Explicit keys take precedence.
+     * Duplicate and non-string keys are reported to {@code findings}.
      */
     static Collection<Entry> of(MappingNode mapping, YamlPath path, Findings findings) {
         return of(mapping, () -> path, findings);
     }
 
-    /** The same for a place that is only worked out to tell of it: a document may have very many. */
+    /** Computes the path only if a problem is reported, because a document can have many mappings. */
     public static Collection<Entry> of(MappingNode mapping, Supplier<YamlPath> path, Findings findings) {
         Map<String, Entry> entries = new LinkedHashMap<>();
         for (NodeTuple tuple : mapping.getValue()) {
@@ -45,7 +45,7 @@ public record Entry(String name, Node key, Node value) {
             findings.problem(
                     path.get(),
                     tuple.getKeyNode(),
-                    "expected a text as key, got " + Scalars.found(tuple.getKeyNode()),
+                    "expected a string key, got " + Scalars.found(tuple.getKeyNode()),
                     "");
             return;
         }
@@ -56,8 +56,8 @@ public record Entry(String name, Node key, Node value) {
             findings.problem(
                     path.get().child(entry.name()),
                     key,
-                    "is there twice, first in line " + line,
-                    "Keep one of the two");
+                    "is a duplicate key, first defined on line " + line,
+                    "Remove one of them");
         }
     }
 

@@ -3,15 +3,13 @@ package dev.kubeone.model.schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one description of a field: reading it, its default, the check for unknown fields and the reference all come from
- * here.
+ * The definition of a field. Parsing, defaulting, unknown-field detection and the reference are all derived from it.
  *
- * @param fallback value when the field is absent, or null
- * @param defaultText how the reference names the default; "" when there is none
- * @param nullable whether an absent field is null in the record; otherwise the type's empty value stands for it
- * @param required whether the field must be given
- * @param meaning one sentence for the reference
- * @param example a value as it is written in YAML, or ""
+ * @param fallback the value if the field is absent, or null
+ * @param defaultText the default as shown in the reference, or ""
+ * @param nullable whether an absent field is null in the record rather than the type's empty value
+ * @param meaning the description for the reference
+ * @param example an example value in YAML syntax, or ""
  */
 public record Field<T>(
         String name,
@@ -27,7 +25,7 @@ public record Field<T>(
         return new Field<>(name, type, null, "", false, false, meaning, "");
     }
 
-    /** The value of an absent field. */
+    /** Sets the default value. */
     public Field<T> or(T value) {
         return or(value, String.valueOf(value));
     }
@@ -36,7 +34,7 @@ public record Field<T>(
         return new Field<>(name, type, value, text, nullable, required, meaning, example);
     }
 
-    /** Says what an absent field becomes where that depends on other fields. */
+    /** Documents a default that depends on other fields. */
     public Field<T> orDerived(String text) {
         return or(null, text);
     }

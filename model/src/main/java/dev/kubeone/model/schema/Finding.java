@@ -1,13 +1,12 @@
 package dev.kubeone.model.schema;
 
 /**
- * Something to tell about one place of a document.
+ * A problem or warning at a location in a document.
  *
- * @param line first line is 1
- * @param column first column is 1
- * @param path YAML path, or "" for the document as a whole
- * @param message what is wrong
- * @param hint what to do, or ""
- * @param origin which other document the place is in, or "" for the document itself
+ * @param line 1-based
+ * @param column 1-based
+ * @param path the YAML path, or "" for the whole document
+ * @param hint the suggested fix, or ""
+ * @param origin the location in another document that the value came from, or ""
  */
 public record Finding(int line, int column, String path, String message, String hint, String origin) {}

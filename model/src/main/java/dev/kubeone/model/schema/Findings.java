@@ -16,15 +16,15 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * Collects everything there is to tell about a document, and remembers where each value stood.
+ * Collects the problems and warnings of a document and records the location of each value.
  *
- * <p>Bounded: a file that is wrong a thousand times over gets its first {@value #MOST} problems.
+ * <p>Only the first {@value #MOST} problems are kept.
  */
 public final class Findings {
-    /** The most problems that are kept. */
+    /** The maximum number of problems to keep. */
     public static final int MOST = 200;
 
-    /** Shorter values are no secrets, and hiding them would garble messages. */
+    /** Shorter values are not treated as secrets, because masking them would garble messages. */
     private static final int SHORTEST_CONCEALED = 4;
 
     private static final Comparator<Finding> BY_PLACE = Comparator.comparing(
@@ -46,7 +46,7 @@ public final class Findings {
     private final UnaryOperator<String> sealer;
     private RelativeFiles files = RelativeFiles.NOBODY_LOOKS;
 
-    /** Where a place of the text that is read stands for the person who is told: line and column of line and column. */
+    /** Maps a line and column in the parsed text to the line and column in the user's file. */
     @FunctionalInterface
     public interface Placing {
         int[] original(int line, int column);
@@ -56,18 +56,18 @@ public final class Findings {
         this(secret -> "");
     }
 
-    /** @param sealer makes a reference of a secret that stands in the document itself */
+    /** @param sealer converts an inline secret to a reference */
     public Findings(UnaryOperator<String> sealer) {
         this(sealer, (line, column) -> new int[] {line, column});
     }
 
-    /** @param placing for a text that is not the one that the person has */
+    /** @param placing maps locations if the parsed text differs from the user's file */
     public Findings(UnaryOperator<String> sealer, Placing placing) {
         this.sealer = sealer;
         this.placing = placing;
     }
 
-    /** The same, with files beside the document that it may name. */
+    /** Provides access to the files that the document references. */
     public Findings with(RelativeFiles beside) {
         files = beside;
         return this;
@@ -77,24 +77,24 @@ public final class Findings {
         return files;
     }
 
-    /** The reference that takes the place of a secret; the secret itself is kept out of everything told. */
+    /** Returns the reference that replaces a secret, and masks the secret in all messages. */
     String sealed(String secret) {
         conceal(secret);
         return sealer.apply(secret);
     }
 
-    /** The same of a secret that is the value of {@code path}. */
+    /** Seals the secret at {@code path}. */
     String sealed(YamlPath path, ScalarNode node) {
         secrets.sealed(path, node);
         return sealed(node.getValue());
     }
 
-    /** Tells of every value read so far that is shown in one place and a secret in another. */
+    /** Reports every value read so far that is a secret in one field and visible in another. */
     public void tellShownSecrets() {
         secrets.tellShown(this);
     }
 
-    /** Remembers that the value of {@code path} is {@code node}. */
+    /** Records that the value of {@code path} is {@code node}. */
     public void seen(YamlPath path, Node node) {
         places.put(path.text(), node.getStartMark());
         given.putIfAbsent(path.pattern(), path.text());
@@ -106,18 +106,18 @@ public final class Findings {
         return given.containsKey(pattern);
     }
 
-    /** Where the first value of this path pattern stands, if the document has one. */
+    /** Returns the location of the first value that matches this path pattern, if any. */
     public Optional<String> first(String pattern) {
         return Optional.ofNullable(given.get(pattern));
     }
 
-    /** Adds a problem with the text at {@code node}. */
+    /** Adds a problem at the location of {@code node}. */
     public void problem(YamlPath path, Node node, String message, String hint) {
         add(problems, path.text(), node.getStartMark(), message, hint);
         troubled.add(path.text());
     }
 
-    /** Adds a problem at the place of {@code path}, or of what it would stand in. */
+    /** Adds a problem at the location of {@code path}, or of its parent if it is absent. */
     public void problem(String path, String message, String hint) {
         add(problems, path, place(path), message, hint);
     }
@@ -127,7 +127,7 @@ public final class Findings {
         add(problems, "", at, message, hint);
     }
 
-    /** Adds something the operator should know although the document is good. */
+    /** Adds a warning, which does not make the document invalid. */
     public void warning(String path, String message) {
         add(warnings, path, place(path), message, "");
     }
@@ -136,13 +136,13 @@ public final class Findings {
         add(warnings, path.text(), node.getStartMark(), message, "");
     }
 
-    /** Makes rules leave {@code path} alone, because what should have become its value could not be read. */
+    /** Makes rules skip {@code path}, because the source of its value could not be parsed. */
     public void doubt(String path) {
         troubled.add(path);
         doubted.add(path);
     }
 
-    /** Keeps {@code value} out of everything that is told from now on. */
+    /** Masks {@code value} in all subsequent messages. */
     public void conceal(String value) {
         if (value.length() >= SHORTEST_CONCEALED) {
             concealed.add(value);
@@ -151,12 +151,12 @@ public final class Findings {
         }
     }
 
-    /** Whether the value at {@code path}, or something it stands in, could not be read. */
+    /** Returns whether the value at {@code path} or one of its ancestors could not be parsed. */
     public boolean unread(String path) {
         return within(troubled, path);
     }
 
-    /** Whether what is missing at {@code path} is missing only because what should have become it is wrong. */
+    /** Returns whether the value at {@code path} is missing only because its source is invalid. */
     boolean doubted(String path) {
         return troubled.contains(path) || within(doubted, path);
     }
@@ -170,7 +170,7 @@ public final class Findings {
         return paths.contains("");
     }
 
-    /** Whether something at or under {@code path} could not be read. */
+    /** Returns whether any value at or below {@code path} could not be parsed. */
     public boolean unreadWithin(String path) {
         return unread(path) || troubled.stream().anyMatch(at -> at.startsWith(path + ".") || at.startsWith(path + "["));
     }
@@ -179,12 +179,12 @@ public final class Findings {
         return problems.size() >= MOST;
     }
 
-    /** All problems in the order of the document. */
+    /** Returns all problems in document order. */
     public List<Finding> problems() {
         return problems.stream().sorted(BY_PLACE).toList();
     }
 
-    /** All warnings in the order of the document. */
+    /** Returns all warnings in document order. */
     public List<Finding> warnings() {
         return warnings.stream().sorted(BY_PLACE).toList();
     }

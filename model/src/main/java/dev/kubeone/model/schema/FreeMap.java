@@ -12,7 +12,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** A mapping whose form somebody else decides. What a key or a text gives away as a secret becomes a reference to it. */
+/** A schemaless mapping. Values that look like secrets, based on their key or content, are replaced by references. */
 public record FreeMap() implements Type<Map<String, Object>> {
     private static final Secret SECRET = new Secret(true);
 
@@ -40,7 +40,7 @@ public record FreeMap() implements Type<Map<String, Object>> {
         return map;
     }
 
-    /** A mapping instead of a text is a reference of the provider's own kind. */
+    /** A mapping in place of a secret string is a provider-specific reference. */
     private static @Nullable Object value(Node node, boolean secret, YamlPath path, Findings findings) {
         if (node instanceof MappingNode mapping) {
             return map(mapping, path, findings);
@@ -54,7 +54,7 @@ public record FreeMap() implements Type<Map<String, Object>> {
                 : Scalars.value(scalar);
     }
 
-    /** {@code automountServiceAccountToken: true} hides nothing. */
+    /** A value such as {@code automountServiceAccountToken: true} is not a secret. */
     private static boolean mayHide(ScalarNode scalar) {
         return !Scalars.isNull(scalar) && !Tag.BOOL.equals(scalar.getTag());
     }
@@ -79,7 +79,7 @@ public record FreeMap() implements Type<Map<String, Object>> {
 
     @Override
     public String label() {
-        return "free mapping";
+        return "free-form mapping";
     }
 
     @Override

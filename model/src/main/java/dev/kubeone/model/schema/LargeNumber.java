@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** A decimal whole number of up to 18 digits that a check accepts. */
+/** A validated decimal integer of up to 18 digits. */
 public record LargeNumber(Check<Long> check) implements Type<Long> {
     private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9][0-9]{0,17})");
 

@@ -10,7 +10,7 @@ public record ListOf<T>(Type<T> item) implements Type<List<T>> {
     @Override
     public List<T> read(Node node, YamlPath path, Findings findings) {
         if (!(node instanceof SequenceNode sequence)) {
-            findings.problem(path, node, "expected a list, got " + Scalars.found(node), "Begin each item with \"- \"");
+            findings.problem(path, node, "expected a list, got " + Scalars.found(node), "Start each item with \"- \"");
             return empty();
         }
         List<T> items = new ArrayList<>();
@@ -37,6 +37,6 @@ public record ListOf<T>(Type<T> item) implements Type<List<T>> {
 
     @Override
     public String expects() {
-        return "a list, each item " + item.expects();
+        return "a list in which each item is " + item.expects();
     }
 }

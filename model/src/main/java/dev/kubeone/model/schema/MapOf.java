@@ -7,7 +7,7 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** A map from free keys to values of one type. */
+/** A map from arbitrary keys to values of one type. */
 public record MapOf<T>(Check<String> keys, Type<T> value) implements Type<Map<String, T>> {
     @Override
     public Map<String, T> read(Node node, YamlPath path, Findings findings) {
@@ -36,12 +36,12 @@ public record MapOf<T>(Check<String> keys, Type<T> value) implements Type<Map<St
         return entries;
     }
 
-    /** Labels, annotations and flags are for everybody to see. */
+    /** Warns about apparent secrets, because labels, annotations and flags are stored in plain text. */
     private void tellShown(Entry entry, YamlPath place, Findings findings) {
         if (value instanceof Text
                 && entry.value() instanceof ScalarNode text
                 && SecretHeuristics.shown(entry.name(), text.getValue())) {
-            findings.warning(place, text, "looks like a secret; here it is kept as plain text, for everybody to see");
+            findings.warning(place, text, "appears to be a secret, but this field is stored and shown in plain text");
         }
     }
 
@@ -52,7 +52,7 @@ public record MapOf<T>(Check<String> keys, Type<T> value) implements Type<Map<St
 
     @Override
     public String label() {
-        return "map to " + value.label();
+        return "map of " + value.label();
     }
 
     @Override

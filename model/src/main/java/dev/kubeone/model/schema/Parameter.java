@@ -4,7 +4,7 @@ import dev.kubeone.model.secret.SecretHeuristics;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** A text for somebody else's template; where its key or it itself gives a secret away, a reference takes its place. */
+/** A template parameter. A value that looks like a secret, based on its key or content, is replaced by a reference. */
 public record Parameter() implements Type<String> {
     private static final Check<String> ANY = new AnyText();
 

@@ -9,7 +9,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** What a YAML node is, in words and in texts. */
+/** Describes YAML nodes in messages and converts scalars to values. */
 public final class Scalars {
     private static final Pattern DECIMAL = Pattern.compile("[-+]?(0|[1-9][0-9]{0,17})");
     private static final Pattern FRACTION = Pattern.compile("[-+]?[0-9]{1,30}\\.[0-9]{0,30}([eE][-+]?[0-9]{1,3})?");
@@ -20,7 +20,7 @@ public final class Scalars {
         return node instanceof ScalarNode && Tag.NULL.equals(node.getTag());
     }
 
-    /** How a message names what was found instead of what was expected. */
+    /** Describes the actual value for an "expected …, got …" message. */
     public static String found(Node node) {
         if (node instanceof MappingNode) {
             return "a mapping";
@@ -31,12 +31,12 @@ public final class Scalars {
         return isNull(node) ? "nothing" : DisplayValue.quoted(((ScalarNode) node).getValue());
     }
 
-    /** The same without the value itself, which may be long or a secret. */
+    /** Like {@link #found}, but omits the value, which may be long or secret. */
     static String kind(Node node) {
-        return node instanceof ScalarNode && !isNull(node) ? "a single value" : found(node);
+        return node instanceof ScalarNode && !isNull(node) ? "a scalar" : found(node);
     }
 
-    /** A text, a number, a truth value or null. Numbers in a form that people read differently stay texts. */
+    /** Returns a string, number, boolean or null. Numbers in an ambiguous notation remain strings. */
     static @Nullable Object value(ScalarNode node) {
         String text = node.getValue();
         if (Tag.NULL.equals(node.getTag())) {
@@ -54,12 +54,14 @@ public final class Scalars {
         return Double.isFinite(value) ? (Object) value : text;
     }
 
-    /** As JSON readers give it back: the smaller type where it fits. */
+    /** Uses the smallest type that fits, as JSON parsers do. */
     private static Object number(long value) {
         return value == (int) value ? (Object) (int) value : (Object) value;
     }
 
-    /** A decimal number in the form of {@code decimal} that the check accepts, else a problem and null. */
+    /**
+     * Parses a number that matches {@code decimal} and passes the check. Otherwise reports a problem and returns null.
+     */
     static <N> @Nullable N number(
             Node node, YamlPath path, Findings findings, Pattern decimal, Function<String, N> parse, Check<N> check) {
         String text = node instanceof ScalarNode scalar ? scalar.getValue() : "";
@@ -72,7 +74,7 @@ public final class Scalars {
                 path,
                 node,
                 "expected " + check.expects() + ", got " + found(node),
-                quoted ? "Write the number without quotes" : check.hint());
+                quoted ? "Remove the quotes around the number" : check.hint());
         return null;
     }
 }

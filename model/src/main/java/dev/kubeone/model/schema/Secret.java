@@ -7,15 +7,15 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * A reference to a secret, or the secret itself, which is exchanged for a reference while it is read. What was found is
- * never repeated in a message.
+ * A secret reference, or an inline secret that is replaced by a reference during parsing. The value never appears in
+ * messages.
  *
- * @param inline whether the secret itself may stand here
+ * @param inline whether an inline secret is allowed
  */
 public record Secret(boolean inline) implements Type<String> {
     private static final String REFERENCE = "a secret reference (env:NAME or file:PATH)";
 
-    /** In front of a file beside the document whose content is the secret. */
+    /** The prefix of a reference to a file, relative to the document, that contains the secret. */
     private static final String BESIDE = "beside:";
 
     private static final int LARGEST_FILE = 96_000;
@@ -51,13 +51,14 @@ public record Secret(boolean inline) implements Type<String> {
         }
     }
 
-    /** Tells that a secret stands where a reference to one belongs. */
+    /** Reports an inline secret in a field that requires a reference. */
     static void refuse(YamlPath path, Node node, Findings findings) {
         findings.problem(
                 path,
                 node,
-                "expected " + REFERENCE + ", got something else",
-                "Put the secret into a variable or a file of the worker and refer to it as env:NAME or file:PATH");
+                "expected " + REFERENCE + ", got a different value",
+                "Store the secret in an environment variable or a file on the worker, and reference it as "
+                        + "env:NAME or file:PATH");
     }
 
     @Override
@@ -72,6 +73,6 @@ public record Secret(boolean inline) implements Type<String> {
 
     @Override
     public String expects() {
-        return REFERENCE + (inline ? ", beside:PATH, or the secret itself" : "");
+        return REFERENCE + (inline ? ", beside:PATH, or an inline secret" : "");
     }
 }

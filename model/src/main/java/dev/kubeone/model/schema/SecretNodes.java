@@ -8,7 +8,7 @@ import java.util.Set;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Which values are secrets, and where else the same value stands: an alias may carry a secret to a place that shows it. */
+/** Tracks secret values and their other uses, because a YAML alias can copy a secret into a visible field. */
 final class SecretNodes {
     private final IdentityHashMap<Node, List<YamlPath>> places = new IdentityHashMap<>();
     private final IdentityHashMap<Node, YamlPath> secrets = new IdentityHashMap<>();
@@ -25,13 +25,13 @@ final class SecretNodes {
         sealed.add(path);
     }
 
-    /** Tells of every place that shows what is a secret elsewhere. */
+    /** Reports every field that exposes a secret from another field. */
     void tellShown(Findings findings) {
         secrets.forEach((node, secret) -> places.getOrDefault(node, List.of()).stream()
                 .filter(place -> !sealed.contains(place))
                 .forEach(place -> findings.problem(
                         place.text(),
-                        "is an alias of the secret at " + secret.text() + ", and everybody would see it here",
-                        "Write a value of its own")));
+                        "is an alias of the secret at " + secret.text() + ", which this field would expose",
+                        "Use a separate value instead of the alias")));
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** A mapping with known fields, which becomes a record. */
+/** A mapping with known fields that is parsed into a record. */
 public final class Shape<R> implements Type<R> {
     private final String title;
     private final List<Field<?>> fields;
@@ -18,9 +18,9 @@ public final class Shape<R> implements Type<R> {
     private final UnknownFields unknown;
 
     /**
-     * @param title what the mapping is, for the reference: "host"
-     * @param maker makes the record; called with every field's value or its stand-in
-     * @param unknown says what there is to say about fields that are not among {@code fields}
+     * @param title the name of the mapping in the reference, such as "host"
+     * @param maker creates the record from the field values or their defaults
+     * @param unknown reports fields that are not in {@code fields}
      */
     public Shape(String title, UnknownFields unknown, Function<Values, R> maker, Field<?>... fields) {
         this.title = title;
@@ -29,7 +29,7 @@ public final class Shape<R> implements Type<R> {
         this.fields = List.copyOf(Arrays.asList(fields));
     }
 
-    /** The shape of what a type holds, also of the items of a list and the values of a map; null where there is none. */
+    /** Returns the shape of a type, or of its list items or map values, or null if there is none. */
     public static @Nullable Shape<?> in(Type<?> type) {
         if (type instanceof ListOf<?> list) {
             return in(list.item());
@@ -43,7 +43,7 @@ public final class Shape<R> implements Type<R> {
     @Override
     public R read(Node node, YamlPath path, Findings findings) {
         if (!(node instanceof MappingNode mapping)) {
-            // A secret that stands one level too high is still a secret.
+            // A secret that is misplaced one level too high must still be hidden.
             boolean secret = fields.stream().anyMatch(field -> field.type() instanceof Secret type && type.inline());
             String found = secret ? Scalars.kind(node) : Scalars.found(node);
             findings.problem(path, node, "expected a mapping, got " + found, "");

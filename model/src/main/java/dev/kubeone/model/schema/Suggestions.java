@@ -5,14 +5,14 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the word somebody probably meant. */
+/** Suggests corrections for misspelled words. */
 public final class Suggestions {
-    /** Nobody mistypes a longer word, and comparing one would cost time. */
+    /** Longer words are unlikely to be typos and are expensive to compare. */
     private static final int LONGEST = 40;
 
     private Suggestions() {}
 
-    /** The closest of {@code words}, if it is close enough to be a slip of the hand. */
+    /** Returns the closest of {@code words} if it is close enough to be a typo. */
     public static Optional<String> to(String word, Collection<String> words) {
         if (word.length() > LONGEST) {
             return Optional.empty();
@@ -28,7 +28,7 @@ public final class Suggestions {
         return "Did you mean " + word + "?";
     }
 
-    /** Letters to insert, delete, replace or swap with their neighbour; case does not count. */
+    /** Returns the case-insensitive edit distance, counting insertions, deletions, substitutions and transpositions. */
     static int distance(String one, String other) {
         String a = one.toLowerCase(Locale.ROOT);
         String b = other.toLowerCase(Locale.ROOT);

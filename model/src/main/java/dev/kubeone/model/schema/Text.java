@@ -3,7 +3,7 @@ package dev.kubeone.model.schema;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** One line of text that a check accepts; an empty text is the same as none. */
+/** A validated single-line string. An empty string counts as absent. */
 public record Text(Check<String> check) implements Type<String> {
     @Override
     public String read(Node node, YamlPath path, Findings findings) {
@@ -13,7 +13,7 @@ public record Text(Check<String> check) implements Type<String> {
         }
         String value = scalar.getValue();
         if (value.chars().anyMatch(Character::isISOControl)) {
-            findings.problem(path, node, "expected one line without control characters", "");
+            findings.problem(path, node, "expected a single line without control characters", "");
             return empty();
         }
         if (!value.isEmpty() && !check.holds(value)) {

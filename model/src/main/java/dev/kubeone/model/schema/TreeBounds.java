@@ -6,12 +6,15 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** Refuses a tree that grows out of bounds when its aliases are followed, and tags that mean nothing here. */
+/** Rejects unsupported YAML tags and trees that are too large after alias expansion. */
 final class TreeBounds {
     private static final int MOST_NODES = 300_000;
     private static final int DEEPEST = 100;
 
-    /** Twice the nodes that a cluster of Kubernetes can have: https://kubernetes.io/docs/setup/best-practices/cluster-large/. */
+    /**
+     * Twice the maximum number of nodes in a Kubernetes cluster:
+     * https://kubernetes.io/docs/setup/best-practices/cluster-large/.
+     */
     private static final int MOST_ITEMS = 10_000;
 
     private static final String STANDARD = "tag:yaml.org,2002:";
@@ -30,13 +33,13 @@ final class TreeBounds {
     private boolean within(Node node, int depth) {
         nodes++;
         if (nodes > MOST_NODES || depth > DEEPEST) {
-            findings.problem(node.getStartMark(), "the file grows out of bounds when its aliases are followed", "");
+            findings.problem(node.getStartMark(), "the document is too large after expanding YAML aliases", "");
             return false;
         }
         if (!node.getTag().getValue().startsWith(STANDARD)) {
             findings.problem(
                     node.getStartMark(),
-                    "the YAML tag " + DisplayValue.quoted(node.getTag().getValue()) + " means nothing here",
+                    "the YAML tag " + DisplayValue.quoted(node.getTag().getValue()) + " is not supported",
                     "");
             return false;
         }
@@ -48,8 +51,8 @@ final class TreeBounds {
             if (list.getValue().size() > MOST_ITEMS) {
                 findings.problem(
                         node.getStartMark(),
-                        "a list of " + list.getValue().size() + " items is longer than any manifest needs",
-                        "Kubernetes takes 5,000 nodes");
+                        "a list of " + list.getValue().size() + " items exceeds the maximum length",
+                        "Kubernetes supports at most 5,000 nodes");
                 return false;
             }
             return list.getValue().stream().allMatch(item -> within(item, depth));

@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Looking into YAML trees and making changed copies; trees themselves are never changed, because aliases share them. */
+/** Queries YAML trees and creates modified copies. Trees are never mutated, because aliases share nodes. */
 public final class Trees {
     private Trees() {}
 
@@ -37,7 +37,7 @@ public final class Trees {
         return new MappingNode(Tag.MAP, true, tuples, mark, mark, FlowStyle.BLOCK);
     }
 
-    /** The entries of a mapping, with those that {@code <<} merges in; none of anything else. */
+    /** Returns the entries of a mapping, including those merged with {@code <<}. Empty for other nodes. */
     public static Collection<Entry> entries(Node node) {
         return node instanceof MappingNode mapping ? Entry.of(mapping, YamlPath.ROOT, new Findings()) : List.of();
     }
@@ -46,12 +46,12 @@ public final class Trees {
         return entries(node).stream().filter(entry -> entry.name().equals(key)).findFirst();
     }
 
-    /** The value of a key; none if it is absent or null. */
+    /** Returns the value of a key, or empty if it is absent or null. */
     public static Optional<Node> get(Node node, String key) {
         return entry(node, key).map(Entry::value).filter(value -> !Scalars.isNull(value));
     }
 
-    /** The node of a key itself, whatever its value is. */
+    /** Returns the key node, regardless of its value. */
     public static Optional<Node> key(Node node, String key) {
         return entry(node, key).map(Entry::key);
     }
@@ -64,13 +64,13 @@ public final class Trees {
         return at;
     }
 
-    /** A copy in which {@code path} has the value; mappings on the way are made where they are absent. */
+    /** Returns a copy with the value set at {@code path}, creating parent mappings as needed. */
     public static Node put(Node node, List<String> path, Node value) {
         if (path.isEmpty()) {
             return value;
         }
         if (!(node instanceof MappingNode mapping)) {
-            // Something else stands where a mapping belongs: the reader tells that.
+            // The node is not a mapping. The reader reports this later.
             return node;
         }
         Node child = get(mapping, path.get(0)).orElseGet(() -> mapping(List.of(), value.getStartMark()));
@@ -91,7 +91,7 @@ public final class Trees {
         return copy(mapping, tuples);
     }
 
-    /** A copy of a mapping that has a key no more, neither itself nor by merging. */
+    /** Returns a copy of a mapping without a key, whether explicit or merged. */
     public static Node without(Node node, String key) {
         return node instanceof MappingNode mapping
                 ? copy(
@@ -122,7 +122,7 @@ public final class Trees {
         return node instanceof SequenceNode list ? list.getValue() : List.of();
     }
 
-    /** Keys of a mapping, without those that it merges in. */
+    /** Returns the keys of a mapping, excluding merged keys. */
     public static List<ScalarNode> keys(Node node) {
         return node instanceof MappingNode mapping
                 ? mapping.getValue().stream()
@@ -134,17 +134,17 @@ public final class Trees {
                 : List.of();
     }
 
-    /** Keys of a mapping, with those that it merges in. */
+    /** Returns the keys of a mapping, including merged keys. */
     public static Set<String> allKeys(Node node) {
         return entries(node).stream().map(Entry::name).collect(Collectors.toSet());
     }
 
-    /** A scalar's text; "" for everything else. */
+    /** Returns the text of a scalar, or "" for other nodes. */
     public static String textOf(Node node) {
         return node instanceof ScalarNode scalar && !Scalars.isNull(node) ? scalar.getValue() : "";
     }
 
-    /** Whether Terraform says with this value that it has none. */
+    /** Returns whether this is a zero value, which Terraform uses for unset attributes. */
     public static boolean isZero(Node node) {
         if (node instanceof MappingNode mapping) {
             return mapping.getValue().isEmpty();

@@ -3,25 +3,25 @@ package dev.kubeone.model.schema;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** A kind of value: how it is read from a YAML node, and how the reference calls it. */
+/** A value type, which defines how a YAML node is parsed and how the reference describes it. */
 public interface Type<T> {
-    /** The value at {@code node}; {@link #empty} after telling {@code findings} why there is none. Never throws. */
+    /** Parses {@code node}. On error, reports to {@code findings} and returns {@link #empty}. Never throws. */
     @Nullable
     T read(Node node, YamlPath path, Findings findings);
 
-    /** What a value under this free key is read as. */
+    /** Returns the type to use for a value under this map key. */
     default Type<T> under(String key) {
         return this;
     }
 
-    /** What stands for a value that is absent and has no default, or that could not be read. */
+    /** The value to use if a field is invalid, or is absent and has no default. */
     @Nullable
     T empty();
 
-    /** One or two words: "number", "list of texts". */
+    /** A short type name, such as "number" or "list of string". */
     String label();
 
-    /** What a value must be, to follow "expected"; the same as the label where there is nothing to add. */
+    /** The phrase that follows "expected" in messages. Defaults to the label. */
     default String expects() {
         return label();
     }

@@ -2,7 +2,7 @@ package dev.kubeone.model.schema;
 
 import java.util.Map;
 
-/** The values of a shape's fields, defaults filled. */
+/** The values of a shape's fields, with defaults applied. */
 public final class Values {
     private final Map<String, Object> values;
     private final Map<String, ?> given;
@@ -20,7 +20,7 @@ public final class Values {
         return (T) values.get(field.name());
     }
 
-    /** Whether the document itself has a value for the field. */
+    /** Returns whether the document sets the field explicitly. */
     public boolean given(Field<?> field) {
         return given.containsKey(field.name());
     }

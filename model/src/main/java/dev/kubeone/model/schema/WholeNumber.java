@@ -4,9 +4,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** A decimal whole number that a check accepts. */
+/** A validated decimal integer. */
 public record WholeNumber(Check<Integer> check) implements Type<Integer> {
-    /** No leading zero: YAML would read 010 as 8, people read ten. */
+    /** Leading zeros are rejected, because YAML parses 010 as octal 8. */
     private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9][0-9]{0,8})");
 
     @Override

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Where a value stands in a document. It is written when somebody asks: most values are right, and nobody does. */
+/** The path of a value in a document. It is formatted lazily, because most values are valid and are never reported. */
 public final class YamlPath {
     public static final YamlPath ROOT = new YamlPath(() -> new Written("", ""));
 
@@ -19,22 +19,22 @@ public final class YamlPath {
         this.writing = writing;
     }
 
-    /** The field that these names lead to, from the top. */
+    /** Returns the path of nested fields, starting at the root. */
     public static YamlPath of(List<String> fields) {
         return ROOT.below(fields);
     }
 
-    /** The place that is written like this. */
+    /** Returns a path with the given text. */
     public static YamlPath written(String path) {
         return new YamlPath(() -> new Written(path, path));
     }
 
-    /** As shown to people: {@code controlPlane.hosts[0].labels["a/b"]}. */
+    /** Returns the display form, such as {@code controlPlane.hosts[0].labels["a/b"]}. */
     public String text() {
         return written().text;
     }
 
-    /** The same for every item and key: {@code controlPlane.hosts[].labels{}}. */
+    /** Returns the path without indexes and keys, such as {@code controlPlane.hosts[].labels{}}. */
     public String pattern() {
         return written().pattern;
     }
@@ -48,7 +48,6 @@ public final class YamlPath {
         return known;
     }
 
-    /** A named field below this place. */
     public YamlPath child(String field) {
         return new YamlPath(() -> {
             String name = plain(field) ? field : DisplayValue.quoted(field);
@@ -56,7 +55,7 @@ public final class YamlPath {
         });
     }
 
-    /** The field that these names lead to, from this place. */
+    /** Returns the path of nested fields, starting at this path. */
     public YamlPath below(List<String> fields) {
         YamlPath path = this;
         for (String field : fields) {
@@ -65,18 +64,18 @@ public final class YamlPath {
         return path;
     }
 
-    /** An item of the list that is here. */
+    /** Returns the path of a list item. */
     public YamlPath item(int index) {
         return new YamlPath(() -> new Written(text() + "[" + index + "]", pattern() + "[]"));
     }
 
-    /** The value of a free key of the map that is here. */
+    /** Returns the path of a map value. */
     public YamlPath key(String key) {
         return new YamlPath(() -> new Written(
                 plain(key) ? joined(text(), key) : text() + "[" + DisplayValue.quoted(key) + "]", pattern() + "{}"));
     }
 
-    /** Whether a name needs no quotes. Every place of every document is asked this: no pattern is matched for it. */
+    /** Returns whether a name needs no quotes. Avoids regular expressions, because it is called for every path. */
     private static boolean plain(String name) {
         return !name.isEmpty()
                 && name.length() <= LONGEST_PLAIN

@@ -13,28 +13,30 @@ import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/** The tree of nodes of one YAML document, within bounds of size, depth and aliases. */
+/** Parses one YAML document into a node tree, with limits on size, depth and aliases. */
 public final class YamlTree {
-    /** Longest text in characters. */
+    /** The maximum document length in characters. */
     public static final int LONGEST = 3 * 1024 * 1024;
 
-    /** The parser's time grows with the square of a line's length. */
+    /** Parsing time is quadratic in the line length. */
     private static final int LONGEST_LINE = 100_000;
 
     private static final int DEEPEST = 50;
-    /** The real bound on aliases is on the size of the tree they expand to. */
+    /** The effective limit on aliases is the size of the expanded tree. */
     private static final int MOST_ALIASES = 10_000;
 
     private YamlTree() {}
 
-    /** The root of the only document in {@code text}; none after telling {@code findings} why. */
+    /**
+     * Returns the root of the only document in {@code text}. On error, reports to {@code findings} and returns empty.
+     */
     public static Optional<Node> parse(String text, Findings findings) {
         if (text.length() > LONGEST) {
             findings.problem((Mark) null, "the file is larger than 3 MB", "");
             return Optional.empty();
         }
         if (hasLongLine(text)) {
-            findings.problem((Mark) null, "a line is longer than " + LONGEST_LINE + " characters", "Break it up");
+            findings.problem((Mark) null, "a line is longer than " + LONGEST_LINE + " characters", "Split the line");
             return Optional.empty();
         }
         try {
@@ -42,11 +44,11 @@ public final class YamlTree {
         } catch (MarkedYAMLException e) {
             findings.problem(e.getProblemMark(), "is not valid YAML: " + problem(e), "");
         } catch (ReaderException e) {
-            findings.problem((Mark) null, unreadable(e), "Save the file as UTF-8 text");
+            findings.problem((Mark) null, unreadable(e), "Save the file as UTF-8");
         } catch (YAMLException e) {
             findings.problem((Mark) null, "is not valid YAML: " + firstLine(String.valueOf(e.getMessage())), "");
         } catch (IllegalArgumentException e) {
-            // The parser's own word for a tag that is none, as in "!a%20".
+            // The parser throws this for a malformed tag such as "!a%20".
             findings.problem((Mark) null, "is not valid YAML: " + firstLine(String.valueOf(e.getMessage())), "");
         }
         return Optional.empty();
@@ -76,9 +78,9 @@ public final class YamlTree {
         Node root = composer.getNode();
         while (composer.checkNode()) {
             Node more = composer.getNode();
-            // Templates end with "---", which begins an empty one.
+            // Templates often end with "---", which starts an empty document.
             if (!(more instanceof ScalarNode scalar && scalar.getValue().isEmpty())) {
-                findings.problem(more.getStartMark(), "a second document begins here", "Keep one cluster per file");
+                findings.problem(more.getStartMark(), "unexpected second YAML document", "Use one file per cluster");
                 return Optional.empty();
             }
         }
@@ -91,12 +93,10 @@ public final class YamlTree {
     }
 
     private static String problem(MarkedYAMLException e) {
-        return e.getProblem() == null ? "it cannot be parsed" : firstLine(e.getProblem());
+        return e.getProblem() == null ? "syntax error" : firstLine(e.getProblem());
     }
 
     private static String firstLine(String message) {
-        return message == null
-                ? "it cannot be parsed"
-                : message.lines().findFirst().orElse("it cannot be parsed");
+        return message == null ? "syntax error" : message.lines().findFirst().orElse("syntax error");
     }
 }

@@ -1,4 +1,6 @@
-/** Reading a YAML tree by a description of its fields: knows types, places and findings, and nothing of clusters. */
+/**
+ * Schema-driven parsing of YAML trees. Handles types, locations and findings, and is independent of the cluster model.
+ */
 @NullMarked
 package dev.kubeone.model.schema;
 

@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** The attributes of one object in an output. Absent, null and empty attributes are the same. */
+/** The attributes of an object in a Terraform output. Absent, null and empty attributes are equivalent. */
 final class Attributes {
     private final Node node;
     private final YamlPath path;
@@ -25,10 +25,14 @@ final class Attributes {
         this.findings = findings;
     }
 
-    /** The attributes; none after telling that the value is no object. Tells about those that are not known. */
+    /**
+     * Returns the attributes and reports unknown ones. If the value is not an object, reports that and returns empty.
+     */
     static Optional<Attributes> of(Node node, YamlPath path, Collection<String> known, Findings findings) {
         if (!(node instanceof MappingNode)) {
-            String hint = node instanceof SequenceNode ? "Terraform 0.11 wrote lists here; take the brackets away" : "";
+            String hint = node instanceof SequenceNode
+                    ? "Lists were used here up to Terraform 0.11. Remove the brackets"
+                    : "";
             findings.problem(path, node, "expected an object, got " + found(node), hint);
             return Optional.empty();
         }
@@ -37,7 +41,7 @@ final class Attributes {
                 String hint = Suggestions.to(key.getValue(), known)
                         .map(Suggestions::didYouMean)
                         .orElse("");
-                findings.problem(path.child(key.getValue()), key, "is not an attribute that KubeOne reads", hint);
+                findings.problem(path.child(key.getValue()), key, "is not a known attribute", hint);
             }
         }
         return Optional.of(new Attributes(node, path, findings));
@@ -51,12 +55,12 @@ final class Attributes {
         return path;
     }
 
-    /** The attribute's value, if it says anything. */
+    /** Returns the attribute's value if it is set. */
     Optional<Node> get(String name) {
         return Trees.get(node, name).filter(value -> !Trees.isZero(value));
     }
 
-    /** The items of an attribute that is a list; none after telling that it is something else. */
+    /** Returns the items of a list attribute. If the value is not a list, reports that and returns empty. */
     Optional<List<Node>> list(String name) {
         Optional<Node> value = get(name);
         if (value.isEmpty() || value.get() instanceof SequenceNode) {
@@ -66,11 +70,11 @@ final class Attributes {
                 path.child(name),
                 value.get(),
                 "expected a list, got " + found(value.get()),
-                "One entry for each host: " + name + " = [\u2026]");
+                "Use one entry per host: " + name + " = [\u2026]");
         return Optional.empty();
     }
 
-    /** How Terraform's users call what was found. */
+    /** Describes a value in Terraform terminology. */
     static String found(Node node) {
         return node instanceof MappingNode ? "an object" : Scalars.found(node);
     }

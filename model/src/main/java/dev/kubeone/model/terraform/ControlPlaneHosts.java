@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** What is said once for all control planes: which of them leads, and whether they take ordinary pods. */
+/** Applies the group-level control plane attributes, which select the leader and allow regular pods. */
 final class ControlPlaneHosts {
     private ControlPlaneHosts() {}
 
@@ -31,7 +31,10 @@ final class ControlPlaneHosts {
             }
         }
         if (!found) {
-            findings.warning(path.child("leader_ip"), leader, "is no control plane's address; the first one leads");
+            findings.warning(
+                    path.child("leader_ip"),
+                    leader,
+                    "does not match any control plane address; the first control plane is used as the leader");
         }
     }
 

@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 
-/** Hosts that share their settings: addresses are lists, everything else is said once for all of them. */
+/** A group of hosts with shared settings. Addresses are lists, and all other attributes apply to every host. */
 final class HostGroup {
     private static final String PUBLIC = "public_address";
     private static final String PRIVATE = "private_address";
     private static final String BASTION = "bastion";
     private static final String KUBELET = "kubelet";
 
-    /** Lists with an entry for each host, and the fields they become. */
+    /** Maps per-host list attributes to manifest fields. */
     private static final Map<String, String> BY_HOST = Map.of(
             PUBLIC,
             "publicAddress",
@@ -31,7 +31,7 @@ final class HostGroup {
             "ssh_hosts_keys",
             "sshHostPublicKey");
 
-    /** Values for all hosts of the group, and the fields they become. */
+    /** Maps shared attributes to manifest fields. */
     private static final Map<String, String> SHARED = Map.ofEntries(
             Map.entry("operating_system", "operatingSystem"),
             Map.entry("ssh_user", "sshUsername"),
@@ -60,7 +60,7 @@ final class HostGroup {
         return Stream.of(BY_HOST.keySet(), SHARED.keySet(), List.of(KUBELET)).flatMap(names -> names.stream());
     }
 
-    /** The hosts as a manifest writes them; none after telling why. */
+    /** Returns the hosts in manifest format. On error, reports it and returns empty. */
     Optional<List<Node>> hosts() {
         List<String> names = BY_HOST.keySet().stream().sorted().toList();
         List<Optional<List<Node>>> lists = names.stream().map(group::list).toList();
@@ -71,7 +71,11 @@ final class HostGroup {
         List<Node> privates = items(names, lists, PRIVATE);
         if (!publics.isEmpty() && privates.size() > publics.size()) {
             String message = "has " + privates.size() + " entries, but " + PUBLIC + " has " + publics.size();
-            findings.problem(group.path().child(PRIVATE), privates.get(publics.size()), message, "Give both or one");
+            findings.problem(
+                    group.path().child(PRIVATE),
+                    privates.get(publics.size()),
+                    message,
+                    "Provide the same number of entries in both lists, or only one list");
             return Optional.empty();
         }
         List<NodeTuple> shared = shared();
@@ -108,7 +112,7 @@ final class HostGroup {
         List<NodeTuple> fields = new ArrayList<>();
         SHARED.keySet().stream()
                 .sorted()
-                // Modules give the bastion's port and user even where there is no bastion.
+                // Modules output the bastion port and user even if there is no bastion.
                 .filter(name -> !direct || !name.startsWith(BASTION))
                 .forEach(name ->
                         group.get(name).ifPresent(value -> fields.add(field(SHARED.getOrDefault(name, name), value))));
@@ -123,7 +127,7 @@ final class HostGroup {
             findings.warning(
                     group.path().child("hostnames"),
                     hostnames.get(hosts),
-                    "has " + hostnames.size() + " entries for " + hosts + " addresses; the rest is not used");
+                    "has " + hostnames.size() + " entries for " + hosts + " addresses; the extra entries are ignored");
         }
     }
 

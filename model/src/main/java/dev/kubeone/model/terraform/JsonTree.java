@@ -15,9 +15,9 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Makes a YAML tree of a JSON value; every node's mark knows the output and the attribute it came from. */
+/** Converts a JSON value to a YAML tree. Each node's mark records the output and attribute that it came from. */
 final class JsonTree {
-    /** A thousand hosts with forty attributes each fit. */
+    /** Enough for a thousand hosts with forty attributes each. */
     static final int MOST_NODES = 50_000;
 
     private final JsonParser json;
@@ -31,7 +31,7 @@ final class JsonTree {
         this.findings = findings;
     }
 
-    /** The value that the parser stands at, which is left at its end. */
+    /** Reads the value at the current token and leaves the parser at the end of the value. */
     Node read(YamlPath path) throws IOException, TooLargeException {
         nodes++;
         if (nodes > MOST_NODES) {

@@ -12,7 +12,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** The kubelet's settings of a host group; resources are texts such as {@code cpu=200m,memory=300Mi}. */
+/** Converts the kubelet settings of a host group. Resources are strings such as {@code cpu=200m,memory=300Mi}. */
 final class KubeletSettings {
     private static final Map<String, String> PAIRS = new TreeMap<>(Map.of(
             "system_reserved", "systemReserved",
@@ -27,7 +27,7 @@ final class KubeletSettings {
 
     private KubeletSettings() {}
 
-    /** The settings as a manifest writes them. */
+    /** Returns the settings in manifest format. */
     static Optional<Node> of(Node node, YamlPath path, Findings findings) {
         List<String> known = new ArrayList<>(PAIRS.keySet());
         known.addAll(PLAIN.keySet());
@@ -48,7 +48,7 @@ final class KubeletSettings {
         List<NodeTuple> entries = new ArrayList<>();
         if (!(value instanceof ScalarNode)) {
             findings.problem(
-                    path, value, "expected a text such as " + example(sign) + ", got " + Attributes.found(value), "");
+                    path, value, "expected a string such as " + example(sign) + ", got " + Attributes.found(value), "");
             return Trees.mapping(entries, value.getStartMark());
         }
         for (String pair : Trees.textOf(value).split(",")) {
@@ -58,7 +58,8 @@ final class KubeletSettings {
                         Trees.text(pair.substring(0, at).strip(), value.getStartMark()),
                         Trees.text(pair.substring(at + 1).strip(), value.getStartMark())));
             } else if (!pair.isBlank()) {
-                findings.problem(path, value, "expected a text such as " + example(sign) + ", got another form", "");
+                findings.problem(
+                        path, value, "expected a string such as " + example(sign) + ", got a different format", "");
                 break;
             }
         }

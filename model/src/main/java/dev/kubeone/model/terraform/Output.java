@@ -1,6 +1,6 @@
 package dev.kubeone.model.terraform;
 
-/** The outputs that are KubeOne's contract with Terraform. */
+/** The Terraform outputs that KubeOne reads. */
 enum Output {
     API("kubeone_api"),
     HOSTS("kubeone_hosts"),

@@ -24,8 +24,8 @@ import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.nodes.Node;
 
 /**
- * Finds the outputs of the contract in Terraform's JSON, whichever of its three forms it has, and makes trees of their
- * values. Everything else is skipped unread, so that the state of a large infrastructure is no problem.
+ * Extracts the KubeOne outputs from any of Terraform's three JSON formats. All other content is skipped, so large state
+ * files are handled efficiently.
  */
 final class OutputsReader {
     private static final int DEEPEST = 60;
@@ -41,7 +41,7 @@ final class OutputsReader {
                     .build())
             .build();
 
-    /** Objects that hold the outputs in a state file, and in what {@code show -json} prints. */
+    /** The objects that contain the outputs in a state file and in the output of {@code show -json}. */
     private static final Set<String> CONTAINERS = Set.of("outputs", "values");
 
     private static final Map<String, Output> CONTRACT =
@@ -60,14 +60,14 @@ final class OutputsReader {
         this.findings = findings;
     }
 
-    /** The values of the outputs of the contract; none after telling {@code findings} why. */
+    /** Returns the values of the KubeOne outputs. On error, reports to {@code findings} and returns empty. */
     static Optional<Map<Output, Node>> read(TerraformFile file, Findings findings) {
         OutputsReader reader = new OutputsReader(file.content(), findings);
         return reader.readable() && reader.hasContract() ? Optional.of(reader.values) : Optional.empty();
     }
 
     private boolean readable() {
-        // Whether a value may be shown stands after it in a state file: it is looked up first.
+        // In a state file, the sensitive flag follows the value, so it is read in a separate first pass.
         return pass(this::sensitivity) && pass(this::value);
     }
 
@@ -75,13 +75,16 @@ final class OutputsReader {
         if (!values.isEmpty() || told) {
             return !values.isEmpty();
         }
-        String hint = "Name the folder where Terraform was applied, or what terraform output -json prints there";
+        String hint = "Pass the directory in which Terraform was applied, or the result of terraform output -json";
         if (encrypted) {
-            tell(start(), "the state is encrypted", "Give the folder, or pipe tofu output -json into -t -");
+            tell(start(), "the state is encrypted", "Pass the directory, or pipe tofu output -json into -t -");
         } else if (others.isEmpty()) {
-            tell(start(), "there are no outputs: nothing was applied, or the outputs are elsewhere", hint);
+            tell(
+                    start(),
+                    "no outputs found; the configuration was not applied, or its state is stored elsewhere",
+                    hint);
         } else {
-            tell(start(), "none of the outputs is KubeOne's: " + contract() + " are missing", hint);
+            tell(start(), "no KubeOne outputs found: " + contract() + " are missing", hint);
         }
         return false;
     }
@@ -93,7 +96,7 @@ final class OutputsReader {
                 .collect(Collectors.joining(", "));
     }
 
-    /** What is done with one output; the parser stands at its value and must be left at its end. */
+    /** Processes one output. The parser is positioned at the value and must be left at its end. */
     private interface Visit {
         void output(String name, JsonParser json) throws IOException, TooLargeException;
     }
@@ -107,17 +110,17 @@ final class OutputsReader {
             }
             outputs(json, visit);
             if (json.nextToken() != null) {
-                tell(at(json.currentTokenLocation()), "more follows after the end of the JSON", "");
+                tell(at(json.currentTokenLocation()), "unexpected data after the JSON document", "");
                 return false;
             }
             return true;
         } catch (JsonProcessingException e) {
-            // The parser's own words may quote the text, and the text may be a secret.
+            // The parser's message may quote the input, which may contain secrets.
             tell(e.getLocation() == null ? start() : at(e.getLocation()), Failures.text(e), Failures.HINT);
         } catch (TooLargeException e) {
-            tell(at(e.location()), "the outputs hold more than " + JsonTree.MOST_NODES + " values", "");
+            tell(at(e.location()), "the outputs contain more than " + JsonTree.MOST_NODES + " values", "");
         } catch (IOException e) {
-            tell(start(), "is not JSON text", Failures.HINT);
+            tell(start(), "is not valid JSON", Failures.HINT);
         }
         return false;
     }
@@ -205,21 +208,23 @@ final class OutputsReader {
         return Math.max(0, json.currentTokenLocation().getColumnNr() - 1);
     }
 
-    /** How a text that is no JSON is told. */
+    /** Messages for invalid JSON. */
     private static final class Failures {
-        static final String HINT = "Take what terraform output -json prints";
+        static final String HINT = "Use the result of terraform output -json";
 
         private Failures() {}
 
         static String text(JsonProcessingException e) {
             String why = String.valueOf(e.getOriginalMessage());
             if (why.startsWith("Duplicate field")) {
-                return "a name stands twice in one object";
+                return "contains an object with a duplicate key";
             }
             if (e instanceof com.fasterxml.jackson.core.exc.StreamConstraintsException) {
-                return "is nested deeper than " + DEEPEST + " levels, or has a text or number that is too long";
+                return "is nested deeper than " + DEEPEST + " levels, or contains a string or number that is too long";
             }
-            return why.startsWith("Unexpected end") ? "ends in the middle: it is not whole" : "is not valid JSON";
+            return why.startsWith("Unexpected end")
+                    ? "is truncated (unexpected end of JSON input)"
+                    : "is not valid JSON";
         }
     }
 }

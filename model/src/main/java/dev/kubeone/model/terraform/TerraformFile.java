@@ -1,17 +1,17 @@
 package dev.kubeone.model.terraform;
 
 /**
- * Outputs of Terraform or OpenTofu as JSON, unread: what {@code terraform output -json} prints, a state file, or what
- * {@code terraform show -json} prints. The bytes may hold secrets and are never shown.
+ * Unparsed Terraform or OpenTofu JSON: a state file, or the output of {@code terraform output -json} or {@code
+ * terraform show -json}. The content may contain secrets and is never displayed.
  */
 public final class TerraformFile {
-    /** No Terraform. */
+    /** Represents the absence of Terraform output. */
     public static final TerraformFile NONE = new TerraformFile("", new byte[0]);
 
     private final String name;
     private final byte[] content;
 
-    /** @param name how messages call the file */
+    /** @param name the file name used in messages */
     public TerraformFile(String name, byte[] content) {
         this.name = name;
         this.content = content.clone();
@@ -21,7 +21,7 @@ public final class TerraformFile {
         return name;
     }
 
-    /** Whether there is something to read. */
+    /** Returns whether Terraform output was provided. */
     public boolean given() {
         return !name.isEmpty();
     }

@@ -17,16 +17,17 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Lays what Terraform made over a manifest's tree, before the manifest is read: so every rule holds for the whole, and
- * what is told of a value that came from Terraform names the output and the attribute.
+ * Merges Terraform outputs into the manifest tree before it is parsed. All rules therefore apply to the merged result,
+ * and findings about Terraform values identify the output and attribute.
  *
- * <p>Terraform wins for the API endpoint, the cluster's name and the control planes; static workers are added; the
- * manifest wins for the provider, the proxy and the worker sets, where Terraform only fills what is absent.
+ * <p>Terraform takes precedence for the API endpoint, the cluster name and the control planes. Static workers are
+ * appended. The manifest takes precedence for the provider, the proxy and the worker sets, for which Terraform only
+ * supplies missing values.
  */
 public final class TerraformMerge {
     private static final List<String> CONTROL_PLANE = List.of(
             "cluster_name", "cloud_provider", "leader_ip", "untaint", "network_id", "vapp_name", "storage_profile");
-    /** What Terraform may give: where it could not be read, nothing is told of these. */
+    /** The fields that Terraform can provide. If the output is unreadable, no problems are reported for them. */
     private static final List<String> GIVEN =
             List.of("name", "cloudProvider", "controlPlane", "staticWorkers", "apiEndpoint", "dynamicWorkers");
 
@@ -48,9 +49,9 @@ public final class TerraformMerge {
     }
 
     /**
-     * The manifest's tree with Terraform's outputs in it; everything wrong with them is told to {@code findings}.
+     * Returns the manifest tree merged with the Terraform outputs, and reports problems to {@code findings}.
      *
-     * @param providers names of all providers, as they are called in a manifest
+     * @param providers the manifest names of all providers
      */
     public static Node merged(Node manifest, TerraformFile file, List<String> providers, Findings findings) {
         if (!file.given()) {
@@ -118,11 +119,13 @@ public final class TerraformMerge {
         Trees.get(root, CONTROL_PLANE_HOSTS)
                 .filter(own -> !Trees.items(own).isEmpty())
                 .ifPresent(own -> findings.warning(
-                        YamlPath.of(CONTROL_PLANE_HOSTS), own, "Terraform's control planes take the place of these"));
+                        YamlPath.of(CONTROL_PLANE_HOSTS),
+                        own,
+                        "is overridden by the control plane hosts in the Terraform output"));
         put(Trees.list(hosts, group.getStartMark()), "controlPlane", "hosts");
     }
 
-    /** Only a mistake where the manifest has no hosts either. */
+    /** Reports an error only if the manifest has no hosts either. */
     private void noHosts(Attributes object, String message) {
         boolean none = Stream.of("hosts", "nodeSets")
                 .allMatch(list -> Trees.get(root, List.of("controlPlane", list)).isEmpty());
@@ -152,7 +155,7 @@ public final class TerraformMerge {
             put(Trees.mapping(List.of(), value.getStartMark()), "cloudProvider", provider);
         } else if (!own.get().equals(provider)) {
             String message = "is " + DisplayValue.quoted(name) + ", but the manifest's cloudProvider is " + own.get();
-            findings.problem(path, value, message, "Take the manifest of that cluster, or correct one of the two");
+            findings.problem(path, value, message, "Use the manifest of that cluster, or make the two providers match");
         }
     }
 
@@ -193,13 +196,13 @@ public final class TerraformMerge {
         });
     }
 
-    /** KubeOne itself never read this output, so a module may have another one by the name. */
+    /** KubeOne does not read this output, so a module may have an unrelated output with the same name. */
     private void proxy() {
         value(Output.PROXY).ifPresent(proxy -> {
             boolean ours = proxy instanceof MappingNode
                     && Trees.keys(proxy).stream().map(ScalarNode::getValue).allMatch(PROXY::contains);
             if (!ours) {
-                String message = "is not used: only an object of http, https and noProxy is KubeOne's";
+                String message = "is ignored, because it is not an object with http, https and noProxy";
                 findings.warning(path(Output.PROXY), proxy, message);
                 return;
             }
@@ -240,7 +243,7 @@ public final class TerraformMerge {
         return Trees.get(root, List.of("cloudProvider", provider)).isPresent();
     }
 
-    /** Hetzner's module gives the identifier as a number where it is asked to. */
+    /** The Hetzner module can output the ID as a number. */
     private static Node asText(Node value) {
         return Tag.INT.equals(value.getTag()) ? Trees.text(Trees.textOf(value), value.getStartMark()) : value;
     }

@@ -2,7 +2,7 @@ package dev.kubeone.model.terraform;
 
 import com.fasterxml.jackson.core.JsonLocation;
 
-/** Outputs hold more values than any cluster needs. */
+/** Thrown if the outputs exceed the limit on the number of values. */
 final class TooLargeException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -17,14 +17,14 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Worker sets of Terraform laid over those of the manifest, by name. What the manifest says of a set wins; Terraform
- * fills what is absent in its {@code cloudProviderSpec}, and its {@code replicas}.
+ * Merges worker sets from Terraform into those in the manifest, by name. The manifest takes precedence. Terraform
+ * supplies {@code replicas} and missing values in {@code cloudProviderSpec}.
  */
 final class WorkerSets {
     private static final List<String> SPEC = List.of("providerSpec", "cloudProviderSpec");
     private static final List<String> KEYS = List.of("providerSpec", "sshPublicKeys");
 
-    /** As in the manifest; what stands in them is read there. */
+    /** The same fields as in the manifest. The manifest reader validates their content. */
     private static final List<String> KNOWN = List.of("name", "replicas", "providerSpec");
 
     private final List<Node> sets;
@@ -35,7 +35,7 @@ final class WorkerSets {
         this.findings = findings;
     }
 
-    /** The manifest's sets and Terraform's, new ones last and sorted by name. */
+    /** Returns the merged sets. Sets that exist only in Terraform are appended, sorted by name. */
     static List<Node> merged(List<Node> manifest, Node terraform, YamlPath path, Findings findings) {
         WorkerSets merge = new WorkerSets(manifest, findings);
         Trees.keys(terraform).stream()
@@ -75,7 +75,7 @@ final class WorkerSets {
         if (!(terraform instanceof MappingNode given) || !(filled instanceof MappingNode)) {
             return own.orElse(terraform);
         }
-        // The machine-controller's reader takes no notice of upper and lower case.
+        // machine-controller matches keys case-insensitively.
         Set<String> known = keys(filled);
         for (NodeTuple tuple : given.getValue()) {
             String key = Trees.textOf(tuple.getKeyNode());
@@ -93,7 +93,7 @@ final class WorkerSets {
                 .collect(Collectors.toSet());
     }
 
-    /** Terraform's {@code file(…)} keeps the line break at the end of a public key's file. */
+    /** Terraform's {@code file(…)} keeps the trailing newline of a public key file. */
     private static Node withPlainKeys(Node set) {
         Optional<Node> keys = Trees.get(set, KEYS).filter(SequenceNode.class::isInstance);
         return keys.map(list -> Trees.put(

@@ -7,17 +7,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What {@code terraform output -json} prints where a wrapper runs it: lines of the wrapper stand before the object
- * ("[command]/usr/bin/terraform output -json") and commands for it behind ("::debug::…").
+ * Extracts the JSON from {@code terraform output -json} when it runs in a wrapper that prints lines before the object
+ * ("[command]/usr/bin/terraform output -json") and after it ("::debug::…").
  */
 final class WrappedOutput {
     private static final String COMMAND = "::";
 
     private WrappedOutput() {}
 
-    /** The object alone, its lines at the numbers that they had. */
+    /** Returns only the JSON object, preserving its line numbers. */
     static byte[] unwrapped(byte[] content) {
-        // Byte for byte, whatever the encoding is.
+        // ISO-8859-1 preserves every byte, regardless of the actual encoding.
         var lines = new String(content, StandardCharsets.ISO_8859_1).split("\n", -1);
         int first = first(lines);
         if (first <= 0 && Arrays.stream(lines).noneMatch(line -> line.startsWith(COMMAND))) {

@@ -1,4 +1,4 @@
-/** What Terraform made, read from its outputs and laid into the tree of a manifest. */
+/** Reads Terraform outputs and merges them into the manifest tree. */
 @NullMarked
 package dev.kubeone.model.terraform;
 

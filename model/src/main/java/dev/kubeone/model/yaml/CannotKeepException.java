@@ -1,10 +1,10 @@
 package dev.kubeone.model.yaml;
 
-/** The text is written in a way in which a change cannot be made while the rest is kept. */
+/** Thrown if a change cannot be applied while preserving the formatting of the text. */
 final class CannotKeepException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     CannotKeepException() {
-        super("the text cannot be kept", null, false, false);
+        super("the original formatting cannot be preserved", null, false, false);
     }
 }

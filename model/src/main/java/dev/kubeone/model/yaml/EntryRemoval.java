@@ -3,10 +3,10 @@ package dev.kubeone.model.yaml;
 import dev.kubeone.model.yaml.TextSpanSearch.Found;
 import java.util.function.IntSupplier;
 
-/** Takes an entry out of a mapping. Comments above it and behind it stay. */
+/** Removes an entry from a mapping, preserving the comments above and after it. */
 record EntryRemoval(Lines lines, TextEdits edits) {
 
-    /** @param header where {@code {}} can be written for the mapping when no entry is left */
+    /** @param header the offset at which to write {@code {}} if the mapping becomes empty */
     void remove(Found found, IntSupplier header) {
         TextSpan.Entry entry = found.entry();
         if (found.map().flow) {

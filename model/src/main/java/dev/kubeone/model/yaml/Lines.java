@@ -10,7 +10,7 @@ record Lines(String text) {
         return text.lastIndexOf('\n', offset - 1) + 1;
     }
 
-    /** End of the line without its line break. */
+    /** Returns the end of the line, excluding the line break. */
     int end(int offset) {
         int end = text.indexOf('\n', offset);
         if (end < 0) {
@@ -19,7 +19,7 @@ record Lines(String text) {
         return end > offset && text.charAt(end - 1) == '\r' ? end - 1 : end;
     }
 
-    /** Begin of the next line, or the end of the text. */
+    /** Returns the start of the next line, or the end of the text. */
     int next(int offset) {
         int end = text.indexOf('\n', offset);
         return end < 0 ? text.length() : end + 1;
@@ -33,7 +33,7 @@ record Lines(String text) {
         return text.substring(from, to).isBlank();
     }
 
-    /** Whether nothing but blanks stands before it in its line. */
+    /** Returns whether only spaces precede the offset on its line. */
     boolean firstInLine(int offset) {
         return blank(start(offset), offset);
     }
@@ -42,12 +42,12 @@ record Lines(String text) {
         return text.contains("\r\n") ? "\r\n" : "\n";
     }
 
-    /** A line break and {@code column} blanks. */
+    /** Returns a line break followed by {@code column} spaces. */
     String newLine(int column) {
         return lineBreak() + " ".repeat(column);
     }
 
-    /** What follows the colon after the key that ends at {@code keyEnd}. */
+    /** Returns the offset after the colon of the key that ends at {@code keyEnd}. */
     int afterColon(int keyEnd) {
         int colon = text.indexOf(':', keyEnd);
         if (colon < 0 || !blank(keyEnd, colon)) {
@@ -56,10 +56,10 @@ record Lines(String text) {
         return colon + 1;
     }
 
-    /** A line, or a part of one, that goes elsewhere. */
+    /** A line, or part of a line, that is being moved. */
     record Piece(int from, String text) {}
 
-    /** A part of the text, its lines but for the first moved to the right, or to the left if {@code by} is negative. */
+    /** Returns a range of the text with all lines except the first indented by {@code by}, which may be negative. */
     List<Piece> moved(int from, int to, int by) {
         List<Piece> pieces = new ArrayList<>();
         for (int at = from; at < to; at = next(at)) {

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Edits of a text that are made all at once. */
+/** A batch of text edits that are applied together. */
 final class TextEdits {
-    /** @param origin where in the original the new text came from; negative: from the place where it stands now */
+    /** @param origin the offset of the new text in the original, or negative to use the position of the edit */
     private record Edit(int start, int end, String text, int origin) {}
 
     private final List<Edit> edits = new ArrayList<>();
@@ -30,7 +30,7 @@ final class TextEdits {
 
     /** @throws CannotKeepException if edits overlap */
     TracedText apply(TracedText text) {
-        // The sort is stable: what was inserted first at a place stands first.
+        // The sort is stable, so insertions at the same offset keep their order.
         edits.sort(Comparator.comparingInt(Edit::start).thenComparing(edit -> edit.end() > edit.start()));
         TracedText.Builder result = new TracedText.Builder(text);
         int at = 0;

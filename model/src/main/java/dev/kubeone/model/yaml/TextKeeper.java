@@ -4,18 +4,17 @@ import dev.kubeone.model.yaml.TextSpanSearch.Found;
 import java.util.List;
 
 /**
- * Makes changes in a text and leaves alone what they do not concern.
+ * Applies changes to YAML text and preserves everything that they do not affect.
  *
- * <p>Changes whose places do not touch each other are collected and made at once: a thousand hosts are not a thousand
- * texts. Whoever uses this compares what the new text says with what it should say; a text that is written in a way that
- * is not foreseen here is no danger then.
+ * <p>Non-overlapping changes are batched, so that a thousand hosts do not cause a thousand rewrites. The caller
+ * compares the result with the expected values, so unexpected formatting cannot cause incorrect output.
  */
 final class TextKeeper {
     private static final int STEP = 2;
 
     private TracedText text;
     private TextEdits edits = new TextEdits();
-    /** Whether the edits put lines behind others, or take lines out: the two may meet at the same place. */
+    /** Whether the pending edits insert or remove lines. The two kinds can conflict at the same offset. */
     private boolean inserts;
 
     private boolean removes;
@@ -27,13 +26,13 @@ final class TextKeeper {
         read();
     }
 
-    /** The text with all changes. */
+    /** Returns the text with all changes applied. */
     TracedText text() {
         write();
         return text;
     }
 
-    /** @throws CannotKeepException if the way the text is written does not allow it */
+    /** @throws CannotKeepException if the formatting of the text prevents the change */
     void make(YamlChange change) {
         if (change instanceof YamlChange.Replace replace) {
             replace(replace);
@@ -77,7 +76,7 @@ final class TextKeeper {
         return new TextSpanSearch(root);
     }
 
-    // What is not found was changed before, through another alias of the same value.
+    // An entry that is not found was already changed through another alias of the same value.
     private void replace(YamlChange.Replace change) {
         Found found = search().entry(change.at()).orElse(null);
         if (found == null) {
@@ -102,7 +101,7 @@ final class TextKeeper {
         edits.replace(old.start, old.end, blank + YamlWriting.inline(value));
     }
 
-    /** The key in the quotes of the one it stands for. */
+    /** Quotes the new key in the same style as the key that it replaces. */
     private String spelled(TextSpan key, String word) {
         char first = text.text().charAt(key.start);
         boolean quoted = first == '"' || first == '\'';
@@ -127,7 +126,7 @@ final class TextKeeper {
         new EntryRemoval(lines, edits).remove(found, () -> header(at.parent()));
     }
 
-    /** Where {@code {}} can be written for the mapping at a place that loses all its entries. */
+    /** Returns the offset at which to write {@code {}} for a mapping that becomes empty. */
     private int header(YamlPlace at) {
         Found owner = at.steps().isEmpty() || !(at.last() instanceof String)
                 ? null
@@ -140,7 +139,7 @@ final class TextKeeper {
         return named ? endOfNames(value.start) : lines.afterColon(owner.entry().key().end);
     }
 
-    // An anchor and a tag.
+    // Skips an anchor and a tag.
     private int endOfNames(int start) {
         int at = start;
         while (at < text.text().length() && "&!".indexOf(text.text().charAt(at)) >= 0) {
@@ -189,7 +188,7 @@ final class TextKeeper {
         }
     }
 
-    /** Puts the begin of an entry behind the last one of a mapping; returns where it stands. */
+    /** Inserts the start of an entry after the last entry of a mapping and returns its position. */
     private int insert(TextSpan map, String entry, int origin) {
         if (map.isBlock()) {
             int column = lines.column(map.entries.get(0).key().start);
@@ -237,7 +236,7 @@ final class TextKeeper {
         }
     }
 
-    /** Moves every line that begins after {@code from} to the right. */
+    /** Indents every line that starts after {@code from}. */
     private void indent(int from, int to) {
         for (int line = lines.next(from); line < to; line = lines.next(line)) {
             if (!lines.blank(line, lines.end(line))) {

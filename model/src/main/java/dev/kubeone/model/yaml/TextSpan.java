@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where a value stands in a text: a scalar, a list, a mapping, or an alias of one of them. */
+/** The location of a scalar, list, mapping or alias in a text. */
 final class TextSpan {
     /** A key with its value. */
     record Entry(TextSpan key, TextSpan value) {
@@ -17,14 +17,14 @@ final class TextSpan {
     final boolean flow;
     final List<Entry> entries = new ArrayList<>();
     final List<TextSpan> items = new ArrayList<>();
-    /** End of its last character; of a block, end of its mark, which may be far below its content. */
+    /** The offset after the last character. For a block, this is the end mark, which may be far past its content. */
     int end;
-    /** What a scalar says, or the name of an alias. */
+    /** The value of a scalar, or the name of an alias. */
     String text = "";
-    /** What an alias stands for, or null. */
+    /** The target of an alias, or null. */
     @Nullable
     TextSpan target;
-    /** Whether a change that was made, but not written yet, moved what is in it. */
+    /** Whether a pending change has moved the content of this span. */
     boolean stale;
 
     TextSpan(int start, int end, boolean flow) {
@@ -41,7 +41,7 @@ final class TextSpan {
         return !flow && target == null && !(entries.isEmpty() && items.isEmpty());
     }
 
-    /** End of what it says, without comments and empty lines that follow. */
+    /** Returns the end of the content, excluding trailing comments and blank lines. */
     int contentEnd() {
         if (!isBlock()) {
             return end;

@@ -15,12 +15,12 @@ import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 
-/** Finds where everything stands in a text that was read before and found to be one document. */
+/** Computes the spans of all values in a text that is known to be a single valid document. */
 final class TextSpanReader {
     private final String text;
     private final Parser parser;
     private final Map<String, TextSpan> anchors = new HashMap<>();
-    /** Offset in chars of each code point, or null where they are the same. */
+    /** The char offset of each code point, or null if char and code point offsets are equal. */
     private final int @Nullable [] offsets;
 
     private TextSpanReader(String text) {

@@ -2,9 +2,9 @@ package dev.kubeone.model.yaml;
 
 import java.util.Optional;
 
-/** Finds the entry or item at a place, through aliases and merges. */
+/** Finds the entry or item at a path, following aliases and merge keys. */
 final class TextSpanSearch {
-    /** An entry and the mapping it is written in. */
+    /** An entry and the mapping that contains it. */
     record Found(TextSpan map, TextSpan.Entry entry) {
         int index() {
             return map.entries.indexOf(entry);
@@ -21,7 +21,7 @@ final class TextSpanSearch {
         return value(at.parent()).flatMap(map -> find(map.resolved(), at.key()));
     }
 
-    /** The value as it is written, which may be an alias. */
+    /** Returns the value as written, which may be an alias. */
     Optional<TextSpan> value(YamlPlace at) {
         TextSpan spot = root;
         for (Object step : at.steps()) {

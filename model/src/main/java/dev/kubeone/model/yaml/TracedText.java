@@ -3,11 +3,11 @@ package dev.kubeone.model.yaml;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A text that knows of each of its characters where it came from in the text that everything began with. */
+/** A text that maps each character to its position in the original text. */
 public final class TracedText {
     private final String text;
     private final String original;
-    /** Offset in the original for each character and for the end; null where the text is the original. */
+    /** The original offset of each character and of the end, or null if the text is the original. */
     private final int @Nullable [] origins;
 
     private TracedText(String text, String original, int @Nullable [] origins) {
@@ -16,7 +16,7 @@ public final class TracedText {
         this.origins = origins;
     }
 
-    /** The beginning: the text as it was found. */
+    /** Wraps an original text. */
     public static TracedText of(String text) {
         return new TracedText(text, text, null);
     }
@@ -25,17 +25,15 @@ public final class TracedText {
         return text;
     }
 
-    /** Another text in its place, of which nobody knows where it came from. */
+    /** Returns a replacement text with no position mapping. */
     TracedText rewritten(String other) {
         return new TracedText(other, original, new int[other.length() + 1]);
     }
 
     /**
-     * Where in the original a place of this text came from.
+     * Maps a position in this text to the original. Lines and columns are 1-based, and columns count characters.
      *
-     * @param line first line is 1
-     * @param column first column is 1, counted in characters
-     * @return line and column, counted in the same way
+     * @return the original line and column
      */
     public int[] original(int line, int column) {
         int at = originalOffset(line, column);
@@ -45,7 +43,7 @@ public final class TracedText {
         return new int[] {lines + 1, original.codePointCount(start, at) + 1};
     }
 
-    /** The same as an offset in the original. */
+    /** Maps a line and column to an offset in the original. */
     int originalOffset(int line, int column) {
         int offset = Math.min(text.length(), lineStart(line));
         return origin(Math.min(text.length(), text.offsetByCodePoints(offset, within(offset, column - 1))));
@@ -67,12 +65,12 @@ public final class TracedText {
         return Math.max(0, Math.min(characters, text.codePointCount(offset, text.length())));
     }
 
-    /** Offset in the original of an offset in this text. */
+    /** Maps an offset in this text to an offset in the original. */
     int origin(int offset) {
         return origins == null ? offset : origins[offset];
     }
 
-    /** Puts a text together from pieces of another and new ones. */
+    /** Builds a text from pieces of an existing text and new content. */
     static final class Builder {
         private final TracedText source;
         private final StringBuilder text = new StringBuilder();

@@ -2,14 +2,14 @@ package dev.kubeone.model.yaml;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something that is done to a document. */
+/** A change to a YAML document. */
 sealed interface YamlChange {
-    /** Another entry in the place of one; {@code value} is null where only the key is another. */
+    /** Replaces an entry. {@code value} is null if only the key changes. */
     record Replace(YamlPlace at, String key, @Nullable YamlValue value) implements YamlChange {}
 
     record Remove(YamlPlace at) implements YamlChange {}
 
-    /** A new entry of a mapping that is there; {@code origin} is where it came from in the original, or negative. */
+    /** Adds an entry to an existing mapping. {@code origin} is its offset in the original, or negative. */
     record Insert(YamlPlace at, YamlValue value, boolean first, int origin) implements YamlChange {}
 
     /** {@code key: value} becomes {@code outer: {inner: value}}. */
@@ -18,9 +18,9 @@ sealed interface YamlChange {
     /** Each item of a list becomes {@code {key: item}}. */
     record WrapItems(YamlPlace list, String key) implements YamlChange {}
 
-    /** An entry becomes an entry of another mapping that is there. */
+    /** Moves an entry to another existing mapping. */
     record Move(YamlPlace from, YamlPlace to) implements YamlChange {}
 
-    /** The items of one list, which goes, become the last ones of another. */
+    /** Appends the items of one list to another and removes the source list. */
     record Append(YamlPlace from, YamlPlace to) implements YamlChange {}
 }

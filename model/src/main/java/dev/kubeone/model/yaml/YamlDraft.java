@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A document that is being changed.
+ * An editable YAML document.
  *
- * <p>Every change is made twice: in the values, which say what must come out, and in the text. At the end both are
- * compared. Where they are not the same, because the text is written in a way that nobody foresaw, the values are
- * rewritten; then what they say is right, and comments are lost.
+ * <p>Every change is applied to both the parsed values and the text, and the two are compared at the end. If unexpected
+ * formatting makes them differ, the text is regenerated from the values. The result is then correct, but comments are
+ * lost.
  */
 public final class YamlDraft {
     private final TracedText text;
@@ -24,14 +24,14 @@ public final class YamlDraft {
     }
 
     /**
-     * Reads a document.
+     * Parses a document.
      *
-     * @return none after telling {@code findings} why it cannot be changed
+     * @return empty if the document cannot be edited; the reason is reported to {@code findings}
      */
     public static Optional<YamlDraft> of(TracedText text, Findings findings) {
         Optional<YamlValue> root = YamlReading.read(text.text(), findings);
         if (root.isPresent() && !(root.get() instanceof YamlMap)) {
-            findings.problem((org.yaml.snakeyaml.error.Mark) null, "the file is not a mapping of fields to values", "");
+            findings.problem((org.yaml.snakeyaml.error.Mark) null, "the file must contain a YAML mapping", "");
         }
         return root.filter(YamlMap.class::isInstance).map(map -> new YamlDraft(text, (YamlMap) map));
     }
@@ -59,13 +59,12 @@ public final class YamlDraft {
         return Optional.of(value);
     }
 
-    /** Gives an entry another key. */
     public void rename(YamlPlace at, String key) {
         replaceEntry(at, key, value(at));
         changes.add(new YamlChange.Replace(at, key, null));
     }
 
-    /** Puts another entry into the place of one that is not a block. */
+    /** Replaces an entry whose value is not a block. */
     public void replace(YamlPlace at, String key, YamlValue value) {
         replaceEntry(at, key, value);
         changes.add(new YamlChange.Replace(at, key, value));
@@ -76,7 +75,7 @@ public final class YamlDraft {
         changes.add(new YamlChange.Remove(at));
     }
 
-    /** Adds an entry at the end of its mapping; mappings on the way to it are made. */
+    /** Appends an entry to its mapping, creating parent mappings as needed. */
     public void insert(YamlPlace at, YamlValue value) {
         if (get(at.parent()).isPresent() && !get(at.parent()).get().isNull()) {
             putEntry(at, value);
@@ -95,26 +94,26 @@ public final class YamlDraft {
         changes.add(new YamlChange.Insert(YamlPlace.of(key), value, first, -1));
     }
 
-    /** Makes {@code key: value} an {@code outer: {inner: value}}. */
+    /** Converts {@code key: value} to {@code outer: {inner: value}}. */
     public void wrap(YamlPlace at, String outer, String inner) {
         replaceEntry(at, outer, YamlMap.of(inner, value(at)));
         changes.add(new YamlChange.Wrap(at, outer, inner));
     }
 
-    /** Makes each item of a list a {@code {key: item}}. */
+    /** Converts each list item to {@code {key: item}}. */
     public void wrapItems(YamlPlace at, String key) {
         putEntry(at, ((YamlList) value(at)).map(item -> YamlMap.of(key, item)));
         changes.add(new YamlChange.WrapItems(at, key));
     }
 
-    /** Moves an entry to the end of another mapping, which is there. */
+    /** Moves an entry to the end of another existing mapping. */
     public void move(YamlPlace from, YamlPlace to) {
         putEntry(to, value(from));
         removeEntry(from);
         changes.add(new YamlChange.Move(from, to));
     }
 
-    /** Puts the items of one list behind those of another and removes the first. */
+    /** Appends the items of one list to another and removes the source list. */
     public void append(YamlPlace from, YamlPlace to) {
         putEntry(to, ((YamlList) value(to)).plus(((YamlList) value(from)).items()));
         removeEntry(from);
@@ -151,7 +150,7 @@ public final class YamlDraft {
         return map.with(key, changed(map.get(key).orElseThrow(), below, change));
     }
 
-    /** The document with all changes. */
+    /** Returns the document with all changes applied. */
     public Result result() {
         try {
             TextKeeper keeper = new TextKeeper(text);
@@ -161,15 +160,15 @@ public final class YamlDraft {
                 return new Result(kept, true);
             }
         } catch (CannotKeepException | org.yaml.snakeyaml.error.YAMLException written) {
-            // The values are written below.
+            // Fall back to regenerating the text from the values.
         }
         return new Result(text.rewritten(YamlWriting.document(values)), false);
     }
 
     /**
-     * What came out.
+     * The edited document.
      *
-     * @param kept whether comments and layout could be kept
+     * @param kept whether comments and layout were preserved
      */
     public record Result(TracedText text, boolean kept) {}
 
@@ -177,7 +176,7 @@ public final class YamlDraft {
         return YamlReading.read(text, new Findings()).filter(expected::same).isPresent();
     }
 
-    /** Where a value, or the first in it that was in the document before, came from. */
+    /** Returns the original offset of a value, or of its first descendant that existed in the original. */
     private int origin(YamlValue value) {
         if (value.line() > 0) {
             return text.originalOffset(value.line(), value.column());
@@ -192,7 +191,7 @@ public final class YamlDraft {
     }
 
     private YamlValue value(YamlPlace at) {
-        return get(at).orElseThrow(() -> new IllegalArgumentException(at + " is not there"));
+        return get(at).orElseThrow(() -> new IllegalArgumentException(at + " does not exist"));
     }
 
     private static String key(YamlPlace at) {

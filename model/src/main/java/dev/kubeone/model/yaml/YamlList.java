@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A list of values. It never changes; what changes it gives a copy. */
+/** An immutable list of values. */
 public final class YamlList implements YamlValue {
     private final List<YamlValue> items;
     private final int line;
@@ -16,7 +16,6 @@ public final class YamlList implements YamlValue {
         this.column = column;
     }
 
-    /** A list without items. */
     public static YamlList empty() {
         return new YamlList(List.of(), 0, 0);
     }

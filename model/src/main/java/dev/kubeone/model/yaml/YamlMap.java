@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A mapping from texts to values, in the order of the document. It never changes; what changes it gives a copy. */
+/** An immutable mapping from strings to values, in document order. */
 public final class YamlMap implements YamlValue {
     private final Map<String, YamlValue> entries;
     private final int line;
@@ -17,12 +17,10 @@ public final class YamlMap implements YamlValue {
         this.column = column;
     }
 
-    /** A mapping without entries. */
     public static YamlMap empty() {
         return new YamlMap(Map.of(), 0, 0);
     }
 
-    /** A mapping with one entry. */
     public static YamlMap of(String key, YamlValue value) {
         return new YamlMap(Map.of(key, value), 0, 0);
     }
@@ -47,7 +45,7 @@ public final class YamlMap implements YamlValue {
         return new YamlMap(copy, line, column);
     }
 
-    /** With another entry in the place of one. */
+    /** Returns a copy with one entry replaced. */
     YamlMap replaced(String key, String newKey, YamlValue value) {
         Map<String, YamlValue> copy = new LinkedHashMap<>();
         entries.forEach((k, v) -> copy.put(k.equals(key) ? newKey : k, k.equals(key) ? value : v));

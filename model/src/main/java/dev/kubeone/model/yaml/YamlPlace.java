@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a value stands: keys of mappings and indexes of lists, from the top.
+ * The path of a value from the document root, as mapping keys and list indexes.
  *
- * @param steps each a String or an Integer
+ * @param steps each element is a String or an Integer
  */
 public record YamlPlace(List<Object> steps) {
     /** The whole document. */
@@ -39,7 +39,7 @@ public record YamlPlace(List<Object> steps) {
         return (String) last();
     }
 
-    /** As shown to people, and as a pattern for every item of a list. */
+    /** Converts this to a path for display and pattern matching. */
     public YamlPath path() {
         YamlPath path = YamlPath.ROOT;
         for (Object step : steps) {

@@ -15,7 +15,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** Reads the values of a document, each alias as its own copy. */
+/** Parses the values of a document, expanding each alias into a separate copy. */
 final class YamlReading {
     private final Findings findings;
 
@@ -23,7 +23,7 @@ final class YamlReading {
         this.findings = findings;
     }
 
-    /** The values; none after telling {@code findings} why. */
+    /** Returns the values. On error, reports to {@code findings} and returns empty. */
     static Optional<YamlValue> read(String text, Findings findings) {
         return YamlTree.parse(text, findings)
                 .map(root -> new YamlReading(findings).value(root, () -> YamlPath.ROOT))

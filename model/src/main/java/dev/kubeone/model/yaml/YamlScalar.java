@@ -6,11 +6,11 @@ import java.util.Set;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** A text, a number, true, false or nothing. */
+/** A string, number, boolean or null. */
 public record YamlScalar(Tag tag, String text, ScalarStyle style, int line, int column) implements YamlValue {
     private static final Set<String> TRUE = Set.of("true", "yes", "on", "y");
 
-    /** A text that is written without quotes where that can be. */
+    /** Creates a string that is written without quotes if possible. */
     public static YamlScalar text(String text) {
         return new YamlScalar(Tag.STR, text, ScalarStyle.PLAIN, 0, 0);
     }
@@ -31,7 +31,7 @@ public record YamlScalar(Tag tag, String text, ScalarStyle style, int line, int 
         return Tag.NULL.equals(tag);
     }
 
-    /** The value as a flag, if it is one. */
+    /** Returns the value as a boolean, if it is one. */
     public Optional<Boolean> flag() {
         return Tag.BOOL.equals(tag) ? Optional.of(TRUE.contains(text.toLowerCase(Locale.ROOT))) : Optional.empty();
     }

@@ -1,17 +1,17 @@
 package dev.kubeone.model.yaml;
 
-/** A value of a document, its aliases and merges followed. */
+/** A value in a document, with aliases and merge keys resolved. */
 public sealed interface YamlValue permits YamlScalar, YamlList, YamlMap {
-    /** Line in the text it was read from; the first is 1, and 0 is nowhere. */
+    /** The 1-based line in the source text, or 0 if the value has no source. */
     int line();
 
-    /** Column in the text it was read from; the first is 1. */
+    /** The 1-based column in the source text. */
     int column();
 
-    /** Whether both say the same, however it is written and in whatever order of keys. */
+    /** Returns whether the values are equal, ignoring formatting and key order. */
     boolean same(YamlValue other);
 
-    /** Whether it is written as nothing, {@code ~} or {@code null}. */
+    /** Returns whether the value is empty, {@code ~} or {@code null}. */
     default boolean isNull() {
         return this instanceof YamlScalar scalar && scalar.isNothing();
     }

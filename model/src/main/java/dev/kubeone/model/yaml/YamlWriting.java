@@ -17,16 +17,16 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.resolver.Resolver;
 import org.yaml.snakeyaml.serializer.Serializer;
 
-/** Writes values as YAML, the same text for the same values. */
+/** Serializes values to YAML deterministically. */
 public final class YamlWriting {
     private YamlWriting() {}
 
-    /** A document in block style. */
+    /** Returns a document in block style. */
     public static String document(YamlValue value) {
         return write(value, FlowStyle.BLOCK);
     }
 
-    /** One line, to follow {@code key: }. */
+    /** Returns the value on one line, for use after {@code key: }. */
     static String inline(YamlValue value) {
         return write(value, FlowStyle.FLOW).strip();
     }

@@ -1,4 +1,4 @@
-/** YAML documents that are changed and keep the comments, the order and the layout of all that is not changed. */
+/** Edits YAML documents while preserving the comments, order and layout of unchanged content. */
 @NullMarked
 package dev.kubeone.model.yaml;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class MissingPodNetworkTest {
     @Test
     void anExternalNetworkThatNothingBringsIsTold() {
-        assertThat(warning("external")).get().asString().contains("nodes stay not Ready");
+        assertThat(warning("external")).get().asString().contains("Nodes remain NotReady");
         assertThat(warning("flannel")).isEmpty();
     }
 

@@ -31,7 +31,7 @@ class ReleaseSupportTest {
         assertThat(warnings("1.34.4", NO_PROVIDER, "2099-01-01T00:00:00Z"))
                 .singleElement()
                 .asString()
-                .endsWith("Update KubeOne: this version knows no release that is still supported.");
+                .endsWith("Update KubeOne. All Kubernetes releases in this version have reached their end of support.");
     }
 
     @Test

@@ -12,32 +12,35 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** What a file beside a manifest must be. A program of Kubernetes that cannot read its file does not start. */
+/**
+ * The required content of a file that a manifest references. A Kubernetes component does not start if it cannot parse
+ * its configuration file.
+ */
 public enum FileKind {
-    CERTIFICATES(Size.ON_HOSTS, "PEM text with at least one certificate", TextCheck.CERTIFICATES::holds),
+    CERTIFICATES(Size.ON_HOSTS, "a PEM file with at least one certificate", TextCheck.CERTIFICATES::holds),
     AUDIT_POLICY(
             Size.ON_HOSTS,
-            "an audit policy: apiVersion: audit.k8s.io/v1, kind: Policy, and rules",
+            "an audit policy (apiVersion: audit.k8s.io/v1, kind: Policy, with rules)",
             text -> isDocument(text, "audit.k8s.io/v1", "Policy", "rules")),
     EVENT_RATE_LIMIT(
             Size.ON_HOSTS,
-            "a configuration of EventRateLimit: apiVersion: eventratelimit.admission.k8s.io/v1alpha1, kind:"
-                    + " Configuration, and limits",
+            "an EventRateLimit configuration (apiVersion: eventratelimit.admission.k8s.io/v1alpha1, kind:"
+                    + " Configuration, with limits)",
             text -> isDocument(text, "eventratelimit.admission.k8s.io/v1alpha1", "Configuration", "limits")),
     POD_NODE_SELECTOR(
             Size.ON_HOSTS,
-            "a configuration of PodNodeSelector: texts by namespace under podNodeSelectorPluginConfig",
+            "a PodNodeSelector configuration (podNodeSelectorPluginConfig with a selector string per namespace)",
             FileKind::isNodeSelectors),
     ENCRYPTION(
             Size.ON_HOSTS,
-            "an encryption configuration: apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration,"
-                    + " and resources",
+            "an encryption configuration (apiVersion: apiserver.config.k8s.io/v1, kind: "
+                    + "EncryptionConfiguration, with resources)",
             text -> isDocument(text, "apiserver.config.k8s.io/v1", "EncryptionConfiguration", "resources")),
     HELM_VALUES(256_000, "a YAML mapping", text -> root(text).isPresent());
 
     /** Sizes in bytes. */
     private static final class Size {
-        // A script gets the file as a variable, and Linux bounds those at 128 KiB.
+        // The file is passed to a script as a variable, which Linux limits to 128 KiB.
         static final int ON_HOSTS = 96_000;
     }
 
@@ -53,12 +56,12 @@ public enum FileKind {
         this.test = test;
     }
 
-    /** The most bytes that it may have. */
+    /** The maximum size in bytes. */
     public int largest() {
         return largest;
     }
 
-    /** What it must be, for messages. */
+    /** Describes the expected content in messages. */
     public String expects() {
         return expects;
     }

@@ -14,9 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Looks at every file that a manifest names, and tells what is wrong with it at the place where it is named. */
+/** Validates every file that a manifest references and reports problems at the referencing field. */
 public final class FilesCheck {
-    /** Bytes of a packed chart that travels to the worker. */
+    /** The maximum size in bytes of a packaged chart that is sent to the worker. */
     public static final int LARGEST_CHART = 8_000_000;
 
     private static final int LARGEST_CHART_FILE = 256_000;
@@ -46,13 +46,13 @@ public final class FilesCheck {
         if (!names.isEmpty()) {
             findings.warning(
                     "addons.path",
-                    "holds a Secret in " + String.join(", ", names)
-                            + ", and histories keep addons as they are: whoever reads histories reads it; let something in"
-                            + " the cluster make that Secret instead");
+                    "contains a Secret in " + String.join(", ", names)
+                            + ". Addons are stored unencrypted in the workflow history, so anyone who can read the history "
+                            + "can read the Secret. Create it from within the cluster instead");
         }
     }
 
-    /** A chart that neither a repository nor a URL gives is a folder or an archive beside the manifest. */
+    /** A chart without a repository or URL is a directory or archive relative to the manifest. */
     private void charts(List<HelmRelease> releases) {
         for (int i = 0; i < releases.size(); i++) {
             HelmRelease release = releases.get(i);
@@ -94,11 +94,12 @@ public final class FilesCheck {
             } else if (file.kind() == FileKind.HELM_VALUES && holdsSecrets(text)) {
                 findings.warning(
                         file.field(),
-                        file.path() + " holds what looks like a secret, and histories keep the file as it is; write"
-                                + " that value under inline, where it is sealed");
+                        file.path()
+                                + " appears to contain a secret, and the file is stored unencrypted in the workflow history. "
+                                + "Move the value to inline, where it is sealed");
             }
         } catch (CharacterCodingException notUtf8) {
-            findings.problem(file.field(), file.path() + " is not UTF-8 text", "Save it as UTF-8");
+            findings.problem(file.field(), file.path() + " is not valid UTF-8", "Save it as UTF-8");
         }
     }
 

@@ -7,23 +7,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A file beside a manifest that the manifest asks for.
+ * A file that the manifest references.
  *
- * @param field where the manifest names it: {@code certificateAuthority.file}; the file is known by this from then on
- * @param path as it stands there
- * @param kind what it must be
+ * @param field the referencing field, such as {@code certificateAuthority.file}, which also identifies the file
+ * @param path the path as written in the manifest
+ * @param kind the required content
  */
 public record NamedFile(String field, String path, FileKind kind) {
     public static final String CERTIFICATES = "certificateAuthority.file";
 
-    /** Certificates that stand in the manifest itself travel like those of a file. */
+    /** Inline certificates are transferred in the same way as a certificate file. */
     public static final String BUNDLE = "certificateAuthority.bundle";
 
     public static final String AUDIT_POLICY = "features.staticAuditLog.config.policyFilePath";
     public static final String EVENT_RATE_LIMIT = "features.eventRateLimit.config.configFilePath";
     public static final String POD_NODE_SELECTOR = "features.podNodeSelector.config.configFilePath";
 
-    /** Every file that is needed for what is switched on, in a fixed order. */
+    /** Returns the files that the enabled features require, in a fixed order. */
     public static List<NamedFile> of(KubeOneCluster cluster) {
         List<NamedFile> files = new ArrayList<>();
         add(files, CERTIFICATES, cluster.certificateAuthority().file(), FileKind.CERTIFICATES);
@@ -43,12 +43,12 @@ public record NamedFile(String field, String path, FileKind kind) {
         return List.copyOf(files);
     }
 
-    /** The name of the file with values of a Helm release. */
+    /** Returns the identifier of a Helm values file. */
     public static String helmValues(int release, int values) {
         return "helmReleases[" + release + "].values[" + values + "].valuesFile";
     }
 
-    /** The name of a chart beside the manifest: a {@code data:} address with the packed chart. */
+    /** Returns the identifier of a local chart, whose content is a {@code data:} URL with the packaged chart. */
     public static String helmChart(int release) {
         return "helmReleases[" + release + "].chart";
     }

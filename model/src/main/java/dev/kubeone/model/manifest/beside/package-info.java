@@ -1,4 +1,4 @@
-/** The files that a manifest names, and what each of them must hold. */
+/** Files that a manifest references, and validation of their content. */
 @NullMarked
 package dev.kubeone.model.manifest.beside;
 

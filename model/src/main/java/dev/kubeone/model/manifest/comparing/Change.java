@@ -1,16 +1,16 @@
 package dev.kubeone.model.manifest.comparing;
 
-/** In which way a field differs. */
+/** The type of change to a field. */
 enum Change {
     ADDED,
     REMOVED,
-    /** A version within its minor release. */
+    /** A version in the same minor release. */
     PATCH,
     /** A version of the next minor release. */
     NEXT_MINOR,
     /** A version more than one minor release ahead. */
     FAR_AHEAD,
-    /** A version that was there before. */
+    /** An older version. */
     BACK,
     OTHER;
 
@@ -37,7 +37,7 @@ enum Change {
         return after[0] == before[0] && after[1] == before[1] + 1 ? NEXT_MINOR : FAR_AHEAD;
     }
 
-    // Both are final versions: the manifests were read.
+    // Both manifests are validated, so both versions are stable versions.
     private static int[] numbers(String version) {
         String[] parts = version.split("\\.", -1);
         return new int[] {Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), Integer.parseInt(parts[2])};

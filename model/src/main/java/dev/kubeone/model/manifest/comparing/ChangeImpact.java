@@ -3,10 +3,10 @@ package dev.kubeone.model.manifest.comparing;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a change of a field means.
+ * The impact of changing a field.
  *
- * @param path path pattern; the fields under it are meant too
- * @param change only this change, or null for any
+ * @param path a path pattern, which also matches nested fields
+ * @param change the type of change to match, or null for any
  */
 record ChangeImpact(String path, @Nullable Change change, Effect effect, String text) {
 

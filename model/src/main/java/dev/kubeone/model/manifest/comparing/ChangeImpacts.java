@@ -9,10 +9,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The list of what changes mean, from {@code meanings.yaml}. */
+/** The change impacts defined in {@code meanings.yaml}. */
 final class ChangeImpacts {
     private static final ChangeImpact UNKNOWN = new ChangeImpact(
-            "", null, Effect.OBJECTS, "What this means is not written down here; a plan shows what would be done.");
+            "",
+            null,
+            Effect.OBJECTS,
+            "The impact of this change is not documented. Run a plan to see the resulting steps.");
 
     private final List<ChangeImpact> meanings;
 
@@ -24,7 +27,7 @@ final class ChangeImpacts {
         return Bundled.MEANINGS;
     }
 
-    /** The meaning with the longest path, and of those the one for just this change. */
+    /** Returns the impact with the longest matching path, preferring one that is specific to this change. */
     ChangeImpact of(String pattern, Change change) {
         return find(pattern, change).orElse(UNKNOWN);
     }
@@ -37,7 +40,7 @@ final class ChangeImpacts {
                         .thenComparing(meaning -> meaning.change() != null));
     }
 
-    /** Read at first use, not when the class is first named. */
+    /** Loaded lazily on first use. */
     private static final class Bundled {
         static final ChangeImpacts MEANINGS = read();
 
@@ -46,7 +49,7 @@ final class ChangeImpacts {
                 return new ChangeImpacts(
                         new YAMLMapper().readValue(stream, new TypeReference<List<ChangeImpact>>() {}));
             } catch (IOException e) {
-                throw new UncheckedIOException("meanings.yaml cannot be read", e);
+                throw new UncheckedIOException("could not read meanings.yaml", e);
             }
         }
     }

@@ -1,14 +1,14 @@
 package dev.kubeone.model.manifest.comparing;
 
-/** What a difference does to a cluster, the gravest first. */
+/** The effect of a manifest change on a cluster, ordered from most to least severe. */
 public enum Effect {
-    IMPOSSIBLE("Cannot be done to a cluster that runs"),
+    IMPOSSIBLE("Not possible on a running cluster"),
     UPGRADE("Upgrades"),
-    JOIN("Hosts that join"),
-    LEAVE("Hosts that leave"),
-    RESTART("Restarts components of the control plane, one host after the other"),
-    NODE("Changes nodes, one after the other"),
-    MACHINES("Changes machines of the cloud"),
+    JOIN("Adds hosts"),
+    LEAVE("Removes hosts"),
+    RESTART("Restarts control plane components, one host at a time"),
+    NODE("Changes nodes, one at a time"),
+    MACHINES("Changes cloud machines"),
     OBJECTS("Changes objects in the cluster"),
     CLIENT("Changes nothing in the cluster");
 

@@ -1,11 +1,11 @@
 package dev.kubeone.model.manifest.comparing;
 
 /**
- * A field that two manifests do not agree on.
+ * A field that differs between two manifests.
  *
- * @param path where it stands; a host or another named item by its name: {@code controlPlane.hosts[192.0.2.1].taints}
- * @param before what the first says, on one line, or "(nothing)"
- * @param after what the second says
- * @param meaning what it means for the cluster, a sentence
+ * @param path the field path, with list items identified by name: {@code controlPlane.hosts[192.0.2.1].taints}
+ * @param before the old value on one line, or "(nothing)"
+ * @param after the new value
+ * @param meaning a sentence that describes the impact on the cluster
  */
 public record ManifestDifference(Effect effect, String path, String before, String after, String meaning) {}

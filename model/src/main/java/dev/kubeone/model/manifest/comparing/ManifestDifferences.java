@@ -6,11 +6,11 @@ import dev.kubeone.model.manifest.writing.ManifestWriter;
 import java.util.Comparator;
 import java.util.List;
 
-/** Compares two manifests and says what each difference means. */
+/** Compares two manifests and describes the impact of each difference. */
 public final class ManifestDifferences {
     private ManifestDifferences() {}
 
-    /** All differences, the gravest first, then by path; none if both say the same. */
+    /** Returns all differences, sorted by severity and then by path. */
     public static List<ManifestDifference> between(KubeOneCluster before, KubeOneCluster after) {
         return Mismatch.leaves(ManifestWriter.tree(before), ManifestWriter.tree(after)).stream()
                 .map(ManifestDifferences::explained)

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A place where two documents are not the same.
+ * A location at which two documents differ.
  *
- * @param pattern the path with {@code []} for each item of a list
- * @param before missing where only the other has it
- * @param after missing where only the first has it
+ * @param pattern the path with {@code []} in place of each list index
+ * @param before a missing node if the value was added
+ * @param after a missing node if the value was removed
  */
 record Mismatch(String path, String pattern, JsonNode before, JsonNode after) {
-    /** Items of these lists are the same one when all of these fields are, the first of them that an item has. */
+    /** The fields that identify the items of each list. The first field that an item has is used. */
     private static final Map<String, List<String>> NAMES = Map.of(
             "controlPlane.hosts", List.of("publicAddress", "privateAddress"),
             "staticWorkers.hosts", List.of("publicAddress", "privateAddress"),

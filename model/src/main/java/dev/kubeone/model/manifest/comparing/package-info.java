@@ -1,4 +1,4 @@
-/** What the difference of two manifests means for a cluster. */
+/** Compares manifests and classifies the impact of their differences on a cluster. */
 @NullMarked
 package dev.kubeone.model.manifest.comparing;
 

@@ -17,15 +17,16 @@ import java.util.Map;
 final class AddonFields {
 
     static final Field<String> NAME = text(
-                    "name", TextCheck.LABEL_NAME, "An addon of the product, or a folder in `path`.")
+                    "name", TextCheck.LABEL_NAME, "Name of a built-in addon or of a directory in `path`.")
             .must()
             .like("backups-restic");
     static final Field<Map<String, String>> PARAMS = parameters(
                     "params",
-                    "Values for its templates; `env:NAME` takes a variable of the worker; secrets are sealed.")
+                    "Template parameters. `env:NAME` reads an environment variable of the worker. Secrets are sealed.")
             .like("{s3Bucket: demo-backups}");
-    static final Field<Boolean> DISABLE_TEMPLATING = flag("disableTemplating", "Its files are applied as they are.");
-    static final Field<Boolean> DELETE = flag("delete", "Remove it from the cluster.");
+    static final Field<Boolean> DISABLE_TEMPLATING =
+            flag("disableTemplating", "Apply the addon's files without rendering them as templates.");
+    static final Field<Boolean> DELETE = flag("delete", "Remove the addon from the cluster.");
     static final Field<List<String>> DEPENDS_ON = texts(
                     "dependsOn", TextCheck.RELEASE_NAME, "Helm releases to deploy before this addon, by `releaseName`.")
             .like("[cert-manager]");
@@ -40,18 +41,20 @@ final class AddonFields {
             DEPENDS_ON);
 
     static final Field<Boolean> ENABLE = Field.of(
-                    "enable", Kinds.SWITCH, "Apply the addons named here; KubeOne ignores this field.")
+                    "enable", Kinds.SWITCH, "Apply the listed addons. KubeOne ignores this field.")
             .or(true);
     static final Field<Map<String, String>> GLOBAL_PARAMS = parameters(
                     "globalParams",
-                    "Values for the templates of every addon, whose own win; KubeOne ignores this field.")
+                    "Template parameters for all addons. An addon's `params` take precedence. KubeOne ignores "
+                            + "this field.")
             .like("{region: eu}");
     static final Field<String> PATH = text(
                     "path",
                     TextCheck.ANY,
-                    "Folder with manifests to apply; a relative path starts at the manifest's folder.")
+                    "Directory of manifests to apply, absolute or relative to the manifest's directory.")
             .like("./addons");
-    static final Field<List<Addons.Addon>> ADDONS = Field.of("addons", new ListOf<>(ADDON), "Addons by name.");
+    static final Field<List<Addons.Addon>> ADDONS =
+            Field.of("addons", new ListOf<>(ADDON), "Addons to apply or delete.");
     static final Field<List<String>> DELETE_DATA = texts(
                     "deleteData",
                     TextCheck.DATA_OBJECT,

@@ -13,19 +13,23 @@ import dev.kubeone.model.schema.Shape;
 /** Fields of {@link Features.StaticAuditLog}. */
 final class AuditFields {
 
-    static final Field<Boolean> ENABLE = flag("enable", "Switch it on.");
-    static final Field<String> POLICY = text("policyFilePath", TextCheck.ANY, "An audit policy beside the manifest.")
-            .orDerived("a policy of the product: metadata of everything but reads of health and leases")
+    static final Field<Boolean> ENABLE = flag("enable", "Enable audit logging.");
+    static final Field<String> POLICY = text(
+                    "policyFilePath", TextCheck.ANY, "Path to an audit policy file, relative to the manifest.")
+            .orDerived("a built-in policy that logs metadata for all requests except health and lease reads")
             .like("./audit-policy.yaml");
     static final Field<String> LOG_PATH = text(
-                    "logPath", TextCheck.ABSOLUTE_PATH, "Where the log is on control planes.")
+                    "logPath", TextCheck.ABSOLUTE_PATH, "Path of the audit log on control plane hosts.")
             .or("/var/log/kubernetes/audit.log");
-    static final Field<Integer> MAX_AGE = number("logMaxAge", NumberCheck.POSITIVE, "Days that old files are kept.")
+    static final Field<Integer> MAX_AGE = number(
+                    "logMaxAge", NumberCheck.POSITIVE, "Number of days to retain rotated log files.")
             .or(30);
-    static final Field<Integer> MAX_BACKUP = number("logMaxBackup", NumberCheck.POSITIVE, "Old files that are kept.")
+    static final Field<Integer> MAX_BACKUP = number(
+                    "logMaxBackup", NumberCheck.POSITIVE, "Number of rotated log files to retain.")
             .or(3);
-    static final Field<Integer> MAX_SIZE =
-            number("logMaxSize", NumberCheck.POSITIVE, "Megabytes of one file.").or(100);
+    static final Field<Integer> MAX_SIZE = number(
+                    "logMaxSize", NumberCheck.POSITIVE, "Maximum size of a log file in megabytes.")
+            .or(100);
     static final Field<Features.AuditLogConfig> CONFIG = Field.of(
             "config",
             Kinds.shape(
@@ -37,7 +41,7 @@ final class AuditFields {
                     MAX_AGE,
                     MAX_BACKUP,
                     MAX_SIZE),
-            "Its settings.");
+            "Audit log settings.");
     static final Shape<Features.StaticAuditLog> SHAPE =
             Kinds.shape("audit log", v -> new Features.StaticAuditLog(v.get(ENABLE), v.get(CONFIG)), ENABLE, CONFIG);
 

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Fills what follows from other parts of the manifest. Filling twice is the same as filling once. */
+/** Applies the defaults that depend on other fields of the manifest. Idempotent. */
 public final class ClusterDefaults {
-    /** Largest packets of pods where a provider's own network leaves another room than 1500 bytes. */
+    /** Pod MTU for providers whose network MTU is not 1500 bytes. */
     private static final Map<String, Integer> MTU =
             Map.of("aws", 8951, "gce", 1410, "hetzner", 1400, "openstack", 1400);
 

@@ -51,7 +51,7 @@ public final class ClusterFields {
     public static final String KIND = "KubeOneCluster";
 
     static final Field<String> API_VERSION_FIELD = Field.of(
-                    "apiVersion", new Choice(List.of(API_VERSION)), "Version of the manifest's format.")
+                    "apiVersion", new Choice(List.of(API_VERSION)), "Version of the manifest format.")
             .must()
             .like(API_VERSION);
     static final Field<String> KIND_FIELD = Field.of("kind", new Choice(List.of(KIND)), "Kind of the document.")
@@ -63,11 +63,11 @@ public final class ClusterFields {
     static final Field<List<HostConfig>> CONTROL_PLANE_HOSTS = Field.of(
             "hosts",
             new ListOf<>(HostFields.CONTROL_PLANE),
-            "The hosts, best an odd number of them: etcd needs a majority.");
+            "Control plane hosts. Use an odd number, because etcd requires a quorum.");
     static final Field<List<NodeSet>> NODE_SETS = Field.of(
             "nodeSets",
             new ListOf<>(NodeSetFields.SHAPE),
-            "Machines that are made at the provider for the control plane, instead of `hosts`.");
+            "Control plane machines to provision at the cloud provider, as an alternative to `hosts`.");
     static final Field<ControlPlane> CONTROL_PLANE = Field.of(
                     "controlPlane",
                     Kinds.shape(
@@ -75,17 +75,17 @@ public final class ClusterFields {
                             v -> new ControlPlane(v.get(CONTROL_PLANE_HOSTS), v.get(NODE_SETS)),
                             CONTROL_PLANE_HOSTS,
                             NODE_SETS),
-                    "The hosts that run the control plane with etcd.")
+                    "Hosts that run the control plane and etcd.")
             .must();
     static final Field<List<HostConfig>> WORKER_HOSTS =
-            Field.of("hosts", new ListOf<>(HostFields.WORKER), "The hosts.");
+            Field.of("hosts", new ListOf<>(HostFields.WORKER), "Static worker hosts.");
     static final Field<StaticWorkers> STATIC_WORKERS = Field.of(
             "staticWorkers",
             Kinds.shape("static workers", v -> new StaticWorkers(v.get(WORKER_HOSTS)), WORKER_HOSTS),
-            "Worker hosts that exist already.");
+            "Pre-existing worker hosts.");
 
     static final Field<String> ENDPOINT_HOST = text(
-                    "host", TextCheck.ADDRESS, "Address of the API server, usually of a load balancer.")
+                    "host", TextCheck.ADDRESS, "Address of the API server, usually a load balancer.")
             .orDerived("`publicAddress` of the first control plane")
             .like("k8s.example.com");
     static final Field<Integer> ENDPOINT_PORT = Field.of(
@@ -94,7 +94,7 @@ public final class ClusterFields {
     static final Field<List<String>> ALTERNATIVE_NAMES = texts(
                     "alternativeNames",
                     TextCheck.CERTIFICATE_NAME,
-                    "Further names and addresses in the API server's certificate.")
+                    "Additional DNS names and IP addresses for the API server certificate.")
             .like("[api.internal.example.com]");
     static final Field<ApiEndpoint> API_ENDPOINT = Field.of(
             "apiEndpoint",
@@ -104,13 +104,13 @@ public final class ClusterFields {
                     ENDPOINT_HOST,
                     ENDPOINT_PORT,
                     ALTERNATIVE_NAMES),
-            "Where clients and nodes reach the API server.");
+            "Endpoint that clients and nodes use to reach the API server.");
 
     static final Field<CloudProvider> CLOUD_PROVIDER = Field.of(
-                    "cloudProvider", ProviderFields.SHAPE, "The provider of the hosts; exactly one must be named.")
+                    "cloudProvider", ProviderFields.SHAPE, "Cloud provider of the hosts. Exactly one must be set.")
             .like("{none: {}}");
 
-    static final Field<String> KUBERNETES = text("kubernetes", TextCheck.VERSION, "The Kubernetes version wanted.")
+    static final Field<String> KUBERNETES = text("kubernetes", TextCheck.VERSION, "Kubernetes version to install.")
             .must()
             .like(KubernetesReleases.bundled().defaultVersion());
     static final Field<Versions> VERSIONS = Field.of(
@@ -122,9 +122,9 @@ public final class ClusterFields {
             .like("{kubernetes: " + KubernetesReleases.bundled().defaultVersion() + "}");
 
     static final Field<ContainerRuntime> CONTAINER_RUNTIME =
-            Field.of("containerRuntime", ContainerRuntimeFields.SHAPE, "The container runtime.");
+            Field.of("containerRuntime", ContainerRuntimeFields.SHAPE, "Container runtime settings.");
     static final Field<ClusterNetwork> CLUSTER_NETWORK =
-            Field.of("clusterNetwork", NetworkFields.SHAPE, "Networks of the cluster.");
+            Field.of("clusterNetwork", NetworkFields.SHAPE, "Cluster network settings.");
 
     static final Field<String> HTTP =
             text("http", TextCheck.PROXY_URL, "Proxy for HTTP.").like("http://proxy.example.com:3128");
@@ -133,35 +133,33 @@ public final class ClusterFields {
     static final Field<String> NO_PROXY = text(
                     "noProxy",
                     TextCheck.ANY,
-                    "What is reached without the proxy. With a proxy, loopback, service domain, pod and service networks"
-                            + " are put in front.")
+                    "Destinations that bypass the proxy. If a proxy is set, loopback, the service domain, and the"
+                            + " pod and service subnets are prepended.")
             .like("192.168.0.0/16,.example.com");
     static final Field<Proxy> PROXY = Field.of(
             "proxy",
             Kinds.shape("proxy", v -> new Proxy(v.get(HTTP), v.get(HTTPS), v.get(NO_PROXY)), HTTP, HTTPS, NO_PROXY),
-            "Proxies that the hosts use.");
+            "Proxy settings for the hosts.");
 
-    static final Field<Addons> ADDONS = Field.of(
-            "addons",
-            AddonFields.SHAPE,
-            "Kubernetes manifests that are applied: the operator's own, and those of the product.");
+    static final Field<Addons> ADDONS =
+            Field.of("addons", AddonFields.SHAPE, "Built-in and user-provided Kubernetes manifests to apply.");
 
-    static final Field<Boolean> CONFIGURE_REPOSITORIES = flag(
-            "configureRepositories", "Configure package repositories on the hosts. True when the block is absent.");
+    static final Field<Boolean> CONFIGURE_REPOSITORIES =
+            flag("configureRepositories", "Configure package repositories on the hosts. True if the block is omitted.");
     static final Field<SystemPackages> SYSTEM_PACKAGES = Field.of(
                     "systemPackages",
                     Kinds.shape(
                             "system packages",
                             v -> new SystemPackages(v.get(CONFIGURE_REPOSITORIES)),
                             CONFIGURE_REPOSITORIES),
-                    "Package repositories.")
+                    "Package repository settings.")
             .or(new SystemPackages(true), "`{configureRepositories: true}`");
 
     static final Field<String> OVERWRITE_REGISTRY = text(
-                    "overwriteRegistry", TextCheck.REGISTRY, "Registry that all images come from.")
+                    "overwriteRegistry", TextCheck.REGISTRY, "Registry to pull all images from.")
             .like("registry.example.com:5000");
     static final Field<Boolean> INSECURE_REGISTRY =
-            flag("insecureRegistry", "That registry speaks plain HTTP or has no trusted certificate.");
+            flag("insecureRegistry", "Allow plain HTTP or an untrusted certificate for this registry.");
     static final Field<RegistryConfiguration> REGISTRY_CONFIGURATION = Field.of(
             "registryConfiguration",
             Kinds.shape(
@@ -169,44 +167,47 @@ public final class ClusterFields {
                     v -> new RegistryConfiguration(v.get(OVERWRITE_REGISTRY), v.get(INSECURE_REGISTRY)),
                     OVERWRITE_REGISTRY,
                     INSECURE_REGISTRY),
-            "One registry for all images.");
+            "Overrides the registry for all images.");
 
-    static final Field<Features> FEATURES = Field.of("features", FeatureFields.SHAPE, "Features to switch.");
+    static final Field<Features> FEATURES = Field.of("features", FeatureFields.SHAPE, "Optional cluster features.");
 
     static final Field<PackageSources> PACKAGE_SOURCES = Field.of(
-            "packageSources", PackageSourcesFields.SHAPE, "Where software comes from. Not a field of KubeOne.");
+            "packageSources",
+            PackageSourcesFields.SHAPE,
+            "Download locations for packages and binaries. Not available in KubeOne.");
 
-    static final Field<KubeletConfig> KUBELET_CONFIG =
-            Field.of("kubeletConfig", KubeletFields.SHAPE, "Settings of the kubelet on every host; a host's own win.");
+    static final Field<KubeletConfig> KUBELET_CONFIG = Field.of(
+            "kubeletConfig", KubeletFields.SHAPE, "Kubelet settings for all hosts. Per-host settings take precedence.");
     static final Field<List<DynamicWorker>> DYNAMIC_WORKERS = Field.of(
-            "dynamicWorkers", new ListOf<>(DynamicWorkerFields.SHAPE), "Workers that machine-controller makes.");
+            "dynamicWorkers", new ListOf<>(DynamicWorkerFields.SHAPE), "Workers provisioned by machine-controller.");
     static final Field<MachineController> MACHINE_CONTROLLER =
-            Field.of("machineController", TrustFields.CONTROLLER, "machine-controller.");
+            Field.of("machineController", TrustFields.CONTROLLER, "machine-controller settings.");
     static final Field<OperatingSystemManager> OPERATING_SYSTEM_MANAGER =
-            Field.of("operatingSystemManager", TrustFields.SYSTEM_MANAGER, "operating-system-manager.");
+            Field.of("operatingSystemManager", TrustFields.SYSTEM_MANAGER, "operating-system-manager settings.");
     static final Field<String> CA_BUNDLE =
-            Field.of("caBundle", new Block(TextCheck.CERTIFICATES), "The old place of `certificateAuthority.bundle`.");
+            Field.of("caBundle", new Block(TextCheck.CERTIFICATES), "Deprecated. Use `certificateAuthority.bundle`.");
     static final Field<CertificateAuthority> CERTIFICATE_AUTHORITY = Field.of(
             "certificateAuthority",
             TrustFields.AUTHORITY,
-            "Trusted certificates, and how long the cluster's own live.");
+            "Trusted CA certificates and the validity periods of cluster certificates.");
     static final Field<List<HelmRelease>> HELM_RELEASES = Field.of(
-            "helmReleases", new ListOf<>(HelmFields.SHAPE), "Helm charts that are kept installed, in this order.");
+            "helmReleases", new ListOf<>(HelmFields.SHAPE), "Helm releases to manage, deployed in the order listed.");
     static final Field<LoggingConfig> LOGGING_CONFIG =
-            Field.of("loggingConfig", ComponentFields.LOGGING, "Logs of containers.");
+            Field.of("loggingConfig", ComponentFields.LOGGING, "Container log rotation settings.");
     static final Field<TlsCipherSuites> TLS_CIPHER_SUITES =
-            Field.of("tlsCipherSuites", ComponentFields.SUITES, "TLS cipher suites by program.");
+            Field.of("tlsCipherSuites", ComponentFields.SUITES, "TLS cipher suites per component.");
     static final Field<ControlPlaneComponents> CONTROL_PLANE_COMPONENTS =
-            Field.of("controlPlaneComponents", ComponentFields.COMPONENTS, "Settings of the control plane's programs.");
+            Field.of("controlPlaneComponents", ComponentFields.COMPONENTS, "Settings for control plane components.");
     static final Field<DrainPolicy> DRAIN = Field.of(
-            "drain", DrainFields.SHAPE, "How nodes are emptied before they are worked on. Not a field of KubeOne.");
+            "drain", DrainFields.SHAPE, "Controls how nodes are drained before maintenance. Not available in KubeOne.");
 
     static final Field<UpgradePolicy> UPGRADE =
-            Field.of("upgrade", UpgradeFields.SHAPE, "How an upgrade goes. Not a field of KubeOne.");
+            Field.of("upgrade", UpgradeFields.SHAPE, "Controls how upgrades are rolled out. Not available in KubeOne.");
     static final Field<HostPolicy> HOST_POLICY = Field.of(
             "hostPolicy",
             HostPolicyFields.SHAPE,
-            "What may be done about things on the hosts that are in the way of a node. Not a field of KubeOne.");
+            "Controls how host configuration that conflicts with Kubernetes is handled. Not available in "
+                    + "KubeOne.");
 
     /** The whole manifest. */
     public static final Shape<KubeOneCluster> SHAPE = Kinds.shape(

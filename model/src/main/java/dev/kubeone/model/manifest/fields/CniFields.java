@@ -14,9 +14,9 @@ import java.util.List;
 /** Fields of {@link Cni}. */
 final class CniFields {
 
-    static final Field<Integer> MTU = number("mtu", NumberCheck.MTU, "Largest packet of pods.")
+    static final Field<Integer> MTU = number("mtu", NumberCheck.MTU, "MTU of the pod network.")
             .orNull()
-            .orDerived("8951 on AWS, 1410 on GCE, 1400 on Hetzner and OpenStack, else 1450")
+            .orDerived("8951 on AWS, 1410 on GCE, 1400 on Hetzner and OpenStack, otherwise 1450")
             .like("1450");
     static final Field<Cni.Canal> CANAL = Field.of(
                     "canal", Kinds.shape("Canal", v -> new Cni.Canal(v.get(MTU)), MTU), "Calico with Flannel.")
@@ -26,15 +26,16 @@ final class CniFields {
     static final Field<String> REPLACEMENT = Field.of(
                     "kubeProxyReplacement",
                     new Choice(List.of("strict", "disabled")),
-                    "Whether Cilium does what kube-proxy would do.")
+                    "Whether Cilium replaces kube-proxy.")
             .or("disabled");
-    static final Field<Boolean> HUBBLE = flag("enableHubble", "Deploy Hubble, which shows connections.");
-    static final Field<Boolean> L2 = flag("enableL2Announcements", "Answer ARP for services' external addresses.");
+    static final Field<Boolean> HUBBLE = flag("enableHubble", "Deploy Hubble for network observability.");
+    static final Field<Boolean> L2 = flag("enableL2Announcements", "Respond to ARP requests for external Service IPs.");
     static final Field<Boolean> GATEWAY_API = flag(
             "enableGatewayAPI",
-            "Serve the Gateway API. Its definitions and a class for `io.cilium/gateway-controller` are an addon of yours.");
+            "Enable Gateway API support. Provide the CRDs and a GatewayClass for "
+                    + "`io.cilium/gateway-controller` as an addon.");
     static final Field<Boolean> LOCAL_REDIRECT =
-            flag("enableLocalRedirectPolicy", "Serve local redirect policies, with a node-local DNS cache.");
+            flag("enableLocalRedirectPolicy", "Enable local redirect policies, with a node-local DNS cache.");
     static final Field<Cni.Cilium> CILIUM = Field.of(
                     "cilium",
                     Kinds.shape(
@@ -58,25 +59,28 @@ final class CniFields {
     static final Field<Cni.WeaveNet> WEAVE = Field.of(
                     "weaveNet",
                     Kinds.shape("Weave Net", v -> new Cni.WeaveNet(v.get(ENCRYPTED)), ENCRYPTED),
-                    "Weave Net, which is refused: nobody maintains it any more.")
+                    "Weave Net. Rejected because it is no longer maintained.")
             .orNull();
     static final Field<Cni.External> EXTERNAL = marker(
-            "external", "external pod network", Cni.External::new, "The operator brings a pod network as an addon.");
+            "external",
+            "external pod network",
+            Cni.External::new,
+            "Use a user-managed CNI plugin, deployed as an addon.");
 
     static final Field<String> BACKEND = Field.of(
                     "backend",
                     new Choice(List.of(Cni.Flannel.VXLAN, Cni.Flannel.HOST_GW)),
-                    "How packets reach another node: in a tunnel, or by routes between nodes that share a network.")
+                    "Transport between nodes: a VXLAN tunnel, or direct routes between nodes on the same network.")
             .or(Cni.Flannel.VXLAN);
-    static final Field<Integer> FLANNEL_MTU = number("mtu", NumberCheck.MTU, "Largest packet of pods.")
+    static final Field<Integer> FLANNEL_MTU = number("mtu", NumberCheck.MTU, "MTU of the pod network.")
             .orNull()
-            .orDerived("that of the hosts' network, less 50 with `vxlan`")
+            .orDerived("the MTU of the host network, minus 50 with `vxlan`")
             .like("1450");
     static final Field<Cni.Flannel> FLANNEL = Field.of(
                     "flannel",
                     Kinds.shape(
                             "Flannel", v -> new Cni.Flannel(v.get(BACKEND), v.get(FLANNEL_MTU)), BACKEND, FLANNEL_MTU),
-                    "Flannel, the light choice: no network policies.")
+                    "Flannel, a lightweight CNI plugin without network policy support.")
             .orNull()
             .like("{}");
 

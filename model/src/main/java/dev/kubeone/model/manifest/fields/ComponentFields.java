@@ -26,13 +26,15 @@ final class ComponentFields {
                     "flags",
                     TextCheck.FLAG,
                     TextCheck.ANY,
-                    "Flags of the program, without dashes in front; they win over those of the product.")
+                    "Command-line flags, without leading dashes. They take precedence over the built-in flags.")
             .like("{v: \"4\"}");
     static final Field<Map<String, Boolean>> FEATURE_GATES = Field.of(
-                    "featureGates", new MapOf<>(TextCheck.FEATURE_GATE, Kinds.SWITCH), "Feature gates of the program.")
+                    "featureGates",
+                    new MapOf<>(TextCheck.FEATURE_GATE, Kinds.SWITCH),
+                    "Feature gates for the component.")
             .like("{ContextualLogging: true}");
     static final Shape<ControlPlaneComponents.Component> COMPONENT = Kinds.shape(
-            "program settings",
+            "component settings",
             v -> new ControlPlaneComponents.Component(v.get(FLAGS), v.get(FEATURE_GATES)),
             FLAGS,
             FEATURE_GATES);
@@ -44,14 +46,18 @@ final class ComponentFields {
             Field.of("apiServer", COMPONENT, "kube-apiserver.");
 
     static final Field<Long> QUOTA = Field.of(
-                    "quotaBackendBytes", new LargeNumber(LargeNumberCheck.ETCD_QUOTA), "Most bytes of the database.")
+                    "quotaBackendBytes",
+                    new LargeNumber(LargeNumberCheck.ETCD_QUOTA),
+                    "Maximum size of the etcd database in bytes.")
             .orNull()
             .like("8589934592");
     static final Field<String> RETENTION = text(
-                    "autoCompactionRetention", TextCheck.ANY, "How long history is kept: a duration or a number.")
+                    "autoCompactionRetention", TextCheck.ANY, "Amount of history to retain, as a duration or a number.")
             .like("8h");
     static final Field<String> MODE = Field.of(
-                    "autoCompactionMode", new Choice(List.of("periodic", "revision")), "What the retention counts.")
+                    "autoCompactionMode",
+                    new Choice(List.of("periodic", "revision")),
+                    "How `autoCompactionRetention` is interpreted.")
             .like("periodic");
     static final Field<ControlPlaneComponents.Etcd> ETCD = Field.of(
             "etcd",
@@ -71,9 +77,9 @@ final class ComponentFields {
             API_SERVER,
             ETCD);
 
-    static final Field<List<String>> SUITES_API = suites("apiServer", "Suites of the API server.");
-    static final Field<List<String>> SUITES_ETCD = suites("etcd", "Suites of etcd.");
-    static final Field<List<String>> SUITES_KUBELET = suites("kubelet", "Suites of the kubelet.");
+    static final Field<List<String>> SUITES_API = suites("apiServer", "Cipher suites for the API server.");
+    static final Field<List<String>> SUITES_ETCD = suites("etcd", "Cipher suites for etcd.");
+    static final Field<List<String>> SUITES_KUBELET = suites("kubelet", "Cipher suites for the kubelet.");
     static final Shape<TlsCipherSuites> SUITES = Kinds.shape(
             "TLS cipher suites",
             v -> new TlsCipherSuites(v.get(SUITES_API), v.get(SUITES_ETCD), v.get(SUITES_KUBELET)),
@@ -85,14 +91,14 @@ final class ComponentFields {
                     "containerLogMaxSize", TextCheck.QUANTITY, "Size at which a container's log is rotated.")
             .or("100Mi");
     static final Field<Integer> LOG_FILES = number(
-                    "containerLogMaxFiles", NumberCheck.POSITIVE, "Files kept of each container's log.")
+                    "containerLogMaxFiles", NumberCheck.POSITIVE, "Maximum number of log files per container.")
             .or(5);
     static final Shape<LoggingConfig> LOGGING =
             Kinds.shape("logging", v -> new LoggingConfig(v.get(LOG_SIZE), v.get(LOG_FILES)), LOG_SIZE, LOG_FILES);
 
     private static Field<List<String>> suites(String name, String meaning) {
         return texts(name, TextCheck.CIPHER_SUITE, meaning)
-                .orDerived("the program's own")
+                .orDerived("the component's defaults")
                 .like("[TLS_AES_128_GCM_SHA256, TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256]");
     }
 

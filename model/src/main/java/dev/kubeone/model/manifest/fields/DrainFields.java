@@ -18,36 +18,36 @@ final class DrainFields {
     static final Field<Integer> WAIT = Field.of(
                     "waitSeconds",
                     new WholeNumber(NumberCheck.SECONDS),
-                    "How long evictions that a budget refuses are asked for every few seconds.")
+                    "How long to retry, every few seconds, evictions that a PodDisruptionBudget blocks.")
             .or(DrainPolicy.DEFAULT.waitSeconds());
     static final Field<Integer> NOTIFY = Field.of(
                     "notifySeconds",
                     new WholeNumber(NumberCheck.SECONDS),
-                    "How long the owners of the pods have after that, told by an event on each pod.")
+                    "How long to wait after `waitSeconds` for pod owners, who are notified by an event on each pod.")
             .or(DrainPolicy.DEFAULT.notifySeconds());
     static final Field<Integer> RETRY = Field.of(
                     "retrySeconds",
                     new WholeNumber(NumberCheck.SECONDS),
-                    "How long evictions are asked for after that, less often.")
+                    "How long to retry evictions after `notifySeconds`, at a longer interval.")
             .or(DrainPolicy.DEFAULT.retrySeconds());
     static final Field<String> THEN = Field.of(
                     "then",
                     new Choice(List.of("park", "skip", "force")),
-                    "What happens when nothing helped: the run asks a person, leaves the node out, or deletes the pods"
-                            + " past their budgets.")
+                    "Action if evictions are still blocked: wait for an operator, skip the node, or delete the "
+                            + "pods regardless of their PodDisruptionBudgets.")
             .or("park");
     static final Field<String> FORCED_BY = text(
-                    "forcedBy", TextCheck.ANY, "Who answers for `then: force`; recorded in the run.")
+                    "forcedBy", TextCheck.ANY, "Person responsible for `then: force`. Recorded in the run.")
             .like("alice");
     static final Field<String> EMPTY_DIR = Field.of(
                     "emptyDir",
                     new Choice(List.of("evict", "refuse")),
-                    "Whether pods may be evicted whose emptyDir volumes are lost then.")
+                    "Whether to evict pods with emptyDir volumes, whose data is lost on eviction.")
             .or("evict");
     static final Field<String> UNMANAGED = Field.of(
                     "unmanaged",
                     new Choice(List.of("evict", "refuse")),
-                    "Whether pods may be evicted that no controller starts again.")
+                    "Whether to evict pods that are not managed by a controller.")
             .or("refuse");
     static final Shape<DrainPolicy> SHAPE = Kinds.shape(
             "drain policy",

@@ -20,18 +20,18 @@ import java.util.Map;
 /** Fields of {@link DynamicWorker}. */
 final class DynamicWorkerFields {
 
-    static final Field<List<String>> SERVERS =
-            texts("servers", TextCheck.IP_ADDRESS, "Addresses of name servers.").like("[192.0.2.53]");
+    static final Field<List<String>> SERVERS = texts(
+                    "servers", TextCheck.IP_ADDRESS, "IP addresses of the DNS servers.")
+            .like("[192.0.2.53]");
     static final Field<DynamicWorker.Dns> DNS = Field.of(
             "dns",
             Kinds.shape("name servers", v -> new DynamicWorker.Dns(v.get(SERVERS)), SERVERS),
-            "Name servers of the machine.");
-    static final Field<String> CIDR = text("cidr", TextCheck.ANY_CIDR, "Address of the machine with its network.")
+            "DNS settings of the machine.");
+    static final Field<String> CIDR = text("cidr", TextCheck.ANY_CIDR, "IP address of the machine in CIDR notation.")
             .like("192.0.2.20/24");
     static final Field<String> GATEWAY =
-            text("gateway", TextCheck.IP_ADDRESS, "Address of the router.").like("192.0.2.1");
-    static final Field<String> FAMILY = Field.of(
-                    "ipFamily", NetworkFields.FAMILIES, "Which kinds of addresses the machine has.")
+            text("gateway", TextCheck.IP_ADDRESS, "IP address of the gateway.").like("192.0.2.1");
+    static final Field<String> FAMILY = Field.of("ipFamily", NetworkFields.FAMILIES, "IP family of the machine.")
             .like("IPv4");
     static final Field<DynamicWorker.Network> NETWORK = Field.of(
                     "network",
@@ -42,11 +42,11 @@ final class DynamicWorkerFields {
                             GATEWAY,
                             DNS,
                             FAMILY),
-                    "A fixed network instead of DHCP; machines are then replaced one by one.")
+                    "Static network configuration instead of DHCP. If set, machines are replaced one at a time.")
             .orNull();
 
     static final Field<Map<String, Object>> CLOUD_PROVIDER_SPEC = Field.of(
-                    "cloudProviderSpec", Kinds.FREE, "What the provider is told, in its own words.")
+                    "cloudProviderSpec", Kinds.FREE, "Provider-specific machine settings.")
             .like("{instanceType: t3.medium, diskSize: 50}");
     static final Field<Map<String, String>> ANNOTATIONS =
             annotations("annotations", "Annotations of the MachineDeployment.");
@@ -60,20 +60,18 @@ final class DynamicWorkerFields {
     static final Field<List<Taint>> TAINTS = Field.of("taints", new ListOf<>(TaintFields.SHAPE), "Taints of the nodes.")
             .like("[{key: example.com/dedicated, value: database, effect: NoSchedule}]");
     static final Field<List<String>> SSH_PUBLIC_KEYS = texts(
-                    "sshPublicKeys", TextCheck.SSH_KEY, "SSH keys that may log in.")
+                    "sshPublicKeys", TextCheck.SSH_KEY, "SSH public keys that are authorized to log in.")
             .like("[ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIBWP4NNXKq4jN0ulZHGiCFGNAXEIqmvvFgKDpJVPhWiH ops]");
     static final Field<String> OPERATING_SYSTEM = text(
                     "operatingSystem",
                     TextCheck.LABEL_NAME,
-                    "The machines' operating system, as machine-controller calls it.")
+                    "Operating system of the machines, as named by machine-controller.")
             .like("ubuntu");
     static final Field<Map<String, Object>> OPERATING_SYSTEM_SPEC = Field.of(
-                    "operatingSystemSpec",
-                    Kinds.FREE,
-                    "Settings of the operating system, in machine-controller's words.")
+                    "operatingSystemSpec", Kinds.FREE, "Operating system settings in machine-controller's format.")
             .like("{distUpgradeOnBoot: false}");
     static final Field<String> OVERWRITE_CLOUD_CONFIG = secret(
-                    "overwriteCloudConfig", "Reference to what replaces the generated start-up configuration.")
+                    "overwriteCloudConfig", "Reference to a configuration that replaces the generated cloud config.")
             .like("file:/etc/kubeone/cloud-init.yaml");
     static final Field<DynamicWorker.ProviderSpec> PROVIDER_SPEC = Field.of(
             "providerSpec",
@@ -91,20 +89,20 @@ final class DynamicWorkerFields {
                     OPERATING_SYSTEM_SPEC,
                     NETWORK,
                     OVERWRITE_CLOUD_CONFIG),
-            "How the machines are made.");
+            "Machine provisioning settings.");
 
     static final Field<DynamicWorker.Template> BOOTSTRAP = template(
             "bootstrapConfigRef",
             "bootstrap.cluster.x-k8s.io",
             "KubeadmConfigTemplate",
-            "Template of what machines start with.");
+            "Reference to the bootstrap configuration template.");
     static final Field<DynamicWorker.Template> INFRASTRUCTURE = template(
             "infrastructureRef",
             "infrastructure.cluster.x-k8s.io",
             "HetznerMachineTemplate",
-            "Template of what the provider makes.");
+            "Reference to the infrastructure machine template.");
     static final Field<String> CLUSTER_NAME = text("clusterName", TextCheck.CLUSTER_NAME, "Name of the Cluster object.")
-            .orDerived("the cluster's name")
+            .orDerived("the cluster name")
             .like("demo");
     static final Field<String> NAMESPACE = text(
                     "namespace", TextCheck.NAMESPACE, "Namespace of the MachineDeployment and its templates.")
@@ -112,7 +110,7 @@ final class DynamicWorkerFields {
     static final Field<DynamicWorker.ClusterApi> CLUSTER_API = Field.of(
                     "clusterAPI",
                     Kinds.shape(
-                            "MachineDeployment of Cluster API",
+                            "Cluster API MachineDeployment",
                             v -> new DynamicWorker.ClusterApi(
                                     v.get(CLUSTER_NAME),
                                     v.get(NAMESPACE),
@@ -124,14 +122,14 @@ final class DynamicWorkerFields {
                             ANNOTATIONS,
                             BOOTSTRAP,
                             INFRASTRUCTURE),
-                    "The controllers of Cluster API make the machines, instead of machine-controller.")
+                    "Provision the machines with Cluster API instead of machine-controller.")
             .orNull();
 
     static final Field<String> NAME = text(
-                    "name", TextCheck.CLUSTER_NAME, "Name of the set and of its MachineDeployment.")
+                    "name", TextCheck.CLUSTER_NAME, "Name of the worker set and its MachineDeployment.")
             .must()
             .like("demo-pool1");
-    static final Field<Integer> REPLICAS = number("replicas", NumberCheck.COUNT, "How many machines.")
+    static final Field<Integer> REPLICAS = number("replicas", NumberCheck.COUNT, "Number of machines.")
             .orNull()
             .must()
             .like("3");
@@ -143,10 +141,10 @@ final class DynamicWorkerFields {
             PROVIDER_SPEC,
             CLUSTER_API);
 
-    /** Of the kind that a provider of Cluster API brings. */
+    /** A reference to a template whose kind is defined by a Cluster API provider. */
     private static Field<DynamicWorker.Template> template(String name, String group, String kind, String meaning) {
         var apiGroup =
-                text("apiGroup", TextCheck.DOMAIN, "Group of the template.").or(group);
+                text("apiGroup", TextCheck.DOMAIN, "API group of the template.").or(group);
         var itsKind =
                 text("kind", TextCheck.KIND, "Kind of the template.").must().like(kind);
         var itsName = text("name", TextCheck.CLUSTER_NAME, "Name of the template.")

@@ -15,15 +15,16 @@ import dev.kubeone.model.schema.Shape;
 /** Fields of {@link Features}. */
 final class FeatureFields {
 
-    static final Field<Integer> REPLICAS =
-            number("replicas", NumberCheck.COUNT, "How many of them run.").or(2).like("3");
+    static final Field<Integer> REPLICAS = number("replicas", NumberCheck.COUNT, "Number of CoreDNS replicas.")
+            .or(2)
+            .like("3");
     static final Field<Boolean> DISRUPTION_BUDGET = Field.of(
-                    "deployPodDisruptionBudget", Kinds.SWITCH, "Drains leave one of them running.")
+                    "deployPodDisruptionBudget",
+                    Kinds.SWITCH,
+                    "Deploy a PodDisruptionBudget that keeps one replica running during drains.")
             .or(true);
     static final Field<String> IMAGE_REPOSITORY = text(
-                    "imageRepository",
-                    TextCheck.REGISTRY,
-                    "Where its image comes from instead of the others' repository.")
+                    "imageRepository", TextCheck.REGISTRY, "Overrides the image repository for CoreDNS only.")
             .like("registry.example.com/coredns");
     static final Field<Features.CoreDns> CORE_DNS = Field.of(
             "coreDNS",
@@ -33,19 +34,21 @@ final class FeatureFields {
                     REPLICAS,
                     DISRUPTION_BUDGET,
                     IMAGE_REPOSITORY),
-            "Names inside the cluster.");
+            "Cluster DNS settings.");
 
     static final Field<Features.Toggle> ALWAYS_PULL =
-            toggle("alwaysPullImages", "Images are pulled, and the right to do so checked, each time a pod starts.");
+            toggle("alwaysPullImages", "Pull images, and verify pull permissions, every time a pod starts.");
 
     static final Field<String> CONFIG_FILE = text(
-                    "configFilePath", TextCheck.ANY, "Configuration of the admission plugin, beside the manifest.")
+                    "configFilePath",
+                    TextCheck.ANY,
+                    "Path to the admission plugin's configuration file, relative to the manifest.")
             .like("./admission.yaml");
     static final Field<Features.AdmissionFile> ADMISSION_FILE = Field.of(
             "config",
             Kinds.shape("admission file", v -> new Features.AdmissionFile(v.get(CONFIG_FILE)), CONFIG_FILE),
-            "Its configuration.");
-    static final Field<Boolean> ENABLE = flag("enable", "Switch it on.");
+            "Admission plugin configuration.");
+    static final Field<Boolean> ENABLE = flag("enable", "Enable the feature.");
     static final Field<Features.EventRateLimit> EVENT_RATE_LIMIT = Field.of(
             "eventRateLimit",
             Kinds.shape(
@@ -53,7 +56,7 @@ final class FeatureFields {
                     v -> new Features.EventRateLimit(v.get(ENABLE), v.get(ADMISSION_FILE)),
                     ENABLE,
                     ADMISSION_FILE),
-            "The API server bounds the number of events.");
+            "Limit the rate of events that the API server accepts.");
     static final Field<Features.PodNodeSelector> POD_NODE_SELECTOR = Field.of(
             "podNodeSelector",
             Kinds.shape(
@@ -61,22 +64,21 @@ final class FeatureFields {
                     v -> new Features.PodNodeSelector(v.get(ENABLE), v.get(ADMISSION_FILE)),
                     ENABLE,
                     ADMISSION_FILE),
-            "The API server adds node selectors by namespace.");
-    static final Field<Features.Toggle> DYNAMIC_AUDIT = toggle("dynamicAuditLog", "Gone from Kubernetes since 1.19.");
+            "Add node selectors to pods based on their namespace.");
+    static final Field<Features.Toggle> DYNAMIC_AUDIT = toggle("dynamicAuditLog", "Removed in Kubernetes 1.19.");
 
-    static final Field<Boolean> METRICS_ENABLE =
-            flag("enable", "Deploy metrics-server. True when the block is absent.");
+    static final Field<Boolean> METRICS_ENABLE = flag("enable", "Deploy metrics-server. True if the block is omitted.");
     static final Field<Features.MetricsServer> METRICS_SERVER = Field.of(
                     "metricsServer",
                     Kinds.shape(
                             "metrics-server", v -> new Features.MetricsServer(v.get(METRICS_ENABLE)), METRICS_ENABLE),
-                    "Resource metrics of nodes and pods.")
+                    "Resource metrics for nodes and pods.")
             .or(new Features.MetricsServer(true), "`{enable: true}`");
 
     static final Field<String> CUSTOM_ENCRYPTION = secret(
                     "customEncryptionConfiguration",
-                    "Reference to an EncryptionConfiguration of your own, which holds keys.")
-            .orDerived("made, with a random key")
+                    "Reference to a custom EncryptionConfiguration, which contains keys.")
+            .orDerived("generated with a random key")
             .like("file:/etc/kubeone/encryption.yaml");
     static final Field<Features.EncryptionProviders> ENCRYPTION = Field.of(
             "encryptionProviders",
@@ -85,25 +87,26 @@ final class FeatureFields {
                     v -> new Features.EncryptionProviders(v.get(ENABLE), v.get(CUSTOM_ENCRYPTION)),
                     ENABLE,
                     CUSTOM_ENCRYPTION),
-            "Secrets are encrypted in etcd.");
+            "Encrypt Secrets at rest in etcd.");
 
-    static final Field<Boolean> NODE_LOCAL_DEPLOY = flag("deploy", "Deploy the cache. True when the block is absent.");
+    static final Field<Boolean> NODE_LOCAL_DEPLOY =
+            flag("deploy", "Deploy the DNS cache. True if the block is omitted.");
     static final Field<Features.NodeLocalDns> NODE_LOCAL_DNS = Field.of(
                     "nodeLocalDNS",
                     Kinds.shape(
                             "node-local DNS",
                             v -> new Features.NodeLocalDns(v.get(NODE_LOCAL_DEPLOY)),
                             NODE_LOCAL_DEPLOY),
-                    "A cache of names on each node.")
+                    "DNS cache on each node.")
             .or(new Features.NodeLocalDns(true), "`{deploy: true}`");
 
     static final Field<Features.StaticAuditLog> STATIC_AUDIT =
-            Field.of("staticAuditLog", AuditFields.SHAPE, "A log of requests to the API server.");
+            Field.of("staticAuditLog", AuditFields.SHAPE, "Audit logging of API server requests.");
     static final Field<Features.OpenIdConnect> OPENID =
-            Field.of("openidConnect", OpenIdFields.SHAPE, "Users from an OpenID Connect provider.");
+            Field.of("openidConnect", OpenIdFields.SHAPE, "Authenticate users with an OpenID Connect provider.");
 
     static final Field<Features.PodSecurity> POD_SECURITY = Field.of(
-            "podSecurity", PodSecurityFields.SHAPE, "What pods may do in namespaces without labels that say it.");
+            "podSecurity", PodSecurityFields.SHAPE, "Pod Security levels for namespaces without Pod Security labels.");
 
     static final Shape<Features> SHAPE = Kinds.shape(
             "features",
@@ -133,7 +136,7 @@ final class FeatureFields {
             NODE_LOCAL_DNS);
 
     private static Field<Features.Toggle> toggle(String name, String meaning) {
-        Field<Boolean> enable = flag("enable", "Switch it on.");
+        Field<Boolean> enable = flag("enable", "Enable the feature.");
         return Field.of(name, Kinds.shape(name, v -> new Features.Toggle(v.get(enable)), enable), meaning);
     }
 

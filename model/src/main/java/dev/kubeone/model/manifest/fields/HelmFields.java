@@ -16,47 +16,52 @@ import java.util.Map;
 /** Fields of {@link HelmRelease}. */
 final class HelmFields {
 
-    static final Field<String> VALUES_FILE = text("valuesFile", TextCheck.ANY, "A file of values beside the manifest.")
+    static final Field<String> VALUES_FILE = text(
+                    "valuesFile", TextCheck.ANY, "Path to a values file, relative to the manifest.")
             .like("./values.yaml");
     static final Field<Map<String, Object>> INLINE = Field.of(
-                    "inline", Kinds.FREE, "Values in place; secrets among them are sealed.")
+                    "inline", Kinds.FREE, "Inline values. Secrets among them are sealed.")
             .like("{replicaCount: 2}");
     static final Shape<HelmRelease.HelmValues> VALUES = Kinds.shape(
             "chart values", v -> new HelmRelease.HelmValues(v.get(VALUES_FILE), v.get(INLINE)), VALUES_FILE, INLINE);
 
     static final Field<String> USERNAME =
-            secret("username", "Reference to the user name.").like("env:CHARTS_USER");
+            secret("username", "Reference to the username.").like("env:CHARTS_USER");
     static final Field<String> PASSWORD =
             secret("password", "Reference to the password.").like("env:CHARTS_PASSWORD");
     static final Shape<HelmRelease.HelmAuth> AUTH = Kinds.shape(
             "chart credentials", v -> new HelmRelease.HelmAuth(v.get(USERNAME), v.get(PASSWORD)), USERNAME, PASSWORD);
 
     static final Field<String> CHART = text(
-                    "chart", TextCheck.ANY, "Name of the chart, or its folder or `.tgz` archive beside the manifest.")
+                    "chart",
+                    TextCheck.ANY,
+                    "Chart name, or path to a chart directory or `.tgz` archive relative to the manifest.")
             .like("podinfo");
     static final Field<String> CHART_URL = text(
-                    "chartURL", TextCheck.CHART_URL, "Where the packed chart is, instead of `chart` and `repoURL`.")
+                    "chartURL",
+                    TextCheck.CHART_URL,
+                    "URL of the packaged chart, as an alternative to `chart` and `repoURL`.")
             .like("oci://registry.example.com/charts/podinfo");
     static final Field<String> REPO_URL =
-            text("repoURL", TextCheck.CHART_URL, "The chart's repository.").like("https://charts.example.com");
-    static final Field<String> VERSION = text("version", TextCheck.ANY, "Version of the chart, or a range of them.")
-            .orDerived("the newest")
+            text("repoURL", TextCheck.CHART_URL, "URL of the chart repository.").like("https://charts.example.com");
+    static final Field<String> VERSION = text("version", TextCheck.ANY, "Chart version or version range.")
+            .orDerived("the latest version")
             .like("6.7.1");
     static final Field<String> RELEASE_NAME = text("releaseName", TextCheck.RELEASE_NAME, "Name of the release.")
-            .orDerived("`chart`, of a path its last part")
+            .orDerived("`chart`, or its last element if it is a path")
             .like("podinfo");
     static final Field<String> NAMESPACE = text("namespace", TextCheck.NAMESPACE, "Namespace of the release.")
             .must()
             .like("podinfo");
-    static final Field<Boolean> WAIT = flag("wait", "Wait until everything of the release is ready.");
-    static final Field<Boolean> INSECURE = flag("insecure", "Accept any certificate of the repository.");
-    static final Field<String> TIMEOUT = text("timeout", TextCheck.DURATION, "How long Helm may take.")
+    static final Field<Boolean> WAIT = flag("wait", "Wait until all resources of the release are ready.");
+    static final Field<Boolean> INSECURE = flag("insecure", "Skip verification of the repository's TLS certificate.");
+    static final Field<String> TIMEOUT = text("timeout", TextCheck.DURATION, "Timeout for Helm operations.")
             .or("5m")
             .like("10m");
     static final Field<List<HelmRelease.HelmValues>> VALUES_FIELD =
-            Field.of("values", new ListOf<>(VALUES), "Values of the chart; later ones win.");
+            Field.of("values", new ListOf<>(VALUES), "Chart values. Later entries take precedence.");
     static final Field<HelmRelease.HelmAuth> AUTH_FIELD =
-            Field.of("auth", AUTH, "Credentials of the repository.").orNull();
+            Field.of("auth", AUTH, "Credentials for the repository.").orNull();
 
     static final Shape<HelmRelease> SHAPE = Kinds.shape(
             "Helm release",
@@ -89,7 +94,7 @@ final class HelmFields {
                 v.get(AUTH_FIELD));
     }
 
-    /** The chart's own name; of a folder or a repository's chart the last word of the path. */
+    /** Returns the chart name, which is the last path element for a directory or a repository chart. */
     private static String nameOf(String chart) {
         String path = chart.replaceAll("/+$", "");
         return path.substring(path.lastIndexOf('/') + 1);

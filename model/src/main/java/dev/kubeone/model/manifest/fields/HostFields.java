@@ -28,14 +28,14 @@ final class HostFields {
     static final Choice OPERATING_SYSTEMS = new Choice(OsCatalog.shipped().names());
 
     static final Field<String> PUBLIC_ADDRESS = text(
-                    "publicAddress", TextCheck.ADDRESS, "Address under which the worker reaches the host over SSH.")
+                    "publicAddress", TextCheck.ADDRESS, "Address that the worker uses to connect to the host over SSH.")
             .orDerived("`privateAddress`")
             .like("203.0.113.11");
     static final Field<List<String>> IPV6_ADDRESSES = texts(
                     "ipv6Addresses", TextCheck.IPV6_ADDRESS, "IPv6 addresses of the host.")
             .like("[\"2001:db8::11\"]");
     static final Field<String> PRIVATE_ADDRESS = text(
-                    "privateAddress", TextCheck.ADDRESS, "Address under which the cluster's nodes reach the host.")
+                    "privateAddress", TextCheck.ADDRESS, "Address that other nodes use to reach the host.")
             .orDerived("`publicAddress`")
             .like("192.168.0.11");
     static final Field<Integer> SSH_PORT_FIELD = Field.of(
@@ -43,69 +43,73 @@ final class HostFields {
             .or(SSH_PORT)
             .like("2222");
     static final Field<String> SSH_USERNAME = text(
-                    "sshUsername", TextCheck.USER_NAME, "User that is root or may use sudo without a password.")
+                    "sshUsername", TextCheck.USER_NAME, "SSH user. Must be root or have passwordless sudo.")
             .or("root")
             .like("ubuntu");
     static final Field<String> SSH_PRIVATE_KEY_FILE = text(
                     "sshPrivateKeyFile",
                     TextCheck.ANY,
-                    "Private key; a relative path starts at the manifest's folder, `~` is the home directory.")
+                    "Path to the SSH private key. A relative path is resolved against the manifest's directory, "
+                            + "and `~` is the home directory.")
             .like("~/.ssh/id_ed25519");
     static final Field<String> SSH_PRIVATE_KEY_PASSPHRASE = Field.of(
                     "sshPrivateKeyPassphrase",
                     Kinds.SECRET_REFERENCE,
-                    "Reference to the private key's passphrase. Not a field of KubeOne.")
+                    "Reference to the passphrase of the private key. Not available in KubeOne.")
             .like("env:SSH_KEY_PASSPHRASE");
     static final Field<String> SSH_CERT_FILE = text(
-                    "sshCertFile", TextCheck.ANY, "OpenSSH certificate that goes with the private key.")
+                    "sshCertFile", TextCheck.ANY, "Path to the OpenSSH certificate for the private key.")
             .like("~/.ssh/id_ed25519-cert.pub");
     static final Field<String> SSH_HOST_PUBLIC_KEY = text(
                     "sshHostPublicKey",
                     TextCheck.HOST_KEY,
-                    "The only host key that is accepted. Without it known_hosts decides.")
+                    "Expected SSH host key. If omitted, the host is verified against known_hosts.")
             .like("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIBWP4NNXKq4jN0ulZHGiCFGNAXEIqmvvFgKDpJVPhWiH");
     static final Field<String> SSH_AGENT_SOCKET = text(
-                    "sshAgentSocket", TextCheck.AGENT_SOCKET, "Socket of an SSH agent that holds the key.")
-            .orDerived("`env:SSH_AUTH_SOCK` when there is no key file")
+                    "sshAgentSocket", TextCheck.AGENT_SOCKET, "Socket of an SSH agent that provides the key.")
+            .orDerived("`env:SSH_AUTH_SOCK` if no key file is set")
             .like("/run/user/1000/ssh-agent");
-    static final Field<String> BASTION = text("bastion", TextCheck.ADDRESS, "Host to go through to reach this host.")
+    static final Field<String> BASTION = text(
+                    "bastion", TextCheck.ADDRESS, "Bastion (jump host) through which to connect to the host.")
             .like("bastion.example.com");
     static final Field<Integer> BASTION_PORT = Field.of(
                     "bastionPort", new WholeNumber(NumberCheck.PORT), "TCP port of the bastion's SSH server.")
             .or(SSH_PORT)
             .like("2222");
-    static final Field<String> BASTION_USER = text("bastionUser", TextCheck.USER_NAME, "User on the bastion.")
+    static final Field<String> BASTION_USER = text("bastionUser", TextCheck.USER_NAME, "SSH user on the bastion.")
             .orDerived("`sshUsername`")
             .like("jump");
     static final Field<String> BASTION_HOST_PUBLIC_KEY = text(
-                    "bastionHostPublicKey", TextCheck.HOST_KEY, "The only host key of the bastion that is accepted.")
+                    "bastionHostPublicKey", TextCheck.HOST_KEY, "Expected SSH host key of the bastion.")
             .like("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIBWP4NNXKq4jN0ulZHGiCFGNAXEIqmvvFgKDpJVPhWiH");
     static final Field<String> BASTION_PRIVATE_KEY_FILE = text(
-                    "bastionPrivateKeyFile", TextCheck.ANY, "Private key for the bastion, when it is another one.")
+                    "bastionPrivateKeyFile",
+                    TextCheck.ANY,
+                    "Path to the private key for the bastion, if it differs from the host's key.")
             .like("~/.ssh/bastion");
-    static final Field<String> HOSTNAME = text("hostname", TextCheck.HOSTNAME, "Name of the host's node.")
-            .orDerived("the host's own name; on AWS its fully qualified name")
+    static final Field<String> HOSTNAME = text("hostname", TextCheck.HOSTNAME, "Name of the node.")
+            .orDerived("the hostname reported by the host, or its FQDN on AWS")
             .like("cp-1");
     static final Field<Boolean> IS_LEADER = Field.of(
-                    "isLeader", Kinds.SWITCH, "The control plane that is initialised first.")
+                    "isLeader", Kinds.SWITCH, "Initialize the cluster on this control plane host.")
             .or(false, "the first control plane, if none is marked")
             .like("true");
     static final Field<Map<String, String>> LABELS = map(
                     "labels",
                     TextCheck.LABEL_KEY,
                     TextCheck.LABEL_VALUE,
-                    "Labels of the node; a key that ends in `-` (with an empty value) removes the label.")
+                    "Labels of the node. A key with a trailing `-` and an empty value removes the label.")
             .like("{example.com/rack: r1}");
     static final Field<Map<String, String>> ANNOTATIONS = map(
                     "annotations",
                     TextCheck.LABEL_KEY,
                     TextCheck.ANY,
-                    "Annotations of the node; a key that ends in `-` (with an empty value) removes the annotation.")
+                    "Annotations of the node. A key with a trailing `-` and an empty value removes the annotation.")
             .like("{example.com/owner: team-a}");
     static final Field<KubeletConfig> KUBELET =
-            Field.of("kubelet", KubeletFields.SHAPE, "Settings of the kubelet on this host.");
+            Field.of("kubelet", KubeletFields.SHAPE, "Kubelet settings for this host.");
     static final Field<String> OPERATING_SYSTEM = Field.of(
-                    "operatingSystem", OPERATING_SYSTEMS, "The host's operating system.")
+                    "operatingSystem", OPERATING_SYSTEMS, "Operating system of the host.")
             .orDerived("detected")
             .like("debian");
 
@@ -117,7 +121,7 @@ final class HostFields {
 
     private HostFields() {}
 
-    /** {@code taints: []} takes a control plane's taint away, an absent field leaves it. */
+    /** {@code taints: []} removes the default control plane taint. Omitting the field keeps it. */
     private static Shape<HostConfig> shape(String title, List<Taint> defaultTaints, String defaultText) {
         Field<List<Taint>> taints = Field.of("taints", new ListOf<>(TaintFields.SHAPE), "Taints of the node.")
                 .or(defaultTaints, defaultText)

@@ -14,19 +14,19 @@ final class HostPolicyFields {
     static final Field<String> FIREWALL = Field.of(
                     "firewall",
                     new Choice(List.of("open", "keep", "disable")),
-                    "Where ufw or firewalld is active: let the cluster's hosts and pods in, leave it to you, or switch it"
-                            + " off until a reset.")
+                    "Action if ufw or firewalld is active: allow traffic from the cluster's hosts and pods, leave"
+                            + " the firewall unchanged, or disable it until a reset.")
             .or("open");
     static final Field<String> SELINUX = Field.of(
                     "selinux",
                     new Choice(List.of("keep", "permissive")),
-                    "Where SELinux is enforcing: leave it so, or make it permissive until a reset.")
+                    "Action if SELinux is enforcing: leave it unchanged, or set it to permissive until a reset.")
             .or("keep");
     static final Field<String> RUNTIMES = Field.of(
                     "containerRuntimes",
                     new Choice(List.of("keep", "replace")),
-                    "Where containerd's package conflicts with Docker, podman or the distribution's containerd: refuse"
-                            + " the host, or remove them.")
+                    "Action if the containerd package conflicts with Docker, podman or the distribution's "
+                            + "containerd: reject the host, or remove the conflicting packages.")
             .or("keep");
     static final Shape<HostPolicy> SHAPE = Kinds.shape(
             "host policy",

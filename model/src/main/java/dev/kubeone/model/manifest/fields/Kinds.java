@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Short words for the tables. */
+/** Shorthand factories for the field tables. */
 final class Kinds {
     static final Type<Boolean> SWITCH = new BooleanValue();
     static final Type<String> SECRET = new Secret(true);
 
-    /** Where the secret itself is not taken. */
+    /** Accepts only a secret reference, not an inline secret. */
     static final Type<String> SECRET_REFERENCE = new Secret(false);
 
     static final Type<Map<String, Object>> FREE = new FreeMap();
@@ -47,12 +47,12 @@ final class Kinds {
         return Field.of(name, new MapOf<>(keys, new Text(values)), meaning);
     }
 
-    /** Values for templates of somebody else. */
+    /** Declares parameters for addon templates. */
     static Field<Map<String, String>> parameters(String name, String meaning) {
         return Field.of(name, new MapOf<>(TextCheck.PARAMETER, new Parameter()), meaning);
     }
 
-    /** A reference to a secret. Every secret of the manifest is declared by this one word. */
+    /** Declares a secret reference. Every secret in the manifest is declared with this type. */
     static Field<String> secret(String name, String meaning) {
         return Field.of(name, SECRET, meaning);
     }
@@ -61,7 +61,7 @@ final class Kinds {
         return Field.of(name, new WholeNumber(check), meaning);
     }
 
-    /** A block without fields, whose presence says everything. */
+    /** Declares a block that has no fields and is significant only by its presence. */
     static <R> Field<R> marker(String name, String title, Supplier<R> maker, String meaning) {
         return Field.of(name, shape(title, v -> maker.get()), meaning).orNull().like("{}");
     }

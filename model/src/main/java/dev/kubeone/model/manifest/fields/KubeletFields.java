@@ -19,47 +19,51 @@ final class KubeletFields {
                     "systemReserved",
                     TextCheck.RESERVED_RESOURCE,
                     TextCheck.QUANTITY,
-                    "Resources kept for the operating system.")
+                    "Resources reserved for the operating system.")
             .like("{cpu: 200m, memory: 200Mi}");
     static final Field<Map<String, String>> KUBE_RESERVED = map(
                     "kubeReserved",
                     TextCheck.RESERVED_RESOURCE,
                     TextCheck.QUANTITY,
-                    "Resources kept for kubelet and container runtime.")
+                    "Resources reserved for the kubelet and the container runtime.")
             .like("{cpu: 200m, memory: 300Mi}");
     static final Field<Map<String, String>> EVICTION_HARD = map(
                     "evictionHard",
                     TextCheck.EVICTION_SIGNAL,
                     TextCheck.EVICTION_THRESHOLD,
-                    "Below these the kubelet evicts pods at once.")
+                    "Thresholds below which the kubelet evicts pods immediately.")
             .like("{memory.available: 100Mi}");
     static final Field<Integer> MAX_PODS = Field.of(
-                    "maxPods", new WholeNumber(NumberCheck.POSITIVE), "Most pods on the host.")
+                    "maxPods", new WholeNumber(NumberCheck.POSITIVE), "Maximum number of pods on the host.")
             .orNull()
             .like("110");
     static final Field<Integer> GC_HIGH = Field.of(
                     "imageGCHighThresholdPercent",
                     new WholeNumber(NumberCheck.PERCENT),
-                    "Disk usage above which images are removed.")
+                    "Disk usage percentage above which image garbage collection runs.")
             .orNull()
             .like("85");
     static final Field<Integer> GC_LOW = Field.of(
                     "imageGCLowThresholdPercent",
                     new WholeNumber(NumberCheck.PERCENT),
-                    "Disk usage down to which images are removed.")
+                    "Disk usage percentage that image garbage collection tries to reach.")
             .orNull()
             .like("80");
     static final Field<String> MIN_AGE = text(
-                    "imageMinimumGCAge", TextCheck.DURATION, "Younger unused images are not removed.")
+                    "imageMinimumGCAge",
+                    TextCheck.DURATION,
+                    "Minimum age of an unused image before it is garbage collected.")
             .like("2m");
     static final Field<String> MAX_AGE = text(
-                    "imageMaximumGCAge", TextCheck.DURATION, "Older unused images are removed.")
+                    "imageMaximumGCAge",
+                    TextCheck.DURATION,
+                    "Maximum age of an unused image before it is garbage collected.")
             .like("168h");
 
     static final Field<Long> PIDS = Field.of(
                     "podPidsLimit",
                     new LargeNumber(LargeNumberCheck.PIDS_LIMIT),
-                    "Most processes of a pod; -1 is no bound.")
+                    "Maximum number of processes per pod, or -1 for no limit.")
             .orNull()
             .like("4096");
 

@@ -12,7 +12,7 @@ import dev.kubeone.model.schema.Shape;
 import java.util.List;
 import java.util.Map;
 
-/** Fields of providers that can make a control plane: {@link CloudProvider.Hetzner} and others. */
+/** Fields of providers that can provision a control plane, such as {@link CloudProvider.Hetzner}. */
 final class ManagedControlPlaneFields {
 
     static final Field<String> HETZNER_NAME = text("name", TextCheck.ANY, "Name of the load balancer.")
@@ -21,9 +21,9 @@ final class ManagedControlPlaneFields {
     static final Field<String> HETZNER_TYPE =
             text("type", TextCheck.ANY, "Type of the load balancer.").or("lb11");
     static final Field<String> HETZNER_LOCATION =
-            text("location", TextCheck.ANY, "Where the load balancer is.").or("nbg1");
+            text("location", TextCheck.ANY, "Location of the load balancer.").or("nbg1");
     static final Field<Boolean> HETZNER_PUBLIC = Field.of(
-                    "publicIP", Kinds.SWITCH, "The load balancer has a public address.")
+                    "publicIP", Kinds.SWITCH, "Assign a public IP address to the load balancer.")
             .or(true);
     static final Field<Map<String, String>> HETZNER_LABELS = map(
                     "labels", TextCheck.METADATA_KEY, TextCheck.LABEL_VALUE, "Labels of the load balancer.")
@@ -50,9 +50,9 @@ final class ManagedControlPlaneFields {
                             "Hetzner control plane",
                             v -> new CloudProvider.HetznerControlPlane(v.get(HETZNER_BALANCER)),
                             HETZNER_BALANCER),
-                    "The control plane's machines are made for `controlPlane.nodeSets`.")
+                    "Settings for provisioning the machines in `controlPlane.nodeSets`.")
             .orNull();
-    static final Field<String> NETWORK_ID = text("networkID", TextCheck.ANY, "Name or id of the private network.")
+    static final Field<String> NETWORK_ID = text("networkID", TextCheck.ANY, "Name or ID of the private network.")
             .like("demo");
     static final Shape<CloudProvider.Hetzner> HETZNER = Kinds.shape(
             "Hetzner",
@@ -61,7 +61,7 @@ final class ManagedControlPlaneFields {
             HETZNER_CONTROL_PLANE);
 
     static final Field<String> KUBEVIRT_NAME = text("name", TextCheck.LABEL_NAME, "Name of the service.")
-            .orDerived("`<cluster>-kubeapi`, dots as dashes")
+            .orDerived("`<cluster>-kubeapi`, with dots replaced by dashes")
             .like("demo-kubeapi");
     static final Field<String> SERVICE_TYPE = Field.of(
                     "serviceType", new Choice(List.of("LoadBalancer", "NodePort", "ClusterIP")), "Type of the service.")
@@ -86,16 +86,18 @@ final class ManagedControlPlaneFields {
                             "KubeVirt control plane",
                             v -> new CloudProvider.KubevirtControlPlane(v.get(KUBEVIRT_BALANCER)),
                             KUBEVIRT_BALANCER),
-                    "The control plane's machines are made for `controlPlane.nodeSets`.")
+                    "Settings for provisioning the machines in `controlPlane.nodeSets`.")
             .orNull();
     static final Field<String> INFRA_NAMESPACE = text(
-                    "infraNamespace", TextCheck.NAMESPACE, "Namespace of the machines in the cluster below.")
+                    "infraNamespace",
+                    TextCheck.NAMESPACE,
+                    "Namespace of the virtual machines in the infrastructure cluster.")
             .must()
             .like("tenant-a");
     static final Field<Boolean> ZONE_AND_REGION =
-            flag("zoneAndRegionEnabled", "Nodes carry the zone and region of the cluster below.");
+            flag("zoneAndRegionEnabled", "Label nodes with the zone and region from the infrastructure cluster.");
     static final Field<Boolean> LOAD_BALANCER_ENABLED =
-            flag("loadBalancerEnabled", "Services of type LoadBalancer are made in the cluster below.");
+            flag("loadBalancerEnabled", "Create Services of type LoadBalancer in the infrastructure cluster.");
     static final Shape<CloudProvider.Kubevirt> KUBEVIRT = Kinds.shape(
             "KubeVirt",
             v -> new CloudProvider.Kubevirt(
@@ -111,8 +113,8 @@ final class ManagedControlPlaneFields {
     static final Field<String> OPENSTACK_NAME = text("name", TextCheck.ANY, "Name of the load balancer.")
             .orDerived("`<cluster>-kube-apiserver`")
             .like("demo-kube-apiserver");
-    static final Field<String> POOL_ID = text("poolID", TextCheck.ANY, "Id of the load balancer's pool.")
-            .orDerived("found by the name")
+    static final Field<String> POOL_ID = text("poolID", TextCheck.ANY, "ID of the load balancer pool.")
+            .orDerived("looked up by name")
             .like("8d4b5e0c-6f0e-4d0f-9a43-2f6c3c1b7e55");
     static final Field<CloudProvider.OpenstackLoadBalancer> OPENSTACK_BALANCER = Field.of(
             "loadBalancer",
@@ -128,7 +130,7 @@ final class ManagedControlPlaneFields {
                             "OpenStack control plane",
                             v -> new CloudProvider.OpenstackControlPlane(v.get(OPENSTACK_BALANCER)),
                             OPENSTACK_BALANCER),
-                    "The control plane's machines are made for `controlPlane.nodeSets`.")
+                    "Settings for provisioning the machines in `controlPlane.nodeSets`.")
             .orNull();
     static final Shape<CloudProvider.Openstack> OPENSTACK = Kinds.shape(
             "OpenStack", v -> new CloudProvider.Openstack(v.get(OPENSTACK_CONTROL_PLANE)), OPENSTACK_CONTROL_PLANE);

@@ -26,18 +26,19 @@ final class NetworkFields {
                     "scheduler",
                     new Choice(List.of(
                             "rr", "wrr", "lc", "wlc", "lblc", "lblcr", "sh", "dh", "sed", "nq", "fo", "ovf", "mh")),
-                    "How ipvs picks an endpoint.")
+                    "IPVS scheduling algorithm.")
             .like("rr");
     static final Field<List<String>> EXCLUDE_CIDRS = texts(
-                    "excludeCIDRs", TextCheck.ANY_CIDR, "Networks whose ipvs services are left alone.")
+                    "excludeCIDRs", TextCheck.ANY_CIDR, "CIDRs whose IPVS rules kube-proxy does not clean up.")
             .like("[10.0.0.0/8]");
-    static final Field<Boolean> STRICT_ARP = flag("strictARP", "Answer ARP for local addresses only.");
-    static final Field<String> TCP_TIMEOUT = text("tcpTimeout", TextCheck.DURATION, "Idle time of TCP connections.")
+    static final Field<Boolean> STRICT_ARP = flag("strictARP", "Respond to ARP requests for local addresses only.");
+    static final Field<String> TCP_TIMEOUT = text("tcpTimeout", TextCheck.DURATION, "Timeout for idle TCP connections.")
             .like("15m");
-    static final Field<String> TCP_FIN_TIMEOUT =
-            text("tcpFinTimeout", TextCheck.DURATION, "Idle time after FIN.").like("2m");
+    static final Field<String> TCP_FIN_TIMEOUT = text(
+                    "tcpFinTimeout", TextCheck.DURATION, "Timeout for TCP connections after a FIN.")
+            .like("2m");
     static final Field<String> UDP_TIMEOUT =
-            text("udpTimeout", TextCheck.DURATION, "Idle time of UDP packets.").like("5m");
+            text("udpTimeout", TextCheck.DURATION, "Timeout for UDP packets.").like("5m");
     static final Shape<KubeProxy.Ipvs> IPVS = Kinds.shape(
             "ipvs",
             v -> new KubeProxy.Ipvs(
@@ -55,19 +56,19 @@ final class NetworkFields {
             UDP_TIMEOUT);
 
     static final Field<Boolean> SKIP_INSTALLATION =
-            flag("skipInstallation", "Leave kube-proxy out; the pod network takes its place.");
+            flag("skipInstallation", "Do not install kube-proxy, because the CNI plugin replaces it.");
     static final Field<KubeProxy.Ipvs> IPVS_FIELD =
-            Field.of("ipvs", IPVS, "kube-proxy in ipvs mode.").orNull();
+            Field.of("ipvs", IPVS, "Run kube-proxy in IPVS mode.").orNull();
     static final Field<KubeProxy.IpTables> IPTABLES = Field.of(
                     "iptables",
                     Kinds.shape("iptables", v -> new KubeProxy.IpTables()),
-                    "kube-proxy in iptables mode, which is also the mode when none is named.")
+                    "Run kube-proxy in iptables mode. This is the default mode.")
             .orNull()
             .like("{}");
     static final Field<KubeProxy.NfTables> NFTABLES = Field.of(
                     "nftables",
                     Kinds.shape("nftables", v -> new KubeProxy.NfTables()),
-                    "kube-proxy in nftables mode, for hosts with Linux 5.13 or newer.")
+                    "Run kube-proxy in nftables mode. Requires Linux 5.13 or later.")
             .orNull()
             .like("{}");
     static final Shape<KubeProxy> KUBE_PROXY = Kinds.shape(
@@ -79,38 +80,35 @@ final class NetworkFields {
             NFTABLES);
 
     static final Field<String> POD_SUBNET =
-            text("podSubnet", TextCheck.CIDR, "Network of the pods.").or("10.244.0.0/16");
+            text("podSubnet", TextCheck.CIDR, "IPv4 CIDR for pods.").or("10.244.0.0/16");
     static final Field<String> SERVICE_SUBNET =
-            text("serviceSubnet", TextCheck.CIDR, "Network of the services.").or("10.96.0.0/12");
+            text("serviceSubnet", TextCheck.CIDR, "IPv4 CIDR for Services.").or("10.96.0.0/12");
     static final Field<String> SERVICE_DOMAIN_NAME = text(
-                    "serviceDomainName", TextCheck.DOMAIN, "DNS domain of the services.")
+                    "serviceDomainName", TextCheck.DOMAIN, "DNS domain for Services.")
             .or("cluster.local");
     static final Field<String> NODE_PORT_RANGE = text(
-                    "nodePortRange", TextCheck.NODE_PORT_RANGE, "Ports for services of type NodePort.")
+                    "nodePortRange", TextCheck.NODE_PORT_RANGE, "Port range for Services of type NodePort.")
             .or("30000-32767");
-    static final Field<String> POD_SUBNET6 = text("podSubnetIPv6", TextCheck.CIDR6, "IPv6 network of the pods.")
-            .orDerived("`fd01::/48` where `ipFamily` has IPv6")
+    static final Field<String> POD_SUBNET6 = text("podSubnetIPv6", TextCheck.CIDR6, "IPv6 CIDR for pods.")
+            .orDerived("`fd01::/48` if `ipFamily` includes IPv6")
             .like("fd01::/48");
-    static final Field<String> SERVICE_SUBNET6 = text(
-                    "serviceSubnetIPv6", TextCheck.CIDR6, "IPv6 network of the services.")
-            .orDerived("`fd02::/120` where `ipFamily` has IPv6")
+    static final Field<String> SERVICE_SUBNET6 = text("serviceSubnetIPv6", TextCheck.CIDR6, "IPv6 CIDR for Services.")
+            .orDerived("`fd02::/120` if `ipFamily` includes IPv6")
             .like("fd02::/120");
     static final Field<Cni> CNI_FIELD = Field.of(
-                    "cni", CniFields.SHAPE, "The pod network; where the field is there, it names exactly one.")
+                    "cni", CniFields.SHAPE, "CNI plugin. If the field is present, exactly one plugin must be set.")
             .or(new Cni(new Cni.Canal(null), null, null, null, null), "canal: {}")
             .like("{flannel: {}}");
-    static final Field<KubeProxy> KUBE_PROXY_FIELD = Field.of("kubeProxy", KUBE_PROXY, "How services are reached.");
+    static final Field<KubeProxy> KUBE_PROXY_FIELD = Field.of("kubeProxy", KUBE_PROXY, "kube-proxy settings.");
     static final Field<String> IP_FAMILY = Field.of(
-                    "ipFamily", FAMILIES, "Kinds of addresses of pods and services, the first one preferred.")
+                    "ipFamily", FAMILIES, "IP families of pods and Services. The first one is the primary family.")
             .or(ClusterNetwork.IPV4)
             .like(ClusterNetwork.IPV4_IPV6);
     static final Field<Integer> NODE_MASK = number(
-                    "nodeCIDRMaskSizeIPv4", NumberCheck.NODE_MASK, "Prefix of each node's part of the pod network.")
+                    "nodeCIDRMaskSizeIPv4", NumberCheck.NODE_MASK, "Prefix length of each node's IPv4 pod CIDR.")
             .or(24);
     static final Field<Integer> NODE_MASK6 = number(
-                    "nodeCIDRMaskSizeIPv6",
-                    NumberCheck.NODE_MASK6,
-                    "Prefix of each node's part of the IPv6 pod network.")
+                    "nodeCIDRMaskSizeIPv6", NumberCheck.NODE_MASK6, "Prefix length of each node's IPv6 pod CIDR.")
             .or(64);
     static final Shape<ClusterNetwork> SHAPE = Kinds.shape(
             "cluster network",

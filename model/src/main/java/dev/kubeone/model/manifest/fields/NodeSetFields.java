@@ -40,45 +40,46 @@ final class NodeSetFields {
                     LABELS,
                     ANNOTATIONS,
                     TAINTS),
-            "What the nodes carry.");
+            "Labels, annotations and taints of the nodes.");
 
     static final Field<Boolean> DIST_UPGRADE =
-            flag("distUpgradeOnBoot", "Packages are upgraded when a machine starts for the first time.");
+            flag("distUpgradeOnBoot", "Upgrade packages when a machine boots for the first time.");
     static final Field<NodeSet.OperatingSystemSpec> SYSTEM_SPEC = Field.of(
             "operatingSystemSpec",
             Kinds.shape(
                     "operating system settings",
                     v -> new NodeSet.OperatingSystemSpec(v.get(DIST_UPGRADE)),
                     DIST_UPGRADE),
-            "Settings of the operating system.");
+            "Operating system settings.");
 
-    static final Field<List<String>> PUBLIC_KEYS = texts("publicKeys", TextCheck.SSH_KEY, "SSH keys that may log in.")
+    static final Field<List<String>> PUBLIC_KEYS = texts(
+                    "publicKeys", TextCheck.SSH_KEY, "SSH public keys that are authorized to log in.")
             .like("[ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIBWP4NNXKq4jN0ulZHGiCFGNAXEIqmvvFgKDpJVPhWiH ops]");
     static final Field<Integer> PORT =
             number("port", NumberCheck.PORT, "TCP port of the SSH server.").or(22);
     static final Field<String> USERNAME = text(
-                    "username", TextCheck.USER_NAME, "User that is root or may use sudo without a password.")
+                    "username", TextCheck.USER_NAME, "SSH user. Must be root or have passwordless sudo.")
             .or("root");
-    static final Field<String> PRIVATE_KEY_FILE =
-            text("privateKeyFile", TextCheck.ANY, "Private key.").like("~/.ssh/id_ed25519");
+    static final Field<String> PRIVATE_KEY_FILE = text("privateKeyFile", TextCheck.ANY, "Path to the SSH private key.")
+            .like("~/.ssh/id_ed25519");
     static final Field<String> CERT_FILE = text(
-                    "certFile", TextCheck.ANY, "OpenSSH certificate that goes with the private key.")
+                    "certFile", TextCheck.ANY, "Path to the OpenSSH certificate for the private key.")
             .like("~/.ssh/id_ed25519-cert.pub");
-    static final Field<String> HOST_PUBLIC_KEY = text(
-                    "hostPublicKey", TextCheck.HOST_KEY, "The only host key that is accepted.")
+    static final Field<String> HOST_PUBLIC_KEY = text("hostPublicKey", TextCheck.HOST_KEY, "Expected SSH host key.")
             .like("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIBWP4NNXKq4jN0ulZHGiCFGNAXEIqmvvFgKDpJVPhWiH");
     static final Field<String> AGENT_SOCKET = text(
-                    "agentSocket", TextCheck.AGENT_SOCKET, "Socket of an SSH agent that holds the key.")
+                    "agentSocket", TextCheck.AGENT_SOCKET, "Socket of an SSH agent that provides the key.")
             .or("env:SSH_AUTH_SOCK");
-    static final Field<String> BASTION =
-            text("bastion", TextCheck.ADDRESS, "Host to go through.").like("bastion.example.com");
+    static final Field<String> BASTION = text(
+                    "bastion", TextCheck.ADDRESS, "Bastion (jump host) through which to connect.")
+            .like("bastion.example.com");
     static final Field<Integer> BASTION_PORT = number(
                     "bastionPort", NumberCheck.PORT, "TCP port of the bastion's SSH server.")
             .or(22);
     static final Field<String> BASTION_USER =
-            text("bastionUser", TextCheck.USER_NAME, "User on the bastion.").or("root");
+            text("bastionUser", TextCheck.USER_NAME, "SSH user on the bastion.").or("root");
     static final Field<String> BASTION_HOST_PUBLIC_KEY = text(
-                    "bastionHostPublicKey", TextCheck.HOST_KEY, "The only host key of the bastion that is accepted.")
+                    "bastionHostPublicKey", TextCheck.HOST_KEY, "Expected SSH host key of the bastion.")
             .like("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIBWP4NNXKq4jN0ulZHGiCFGNAXEIqmvvFgKDpJVPhWiH");
     static final Field<NodeSet.Ssh> SSH = Field.of(
             "ssh",
@@ -96,21 +97,22 @@ final class NodeSetFields {
                     BASTION_PORT,
                     BASTION_USER,
                     BASTION_HOST_PUBLIC_KEY),
-            "How the machines are reached.");
+            "SSH settings for the machines.");
 
     static final Field<String> NAME =
-            text("name", TextCheck.LABEL_NAME, "Name of the set.").must().like("control-plane");
-    static final Field<Integer> REPLICAS =
-            number("replicas", NumberCheck.POSITIVE, "How many machines.").or(1).like("3");
+            text("name", TextCheck.LABEL_NAME, "Name of the node set.").must().like("control-plane");
+    static final Field<Integer> REPLICAS = number("replicas", NumberCheck.POSITIVE, "Number of machines.")
+            .or(1)
+            .like("3");
     static final Field<Long> GENERATION = Field.of(
-                    "generation", new LargeNumber(LargeNumberCheck.GENERATION), "Counts changes of the set.")
+                    "generation", new LargeNumber(LargeNumberCheck.GENERATION), "Revision counter of the node set.")
             .orNull()
             .like("1");
     static final Field<String> OPERATING_SYSTEM = Field.of(
-                    "operatingSystem", HostFields.OPERATING_SYSTEMS, "The machines' operating system.")
+                    "operatingSystem", HostFields.OPERATING_SYSTEMS, "Operating system of the machines.")
             .like("ubuntu");
     static final Field<Map<String, Object>> CLOUD_PROVIDER_SPEC = Field.of(
-                    "cloudProviderSpec", Kinds.FREE, "What the provider is told, in its own words.")
+                    "cloudProviderSpec", Kinds.FREE, "Provider-specific machine settings.")
             .like("{serverType: cx23, image: ubuntu-24.04}");
 
     static final Shape<NodeSet> SHAPE = Kinds.shape(

@@ -12,33 +12,34 @@ import dev.kubeone.model.schema.Values;
 /** Fields of {@link Features.OpenIdConnect}. */
 final class OpenIdFields {
 
-    static final Field<Boolean> ENABLE = flag("enable", "Switch it on.");
-    static final Field<String> ISSUER =
-            text("issuerUrl", TextCheck.HTTPS_URL, "The provider's URL.").like("https://login.example.com");
-    static final Field<String> CLIENT_ID =
-            text("clientId", TextCheck.ANY, "Whom tokens must be made for.").or("kubernetes");
-    static final Field<String> USERNAME_CLAIM = text("usernameClaim", TextCheck.ANY, "Claim that is the user's name.")
+    static final Field<Boolean> ENABLE = flag("enable", "Enable OpenID Connect authentication.");
+    static final Field<String> ISSUER = text("issuerUrl", TextCheck.HTTPS_URL, "URL of the OpenID Connect issuer.")
+            .like("https://login.example.com");
+    static final Field<String> CLIENT_ID = text("clientId", TextCheck.ANY, "Client ID that tokens must be issued for.")
+            .or("kubernetes");
+    static final Field<String> USERNAME_CLAIM = text("usernameClaim", TextCheck.ANY, "Claim to use as the username.")
             .or("sub");
     static final Field<String> USERNAME_PREFIX = text(
-                    "usernamePrefix", TextCheck.ANY, "What is put in front of users; `-` is nothing.")
+                    "usernamePrefix", TextCheck.ANY, "Prefix for usernames. `-` disables the prefix.")
             .or("oidc:");
-    static final Field<String> GROUPS_CLAIM = text("groupsClaim", TextCheck.ANY, "Claim that holds the user's groups.")
+    static final Field<String> GROUPS_CLAIM = text(
+                    "groupsClaim", TextCheck.ANY, "Claim that contains the user's groups.")
             .or("groups");
     static final Field<String> GROUPS_PREFIX = text(
-                    "groupsPrefix", TextCheck.ANY, "What is put in front of groups; `-` is nothing.")
+                    "groupsPrefix", TextCheck.ANY, "Prefix for group names. `-` disables the prefix.")
             .or("oidc:");
     static final Field<String> REQUIRED_CLAIM = text(
-                    "requiredClaim", TextCheck.CLAIM, "Claim that a token must have, with its value.")
+                    "requiredClaim", TextCheck.CLAIM, "Claim and value that a token must contain.")
             .like("department=ops");
     static final Field<String> SIGNING_ALGS = text(
-                    "signingAlgs", TextCheck.SIGNING_ALGORITHMS, "Algorithms of signatures that are accepted.")
+                    "signingAlgs", TextCheck.SIGNING_ALGORITHMS, "Accepted signing algorithms.")
             .or("RS256")
             .like("\"RS256,ES256\"");
     static final Field<String> CA_FILE = text(
                     "caFile",
                     TextCheck.ABSOLUTE_PATH,
-                    "Certificates of the provider's authority, a file on control planes.")
-            .orDerived("those of the API server's image")
+                    "Path to the issuer's CA certificates on the control plane hosts.")
+            .orDerived("the CA certificates in the API server image")
             .like("/etc/kubernetes/pki/oidc-ca.crt");
     static final Field<Features.OpenIdConnectConfig> CONFIG = Field.of(
             "config",
@@ -54,7 +55,7 @@ final class OpenIdFields {
                     REQUIRED_CLAIM,
                     SIGNING_ALGS,
                     CA_FILE),
-            "Its settings.");
+            "OpenID Connect settings.");
     static final Shape<Features.OpenIdConnect> SHAPE = Kinds.shape(
             "OpenID Connect", v -> new Features.OpenIdConnect(v.get(ENABLE), v.get(CONFIG)), ENABLE, CONFIG);
 

@@ -18,14 +18,16 @@ final class PackageSourcesFields {
     static final Field<String> METHOD = Field.of(
                     "method",
                     new Choice(List.of("auto", "packages", "binaries")),
-                    "Install packages, or release binaries with checksums; `auto` takes packages where the operating"
-                            + " system has them.")
+                    "Install from packages or from checksum-verified release binaries. `auto` uses packages if "
+                            + "they are available for the operating system.")
             .or("auto");
     static final Field<String> REPOSITORY = text(
-                    "repositoryURL", TextCheck.URL, "Base of the package repositories: `<base>/v1.34/deb/`.")
+                    "repositoryURL", TextCheck.URL, "Base URL of the package repositories, as in `<base>/v1.34/deb/`.")
             .or("https://pkgs.k8s.io/core:/stable:");
     static final Field<String> BINARIES = text(
-                    "binariesURL", TextCheck.URL, "Base of the release binaries: `<base>/v1.34.4/bin/linux/amd64/`.")
+                    "binariesURL",
+                    TextCheck.URL,
+                    "Base URL of the release binaries, as in `<base>/v1.34.4/bin/linux/amd64/`.")
             .or("https://dl.k8s.io/release");
     static final Shape<Kubernetes> KUBERNETES = Kinds.shape(
             "Kubernetes packages",
@@ -35,11 +37,11 @@ final class PackageSourcesFields {
             BINARIES);
 
     static final Field<String> CONTAINERD_REPOSITORY = text(
-                    "repositoryURL", TextCheck.URL, "Base of the vendor's repositories: `<base>/debian/`.")
+                    "repositoryURL", TextCheck.URL, "Base URL of the vendor's repositories, as in `<base>/debian/`.")
             .or("https://download.docker.com/linux");
     static final Field<String> CONTAINERD_VERSION = text(
-                    "version", TextCheck.PACKAGE_VERSION, "Version to install, or its beginning.")
-            .orDerived("the newest that the catalog allows")
+                    "version", TextCheck.PACKAGE_VERSION, "Version or version prefix to install.")
+            .orDerived("the latest version that the catalog allows")
             .like("\"2.2\"");
     static final Shape<ContainerdPackages> CONTAINERD = Kinds.shape(
             "containerd packages",
@@ -50,17 +52,17 @@ final class PackageSourcesFields {
     static final Field<String> PLUGINS_BASE = text(
                     "baseURL",
                     TextCheck.URL,
-                    "Base of the releases: `<base>/v1.9.1/cni-plugins-linux-amd64-v1.9.1.tgz`.")
+                    "Base URL of the releases, as in `<base>/v1.9.1/cni-plugins-linux-amd64-v1.9.1.tgz`.")
             .or("https://github.com/containernetworking/plugins/releases/download");
     static final Shape<CniPlugins> PLUGINS =
             Kinds.shape("CNI plugins", v -> new CniPlugins(v.get(PLUGINS_BASE)), PLUGINS_BASE);
 
     static final Field<Kubernetes> KUBERNETES_FIELD =
-            Field.of("kubernetes", KUBERNETES, "kubeadm, kubelet and kubectl.");
+            Field.of("kubernetes", KUBERNETES, "Source of kubeadm, kubelet and kubectl.");
     static final Field<ContainerdPackages> CONTAINERD_FIELD =
-            Field.of("containerd", CONTAINERD, "containerd and runc.");
+            Field.of("containerd", CONTAINERD, "Source of containerd and runc.");
     static final Field<CniPlugins> PLUGINS_FIELD =
-            Field.of("cniPlugins", PLUGINS, "CNI plugins, where they do not come as a package.");
+            Field.of("cniPlugins", PLUGINS, "Source of the CNI plugins if they are not installed as a package.");
     static final Shape<PackageSources> SHAPE = Kinds.shape(
             "package sources",
             v -> new PackageSources(v.get(KUBERNETES_FIELD), v.get(CONTAINERD_FIELD), v.get(PLUGINS_FIELD)),

@@ -13,17 +13,18 @@ import java.util.List;
 /** Fields of {@link PodSecurity}. */
 final class PodSecurityFields {
 
-    static final Field<String> ENFORCE = level("enforce", "Pods that need more are refused.");
-    static final Field<String> AUDIT = level("audit", "Pods that need more are noted in the audit log.");
-    static final Field<String> WARN = level("warn", "Whoever makes pods that need more is warned.");
+    static final Field<String> ENFORCE = level("enforce", "Reject pods that violate this level.");
+    static final Field<String> AUDIT = level("audit", "Record pods that violate this level in the audit log.");
+    static final Field<String> WARN = level("warn", "Return a warning for pods that violate this level.");
     static final Field<List<String>> NAMESPACES = texts(
-                    "namespaces", TextCheck.NAMESPACE, "Besides `kube-system` and those of the product's components.")
+                    "namespaces",
+                    TextCheck.NAMESPACE,
+                    "Exempt namespaces, in addition to `kube-system` and the namespaces of built-in components.")
             .like("[monitoring]");
-    static final Field<List<String>> USERNAMES = texts("usernames", TextCheck.ANY, "Users whose pods may do anything.")
-            .like("[\"system:serviceaccount:ci:builder\"]");
-    static final Field<List<String>> RUNTIME_CLASSES = texts(
-                    "runtimeClasses", TextCheck.DOMAIN, "Runtime classes whose pods may do anything.")
-            .like("[kata]");
+    static final Field<List<String>> USERNAMES =
+            texts("usernames", TextCheck.ANY, "Exempt users.").like("[\"system:serviceaccount:ci:builder\"]");
+    static final Field<List<String>> RUNTIME_CLASSES =
+            texts("runtimeClasses", TextCheck.DOMAIN, "Exempt runtime classes.").like("[kata]");
     static final Field<Features.Exemptions> EXEMPTIONS = Field.of(
             "exemptions",
             Kinds.shape(
@@ -32,7 +33,7 @@ final class PodSecurityFields {
                     NAMESPACES,
                     USERNAMES,
                     RUNTIME_CLASSES),
-            "Pods of which nothing is asked.");
+            "Exemptions from Pod Security admission.");
     static final Shape<PodSecurity> SHAPE = Kinds.shape(
             "pod security",
             v -> new PodSecurity(v.get(ENFORCE), v.get(AUDIT), v.get(WARN), v.get(EXEMPTIONS)),

@@ -14,11 +14,11 @@ import dev.kubeone.model.manifest.CloudProvider.VmwareCloudDirector;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Fills what follows from the provider and the cluster's name. */
+/** Applies the defaults that depend on the cloud provider and the cluster name. */
 final class ProviderDefaults {
     private static final int LONGEST_SERVICE = 63;
 
-    /** Providers without a cloud controller manager that nodes could wait for; every other's must. */
+    /** Providers without a cloud controller manager. With any other provider, nodes must wait for one. */
     private static final Set<String> WITHOUT_CONTROLLER = Set.of("", "none", "equinixmetal", "vmwareCloudDirector");
 
     private ProviderDefaults() {}
@@ -80,7 +80,7 @@ final class ProviderDefaults {
                 : new VmwareCloudDirector(either(director.vApp(), cluster), director.storageProfile());
     }
 
-    /** A service's name has no dots and 63 characters at most; a cluster's may have both. */
+    /** Unlike a cluster name, a Service name cannot contain dots or exceed 63 characters. */
     private static String service(String cluster, String end) {
         String name = cluster.replace('.', '-');
         return name.substring(0, Math.min(name.length(), LONGEST_SERVICE - end.length())) + end;

@@ -15,25 +15,27 @@ import dev.kubeone.model.schema.Shape;
 final class ProviderFields {
 
     static final Field<CloudProvider.Plain> AWS = plain("aws", "Amazon Web Services.");
-    static final Field<CloudProvider.Plain> AZURE = plain("azure", "Microsoft Azure; needs a `cloudConfig`.");
+    static final Field<CloudProvider.Plain> AZURE = plain("azure", "Microsoft Azure. Requires `cloudConfig`.");
     static final Field<CloudProvider.Plain> DIGITALOCEAN = plain("digitalocean", "DigitalOcean.");
     static final Field<CloudProvider.Plain> GCE = plain("gce", "Google Compute Engine.");
     static final Field<CloudProvider.Hetzner> HETZNER = Field.of(
                     "hetzner", ManagedControlPlaneFields.HETZNER, "Hetzner Cloud.")
             .orNull();
     static final Field<CloudProvider.Kubevirt> KUBEVIRT = Field.of(
-                    "kubevirt", ManagedControlPlaneFields.KUBEVIRT, "Virtual machines on another Kubernetes.")
+                    "kubevirt",
+                    ManagedControlPlaneFields.KUBEVIRT,
+                    "KubeVirt virtual machines in another Kubernetes cluster.")
             .orNull();
     static final Field<CloudProvider.Plain> NUTANIX = plain("nutanix", "Nutanix.");
     static final Field<CloudProvider.Openstack> OPENSTACK = Field.of(
-                    "openstack", ManagedControlPlaneFields.OPENSTACK, "OpenStack; needs a `cloudConfig`.")
+                    "openstack", ManagedControlPlaneFields.OPENSTACK, "OpenStack. Requires `cloudConfig`.")
             .orNull();
     static final Field<CloudProvider.Plain> EQUINIXMETAL = plain("equinixmetal", "Equinix Metal.");
     static final Field<String> VAPP = text("vApp", TextCheck.ANY, "The vApp that machines belong to.")
-            .orDerived("the cluster's name")
+            .orDerived("the cluster name")
             .like("demo");
     static final Field<String> STORAGE_PROFILE = text(
-                    "storageProfile", TextCheck.ANY, "Storage profile of machines' disks.")
+                    "storageProfile", TextCheck.ANY, "Storage profile for machine disks.")
             .like("Intermediate");
     static final Field<CloudProvider.VmwareCloudDirector> VCD = Field.of(
                     "vmwareCloudDirector",
@@ -45,27 +47,26 @@ final class ProviderFields {
                     "VMware Cloud Director.")
             .orNull();
     static final Field<CloudProvider.Plain> VSPHERE =
-            plain("vsphere", "VMware vSphere; needs a `cloudConfig` and, for storage, a `csiConfig`.");
-    static final Field<CloudProvider.None> NONE =
-            marker("none", "no provider", CloudProvider.None::new, "Hosts that somebody else made, without a cloud.");
+            plain("vsphere", "VMware vSphere. Requires `cloudConfig` and, for storage, `csiConfig`.");
+    static final Field<CloudProvider.None> NONE = marker(
+            "none", "no provider", CloudProvider.None::new, "Pre-existing hosts without cloud provider integration.");
 
     static final Field<Boolean> EXTERNAL = Field.of(
-                    "external", Kinds.SWITCH, "Nodes wait for an external cloud controller manager.")
-            .or(false, "true for every provider but `equinixmetal`, `none` and `vmwareCloudDirector`")
+                    "external", Kinds.SWITCH, "Use an external cloud controller manager to initialize nodes.")
+            .or(false, "true for all providers except `equinixmetal`, `none` and `vmwareCloudDirector`")
             .like("true");
     static final Field<Boolean> DISABLE_CSI =
-            flag("disableBundledCSIDrivers", "Deploy no storage driver of the provider.");
+            flag("disableBundledCSIDrivers", "Do not deploy the provider's CSI drivers.");
     static final Field<String> CLOUD_CONFIG = secret(
                     "cloudConfig",
-                    "Reference to the configuration of the provider's controllers; it holds credentials.")
+                    "Reference to the configuration of the provider's controllers, which contains credentials.")
             .like("file:/etc/kubeone/cloud.conf");
-    static final Field<String> CSI_CONFIG = secret(
-                    "csiConfig", "Reference to the configuration of vSphere's storage driver.")
+    static final Field<String> CSI_CONFIG = secret("csiConfig", "Reference to the vSphere CSI driver configuration.")
             .like("file:/etc/kubeone/csi.conf");
     static final Field<String> SECRET_PROVIDER_CLASS = text(
                     "secretProviderClassName",
                     TextCheck.HOSTNAME,
-                    "SecretProviderClass that controllers get their credentials from, instead of a secret.")
+                    "SecretProviderClass from which controllers read their credentials instead of a Secret.")
             .like("credentials");
 
     static final Shape<CloudProvider> SHAPE = Kinds.shape(

@@ -10,11 +10,11 @@ import dev.kubeone.model.schema.YamlPath;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where secrets may stand in a manifest: whatever the tables declare as one. */
+/** Lists the manifest fields that the field tables declare as secrets. */
 public final class SecretFields {
     private SecretFields() {}
 
-    /** Path patterns of all fields that are a secret, in the order of the tables. */
+    /** Returns the path patterns of all secret fields, in table order. */
     public static List<String> patterns() {
         List<String> patterns = new ArrayList<>();
         collect(ClusterFields.SHAPE, YamlPath.ROOT, patterns);

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Fields of {@link Taint}. */
 final class TaintFields {
-    /** What keeps ordinary pods off control planes. */
+    /** The taint that keeps regular pods off control plane nodes. */
     static final Taint CONTROL_PLANE = new Taint("node-role.kubernetes.io/control-plane", "", "NoSchedule");
 
     static final Field<String> KEY =
@@ -21,7 +21,7 @@ final class TaintFields {
     static final Field<String> EFFECT = Field.of(
                     "effect",
                     new Choice(List.of("NoSchedule", "PreferNoSchedule", "NoExecute")),
-                    "What happens to pods that do not tolerate the taint.")
+                    "Effect on pods that do not tolerate the taint.")
             .must()
             .like("NoSchedule");
 

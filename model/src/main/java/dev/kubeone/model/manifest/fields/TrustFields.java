@@ -15,19 +15,19 @@ import dev.kubeone.model.schema.Shape;
 final class TrustFields {
 
     static final Field<String> BUNDLE = Field.of(
-            "bundle", new Block(TextCheck.CERTIFICATES), "Certificates that the cluster's programs trust too.");
+            "bundle", new Block(TextCheck.CERTIFICATES), "Additional CA certificates for cluster components to trust.");
     static final Field<String> FILE = text(
-                    "file", TextCheck.ANY, "A file with such certificates beside the manifest, instead of `bundle`.")
+                    "file",
+                    TextCheck.ANY,
+                    "Path to a CA bundle file, relative to the manifest, as an alternative to `bundle`.")
             .like("./ca.pem");
     static final Field<String> VALIDITY = text(
-                    "certificateValidityPeriod", TextCheck.DURATION, "How long certificates are good.")
-            .orDerived("kubeadm's, one year")
+                    "certificateValidityPeriod", TextCheck.DURATION, "Validity period of non-CA certificates.")
+            .orDerived("one year (kubeadm default)")
             .like("8760h");
     static final Field<String> CA_VALIDITY = text(
-                    "caCertificateValidityPeriod",
-                    TextCheck.DURATION,
-                    "How long the authorities' certificates are good.")
-            .orDerived("kubeadm's, ten years")
+                    "caCertificateValidityPeriod", TextCheck.DURATION, "Validity period of CA certificates.")
+            .orDerived("ten years (kubeadm default)")
             .like("87600h");
     static final Shape<CertificateAuthority> AUTHORITY = Kinds.shape(
             "certificate authority",
@@ -38,20 +38,20 @@ final class TrustFields {
             CA_VALIDITY);
 
     static final Field<Boolean> DEPLOY_CONTROLLER = Field.of(
-                    "deploy", Kinds.SWITCH, "Deploy machine-controller, which makes the dynamic workers.")
+                    "deploy", Kinds.SWITCH, "Deploy machine-controller, which provisions dynamic workers.")
             .orNull()
-            .orDerived("true for every provider but `none`")
+            .orDerived("true for all providers except `none`")
             .like("true");
     static final Shape<MachineController> CONTROLLER =
             Kinds.shape("machine-controller", v -> new MachineController(v.get(DEPLOY_CONTROLLER)), DEPLOY_CONTROLLER);
 
     static final Field<Boolean> DEPLOY_MANAGER = Field.of(
-                    "deploy", Kinds.SWITCH, "Deploy operating-system-manager, which prepares dynamic workers.")
+                    "deploy", Kinds.SWITCH, "Deploy operating-system-manager, which configures dynamic workers.")
             .orNull()
-            .orDerived("as machine-controller")
+            .orDerived("same as `machineController.deploy`")
             .like("true");
     static final Field<Boolean> DEVICE_OWNERSHIP =
-            flag("enableNonRootDeviceOwnership", "Devices of workers' pods belong to the pod's user.");
+            flag("enableNonRootDeviceOwnership", "Set device ownership on workers to the pod's user.");
     static final Shape<OperatingSystemManager> SYSTEM_MANAGER = Kinds.shape(
             "operating-system-manager",
             v -> new OperatingSystemManager(v.get(DEPLOY_MANAGER), v.get(DEVICE_OWNERSHIP)),

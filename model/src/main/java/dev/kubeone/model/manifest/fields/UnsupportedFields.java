@@ -9,11 +9,11 @@ import java.util.Locale;
 import java.util.Map;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Tells fields that KubeOne has and we have not yet from fields that nobody has. */
+/** Distinguishes KubeOne fields that are not supported yet from unknown fields. */
 final class UnsupportedFields implements UnknownFields {
     static final UnknownFields INSTANCE = new UnsupportedFields();
 
-    /** Where root fields of old versions, or fields that look as if they were root fields, belong. */
+    /** Correct paths for top-level fields of older versions and for fields often misplaced at the top level. */
     private static final Map<String, String> MOVED = Map.of(
             "hosts", "controlPlane.hosts",
             "workers", "staticWorkers.hosts",
@@ -28,15 +28,15 @@ final class UnsupportedFields implements UnknownFields {
     @Override
     public void found(YamlPath path, String name, Node key, List<String> known, Findings findings) {
         if (UpstreamFields.ignored(path.pattern())) {
-            findings.warning(path, key, "is ignored, as KubeOne ignores it");
+            findings.warning(path, key, "is ignored (KubeOne also ignores it)");
         } else if (UpstreamFields.has(path.pattern())) {
-            findings.problem(path, key, "is a field of KubeOne's manifest that is not supported yet", "Take it out");
+            findings.problem(path, key, "is a KubeOne field that is not supported yet", "Remove the field");
         } else {
-            findings.problem(path, key, "is not a field of the manifest", hint(path, name, known));
+            findings.problem(path, key, "is not a known field", hint(path, name, known));
         }
     }
 
-    /** No-break and other typographic spaces, and characters without any width: editors and web pages put them in. */
+    /** Matches no-break, typographic and zero-width spaces, which editors and web pages insert. */
     private static boolean looksLikeNothing(int character) {
         return (character != ' ' && Character.isSpaceChar(character))
                 || Character.getType(character) == Character.FORMAT;
@@ -47,7 +47,7 @@ final class UnsupportedFields implements UnknownFields {
         if (odd.isPresent()) {
             return String.format(
                     Locale.ROOT,
-                    "Its name has the character U+%04X, which looks like a space and is none in YAML. Type spaces instead",
+                    "The name contains U+%04X, which YAML does not treat as whitespace. Replace it with a regular space",
                     odd.getAsInt());
         }
         return Suggestions.to(name, known)

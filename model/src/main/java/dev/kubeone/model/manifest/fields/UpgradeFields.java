@@ -27,62 +27,64 @@ final class UpgradeFields {
     static final Field<List<String>> THROUGH = texts(
                     "through",
                     TextCheck.VERSION,
-                    "Patch versions of the minor releases that an upgrade passes through, instead of the newest known.")
+                    "Patch versions to use for intermediate minor releases, instead of the latest known ones.")
             .like("[1.34.4]");
     static final Field<String> MAX_UNAVAILABLE = text(
                     "maxUnavailable",
                     TextCheck.HOSTS,
-                    "How many static workers of no group are worked on at once, after the first one of all.")
+                    "Maximum number of ungrouped static workers to upgrade in parallel. The very first worker is "
+                            + "upgraded alone.")
             .or(UpgradePolicy.DEFAULT.maxUnavailable())
             .like("25%");
-    static final Field<Boolean> GROWING =
-            flag("growing", "Whether batches double from one to the next, up to the limit.");
+    static final Field<Boolean> GROWING = flag("growing", "Double the batch size after each batch, up to the limit.");
     static final Field<String> FAILURE_BUDGET = text(
                     "failureBudget",
                     TextCheck.HOSTS_OR_NONE,
-                    "How many static workers may be quarantined because something on them fails, before a person is"
-                            + " asked.")
+                    "Number of failed static workers that can be quarantined before the run waits for an operator.")
             .or(UpgradePolicy.DEFAULT.failureBudget())
             .like("5%");
     static final Field<Integer> RETURN_MINUTES = number(
                     "returnMinutes",
                     NumberCheck.MINUTES,
-                    "How long a run waits at its end for quarantined static workers that could not be reached, to finish"
-                            + " them when they answer again; 0: it ends as done in part at once.")
+                    "How long a run waits at the end for unreachable quarantined static workers, to upgrade them "
+                            + "if they come back. With 0, the run finishes immediately as done in part.")
             .or(UpgradePolicy.DEFAULT.returnMinutes())
             .like("240");
     static final Field<Map<String, String>> MATCH_LABELS = map(
                     "matchLabels",
                     TextCheck.METADATA_KEY,
                     TextCheck.LABEL_VALUE,
-                    "Labels that workers of the group have in the manifest.")
+                    "Selects workers by their labels in the manifest.")
             .must()
             .like("{tier: database}");
     static final Field<String> GROUP_LIMIT = text(
-                    "maxUnavailable", TextCheck.HOSTS, "How many workers of the group are worked on at once.")
+                    "maxUnavailable", TextCheck.HOSTS, "Maximum number of workers in the group to upgrade in parallel.")
             .or(UpgradePolicy.DEFAULT.maxUnavailable())
             .like("2");
     static final Shape<UpgradePolicy.Group> GROUP = Kinds.shape(
-            "group of workers",
+            "worker group",
             v -> new UpgradePolicy.Group(v.get(MATCH_LABELS), v.get(GROUP_LIMIT)),
             MATCH_LABELS,
             GROUP_LIMIT);
     static final Field<List<UpgradePolicy.Group>> GROUPS = Field.of(
             "groups",
             new ListOf<>(GROUP),
-            "Workers with limits of their own. A worker belongs to the first group that its labels match.");
+            "Worker groups with separate limits. A worker belongs to the first group that matches its labels.");
     static final Field<List<String>> DAYS = Field.of(
                     "days",
                     new ListOf<>(new Choice(DAY_NAMES)),
-                    "Days on which the window opens; every day where none is named.")
+                    "Days on which the window opens. If empty, it opens every day.")
             .like("[saturday, sunday]");
-    static final Field<String> FROM =
-            text("from", TextCheck.TIME_OF_DAY, "When it opens.").must().like("\"22:00\"");
+    static final Field<String> FROM = text("from", TextCheck.TIME_OF_DAY, "Start time of the window.")
+            .must()
+            .like("\"22:00\"");
     static final Field<String> UNTIL = text(
-                    "until", TextCheck.TIME_OF_DAY, "When it closes; on the next day where that is not after `from`.")
+                    "until",
+                    TextCheck.TIME_OF_DAY,
+                    "End time of the window. If it is not later than `from`, the window ends on the next day.")
             .must()
             .like("\"04:00\"");
-    static final Field<String> TIME_ZONE = text("timeZone", TextCheck.TIME_ZONE, "Whose clock that is.")
+    static final Field<String> TIME_ZONE = text("timeZone", TextCheck.TIME_ZONE, "Time zone of `from` and `until`.")
             .or("UTC")
             .like("Europe/Berlin");
     static final Shape<MaintenanceWindow> WINDOW = Kinds.shape(
@@ -95,31 +97,32 @@ final class UpgradeFields {
     static final Field<List<MaintenanceWindow>> WINDOWS = Field.of(
             "windows",
             new ListOf<>(WINDOW),
-            "When control planes and batches may begin. Outside, the run waits at a safe point.");
+            "Maintenance windows in which control plane upgrades and worker batches can start. Outside a "
+                    + "window, the run waits at a safe point.");
     static final Field<Integer> PASSES = number(
-                    "passes", NumberCheck.POSITIVE, "How many times in a row an HTTP check must pass.")
+                    "passes", NumberCheck.POSITIVE, "Number of consecutive times that an HTTP check must pass.")
             .or(UpgradeGates.NONE.passes());
-    static final Field<Integer> INTERVAL = number("intervalSeconds", NumberCheck.SECONDS, "Between two HTTP checks.")
+    static final Field<Integer> INTERVAL = number(
+                    "intervalSeconds", NumberCheck.SECONDS, "Interval between HTTP checks.")
             .or(UpgradeGates.NONE.intervalSeconds());
     static final Field<Integer> GATE_TIMEOUT = number(
                     "timeoutSeconds",
                     NumberCheck.SECONDS,
-                    "How long each gate is waited for before a person is asked; it never goes on by itself.")
+                    "How long to wait for each gate before the run waits for an operator. A failed gate is never "
+                            + "skipped automatically.")
             .or(UpgradeGates.NONE.timeoutSeconds());
-    static final Field<String> HTTP_NAME = text("name", TextCheck.LABEL_NAME, "What status and history call it.")
+    static final Field<String> HTTP_NAME = text("name", TextCheck.LABEL_NAME, "Name shown in status and history.")
             .must()
             .like("shop");
     static final Field<String> HTTP_URL = text(
                     "url",
                     TextCheck.URL,
-                    "What is asked with GET. A service of the cluster (`service.namespace.svc`) is asked through the"
-                            + " API server, everything else by the worker's process. No secret belongs here.")
+                    "URL to request with GET. Cluster Services (`service.namespace.svc`) are requested through "
+                            + "the API server, and other URLs directly by the worker process. Do not include secrets.")
             .must()
             .like("http://shop.default.svc/healthz");
     static final Field<Integer> EXPECT_STATUS = number(
-                    "expectStatus",
-                    NumberCheck.HTTP_STATUS,
-                    "The status it must be answered with; redirects are not followed.")
+                    "expectStatus", NumberCheck.HTTP_STATUS, "Expected HTTP status code. Redirects are not followed.")
             .or(200);
     static final Shape<UpgradeGates.Http> HTTP_CHECK = Kinds.shape(
             "HTTP check",
@@ -128,17 +131,17 @@ final class UpgradeFields {
             HTTP_URL,
             EXPECT_STATUS);
     static final Field<List<UpgradeGates.Http>> HTTP =
-            Field.of("http", new ListOf<>(HTTP_CHECK), "HTTP checks, one after another.");
-    static final Field<String> JOB_NAME = text("name", TextCheck.LABEL_NAME, "What status and history call it.")
+            Field.of("http", new ListOf<>(HTTP_CHECK), "HTTP checks, run sequentially.");
+    static final Field<String> JOB_NAME = text("name", TextCheck.LABEL_NAME, "Name shown in status and history.")
             .must()
             .like("smoke");
-    static final Field<String> JOB_NAMESPACE = text("namespace", TextCheck.NAMESPACE, "Where the Job runs.")
+    static final Field<String> JOB_NAMESPACE = text("namespace", TextCheck.NAMESPACE, "Namespace of the Job.")
             .or("default")
             .like("shop");
     static final Field<String> FROM_CRON_JOB = text(
                     "fromCronJob",
                     TextCheck.HOSTNAME,
-                    "The CronJob in that namespace whose template the Job is made from; it may be suspended.")
+                    "CronJob in the same namespace to use as the Job template. It can be suspended.")
             .must()
             .like("smoke");
     static final Shape<UpgradeGates.Job> JOB = Kinds.shape(
@@ -148,7 +151,7 @@ final class UpgradeFields {
             JOB_NAMESPACE,
             FROM_CRON_JOB);
     static final Field<List<UpgradeGates.Job>> JOBS =
-            Field.of("jobs", new ListOf<>(JOB), "Kubernetes Jobs that must succeed, once each, one after another.");
+            Field.of("jobs", new ListOf<>(JOB), "Kubernetes Jobs that must succeed. Each runs once, sequentially.");
     static final Shape<UpgradeGates> GATES_SHAPE = Kinds.shape(
             "gates",
             v -> new UpgradeGates(v.get(PASSES), v.get(INTERVAL), v.get(GATE_TIMEOUT), v.get(HTTP), v.get(JOBS)),
@@ -160,8 +163,8 @@ final class UpgradeFields {
     static final Field<UpgradeGates> GATES = Field.of(
             "gates",
             GATES_SHAPE,
-            "What must hold before workers are moved and behind each batch of them, besides that workloads are"
-                    + " available.");
+            "Checks that must pass before workers are upgraded and after each batch, in addition to "
+                    + "workload availability.");
     static final Shape<UpgradePolicy> SHAPE = Kinds.shape(
             "upgrade policy",
             v -> UpgradePolicy.DEFAULT.toBuilder()

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The fields of KubeOne's own manifest, for those that are not supported here. */
+/** The fields of the upstream KubeOne manifest, used to recognize fields that are not supported here. */
 public final class UpstreamFields {
     private UpstreamFields() {}
 
@@ -17,19 +17,20 @@ public final class UpstreamFields {
         return File.LINES.stream().map(Line::leaf).toList();
     }
 
-    /** Whether KubeOne has a field with this path pattern, or fields under it. */
+    /** Returns whether KubeOne has a field at or below this path pattern. */
     public static boolean has(String pattern) {
         return within(pattern).findAny().isPresent();
     }
 
-    /** Whether KubeOne accepts the field and everything under it, and does nothing with them. */
+    /** Returns whether KubeOne accepts but ignores the field and all its children. */
     public static boolean ignored(String pattern) {
         return has(pattern) && within(pattern).allMatch(Line::ignored);
     }
 
     /**
-     * The first version of the manifest that could say what the field says, perhaps under another name; of a block that of
-     * its oldest field, of what is in a leaf that of the leaf. None for fields that KubeOne does not have.
+     * Returns the first manifest version that had this field, possibly under another name. A block has the version of
+     * its oldest field, and a path inside a leaf has the version of the leaf. Empty for fields that KubeOne does not
+     * have.
      */
     public static Optional<String> since(String pattern) {
         return Stream.concat(within(pattern), File.LINES.stream().filter(line -> isOrIsUnder(pattern, line.leaf())))
@@ -50,7 +51,7 @@ public final class UpstreamFields {
         return rest.isEmpty() || ".[{".indexOf(rest.charAt(0)) >= 0;
     }
 
-    /** @param since without its group: v1alpha1 */
+    /** @param since the API version without its group, such as {@code v1alpha1} */
     private record Line(String leaf, String since, boolean ignored) {
         static Line of(String text) {
             String[] words = text.split(" ");
@@ -58,7 +59,7 @@ public final class UpstreamFields {
         }
     }
 
-    /** Read only when a manifest has a field that we do not. */
+    /** Loaded lazily, only if a manifest contains an unknown field. */
     private static final class File {
         static final List<Line> LINES = read();
 

@@ -1,4 +1,4 @@
-/** The tables of the manifest's fields, one a record: what is read, filled, checked and documented comes from here. */
+/** Field tables of the manifest, one per record. They drive parsing, defaulting, validation and documentation. */
 @NullMarked
 package dev.kubeone.model.manifest.fields;
 

@@ -1,25 +1,25 @@
 package dev.kubeone.model.manifest.gaps;
 
 /**
- * Something of a manifest that is read and not carried out.
+ * A manifest field or block that is accepted but not implemented.
  *
- * @param path pattern of the field, or of the block that it is: {@code features.eventRateLimit}
- * @param effect what it does to a plan that asks for it
- * @param defaultHappens what the field's default says is what happens anyway
- * @param reason why it is not carried out
- * @param instead what happens instead, and what the operator can do
+ * @param path the path pattern, such as {@code features.eventRateLimit}
+ * @param effect the effect on a plan that uses the field
+ * @param defaultHappens whether the actual behavior matches the field's default
+ * @param reason why it is not implemented
+ * @param instead the actual behavior, or a workaround
  */
 public record Gap(String path, Effect effect, boolean defaultHappens, String reason, String instead) {
 
-    /** What a gap does to a plan. */
+    /** The effect of a gap on a plan. */
     public enum Effect {
-        /** The plan must not run: the cluster would be broken, or less safe than what was asked for. */
+        /** The plan must not run, because the cluster would be broken or less secure than requested. */
         blocks,
-        /** The plan runs and says so. */
+        /** The plan runs with a warning. */
         warns
     }
 
-    /** Whether a field with this path pattern is part of it. */
+    /** Returns whether this gap includes the field with this path pattern. */
     public boolean covers(String pattern) {
         if (!pattern.startsWith(path)) {
             return false;
@@ -28,13 +28,13 @@ public record Gap(String path, Effect effect, boolean defaultHappens, String rea
         return rest.isEmpty() || ".[{".indexOf(rest.charAt(0)) >= 0;
     }
 
-    /** For a plan: what is not done, why, and what then. */
+    /** Returns the message for a plan, with the path, reason and alternative. */
     public String sentence() {
         return path.replace("[]", "").replace("{}", "") + " " + told();
     }
 
-    /** The same without the path. */
+    /** Returns the message without the path. */
     public String told() {
-        return "is read but not carried out by this version: " + reason + " → " + instead;
+        return "is not implemented in this version: " + reason + " → " + instead;
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** The list of what is read and not carried out, and what of it a manifest asks for. */
+/** Lists the unimplemented manifest fields and finds those that a manifest uses. */
 public final class Gaps {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
@@ -23,17 +23,17 @@ public final class Gaps {
 
     private Gaps() {}
 
-    /** All of them, as the list has them. */
+    /** Returns all gaps in file order. */
     public static List<Gap> all() {
         return Bundled.GAPS;
     }
 
-    /** Whether a field with this path pattern is part of a gap. */
+    /** Returns whether any gap includes the field with this path pattern. */
     public static boolean cover(String pattern) {
         return all().stream().anyMatch(gap -> gap.covers(pattern));
     }
 
-    /** What the manifest asks for beyond the defaults, and will not get. */
+    /** Returns the gaps whose fields the manifest sets to non-default values. */
     public static List<Gap> askedBy(KubeOneCluster cluster) {
         JsonNode tree = JSON.valueToTree(cluster);
         return all().stream()
@@ -42,9 +42,9 @@ public final class Gaps {
     }
 
     /**
-     * Gaps whose fields the file sets to their default value. The manifest alone does not show that.
+     * Returns the gaps whose fields the file explicitly sets to their defaults. The parsed manifest does not show this.
      *
-     * @param written whether a path pattern stands in the file
+     * @param written whether a path pattern is present in the file
      */
     public static List<Gap> askedByDefault(KubeOneCluster cluster, Predicate<String> written) {
         List<Gap> named = all().stream()
@@ -65,7 +65,7 @@ public final class Gaps {
         return values.anyMatch(value -> something(value) && !usual.contains(value));
     }
 
-    /** An empty block is something: its presence is what it says. */
+    /** An empty block counts as set, because its presence is significant. */
     private static boolean something(JsonNode value) {
         boolean off = value.isBoolean() && !value.booleanValue();
         boolean nothing = value.isNull()
@@ -76,7 +76,7 @@ public final class Gaps {
         return !off && !nothing && !none && !switched;
     }
 
-    /** Every value that stands at a path pattern; {@code []} and {@code {}} stand for each item. */
+    /** Returns all values at a path pattern. {@code []} and {@code {}} match every item. */
     private static Stream<JsonNode> values(JsonNode tree, String path) {
         Stream<JsonNode> at = Stream.of(tree);
         for (String word : path.split("\\.", -1)) {
@@ -91,14 +91,14 @@ public final class Gaps {
         return StreamSupport.stream(node.spliterator(), false);
     }
 
-    /** Read at first use, not when the class is first named. */
+    /** Loaded lazily on first use. */
     private static final class Bundled {
         static final List<Gap> GAPS = GapsFile.read();
     }
 
-    /** Made at first use: it takes long, and few manifests need it. */
+    /** Built lazily, because it is expensive and few manifests need it. */
     private static final class Usual {
-        /** A manifest that asks for nothing; a pod network is asked for by not naming one. */
+        /** A manifest with only default values. Omitting the CNI plugin selects the default one. */
         static final JsonNode TREE = JSON.valueToTree(ClusterDefaults.filled(
                 ClusterFields.SHAPE.empty().toBuilder()
                         .cloudProvider(CloudProviderBuilder.builder()

@@ -17,11 +17,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Reads the list of gaps. A fault in it is a fault of the build. */
+/** Parses the bundled list of gaps. An error in the list is a build defect. */
 final class GapsFile {
     private static final String NAME = "gaps.yaml";
     private static final UnknownFields REFUSED =
-            (path, name, key, known, findings) -> findings.problem(path, key, "is not a field of the list", "");
+            (path, name, key, known, findings) -> findings.problem(path, key, "is not a known field", "");
 
     private static final Field<String> PATH = text("path");
     private static final Field<String> EFFECT =
@@ -67,11 +67,11 @@ final class GapsFile {
     private static String content() {
         try (InputStream stream = GapsFile.class.getResourceAsStream(NAME)) {
             if (stream == null) {
-                throw new IllegalStateException(NAME + " is missing in this build");
+                throw new IllegalStateException(NAME + " is missing from this build");
             }
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException(NAME + " cannot be read", e);
+            throw new UncheckedIOException("could not read " + NAME, e);
         }
     }
 }

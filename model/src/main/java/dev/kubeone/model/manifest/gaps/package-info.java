@@ -1,4 +1,4 @@
-/** What a manifest may say and this version does not carry out yet, as one list. */
+/** Manifest fields that are accepted but not implemented in this version. */
 @NullMarked
 package dev.kubeone.model.manifest.gaps;
 

@@ -9,11 +9,11 @@ import dev.kubeone.model.yaml.YamlValue;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tells the version of a manifest. */
+/** Detects the version of a manifest. */
 final class FoundVersion {
     static final String KIND = "KubeOneCluster";
 
-    /** Root fields that no manifest before 0.6 has. */
+    /** Top-level fields that do not exist in manifests older than KubeOne 0.6. */
     private static final Set<String> LATER = Set.of(
             "apiEndpoint",
             "cloudProvider",
@@ -27,7 +27,7 @@ final class FoundVersion {
 
     private FoundVersion() {}
 
-    /** @throws MigrationRefusedException if it is no version that there is */
+    /** @throws MigrationRefusedException if the version is unknown */
     static ManifestVersion of(YamlDraft draft) {
         YamlMap top = draft.values();
         Optional<YamlValue> version = top.get("apiVersion");
@@ -46,8 +46,9 @@ final class FoundVersion {
             throw refusal(
                     top,
                     "apiVersion",
-                    "is missing, and " + later.get() + " is not a field of the format that had none",
-                    "Write the version that it was made for: one of " + String.join(", ", ManifestVersion.names()));
+                    "is missing, and " + later.get() + " is not a field of the unversioned format",
+                    "Set it to the version that the manifest was written for, one of "
+                            + String.join(", ", ManifestVersion.names()));
         }
         return ManifestVersion.UNVERSIONED;
     }
@@ -58,12 +59,12 @@ final class FoundVersion {
             String message = top.get("kind").isEmpty()
                     ? "is missing"
                     : "expected " + KIND + ", got " + DisplayValue.quoted(kind);
-            throw refusal(top.get("kind").orElse(top), "kind", message, "A manifest has kind: " + KIND);
+            throw refusal(top.get("kind").orElse(top), "kind", message, "Set kind: " + KIND);
         }
     }
 
     private static MigrationRefusedException unknown(YamlMap top, Optional<YamlValue> version, String name) {
-        String known = "Known are " + String.join(", ", ManifestVersion.names());
+        String known = "Known versions: " + String.join(", ", ManifestVersion.names());
         if (version.isEmpty()) {
             return refusal(top, "apiVersion", "is missing", known);
         }
@@ -71,7 +72,7 @@ final class FoundVersion {
                 .map(Suggestions::didYouMean)
                 .orElse(known);
         return refusal(
-                version.get(), "apiVersion", DisplayValue.quoted(name) + " is not a version of the manifest", hint);
+                version.get(), "apiVersion", DisplayValue.quoted(name) + " is not a known manifest version", hint);
     }
 
     private static String text(Optional<YamlValue> value) {

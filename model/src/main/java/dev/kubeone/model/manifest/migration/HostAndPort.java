@@ -2,11 +2,11 @@ package dev.kubeone.model.manifest.migration;
 
 import java.util.Optional;
 
-/** Host and port of {@code host:port}, {@code [::1]:port} or of a host alone, which has port 6443. */
+/** Parses {@code host:port}, {@code [::1]:port} or a bare host. The port defaults to 6443. */
 record HostAndPort(String host, int port) {
     private static final int API_PORT = 6443;
 
-    /** None if there is a port and it is not a number. */
+    /** Returns empty if the port is not a number. */
     static Optional<HostAndPort> of(String address) {
         int colon = address.lastIndexOf(':');
         if (colon < 0 || !separates(address, colon)) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Versions of the manifest's format, oldest first. */
+/** The versions of the manifest format, oldest first. */
 public enum ManifestVersion {
     /** Before KubeOne 0.6, without apiVersion and kind. */
     UNVERSIONED(""),
@@ -14,10 +14,10 @@ public enum ManifestVersion {
     V1BETA1("kubeone.io/v1beta1"),
     /** KubeOne 1.4 and later. */
     V1BETA2("kubeone.k8c.io/v1beta2"),
-    /** Published by KubeOne, but not accepted by any release of it so far. */
+    /** Published by KubeOne, but not yet accepted by any of its releases. */
     V1BETA3("kubeone.k8c.io/v1beta3");
 
-    /** The version that is read; older ones are migrated to it. */
+    /** The version that the reader uses. Older versions are migrated to it. */
     public static final ManifestVersion CURRENT = V1BETA2;
 
     private final String apiVersion;
@@ -26,12 +26,12 @@ public enum ManifestVersion {
         this.apiVersion = apiVersion;
     }
 
-    /** As a manifest names it; "" for the one without a name. */
+    /** Returns the {@code apiVersion} value, or "" for the unversioned format. */
     public String apiVersion() {
         return apiVersion;
     }
 
-    /** As messages name it. */
+    /** Returns the name used in messages. */
     public String title() {
         return this == UNVERSIONED ? "the format before KubeOne 0.6" : apiVersion;
     }
@@ -42,7 +42,7 @@ public enum ManifestVersion {
                 .findFirst();
     }
 
-    /** The names of all versions that have one. */
+    /** Returns all {@code apiVersion} values. */
     public static List<String> names() {
         return Arrays.stream(values())
                 .map(ManifestVersion::apiVersion)

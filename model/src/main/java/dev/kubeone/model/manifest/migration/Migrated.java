@@ -4,11 +4,11 @@ import dev.kubeone.model.yaml.TracedText;
 import java.util.List;
 
 /**
- * A manifest after its migration.
+ * The result of a migration.
  *
- * @param text what it says now
- * @param notes what was done
- * @param kept whether comments and layout could be kept
+ * @param text the migrated manifest
+ * @param notes the changes that were made
+ * @param kept whether comments and layout were preserved
  */
 public record Migrated(
         TracedText text, ManifestVersion from, ManifestVersion to, List<MigrationNote> notes, boolean kept) {
@@ -16,7 +16,6 @@ public record Migrated(
         notes = List.copyOf(notes);
     }
 
-    /** Notes of one kind. */
     public List<MigrationNote> notes(MigrationNote.Kind kind) {
         return notes.stream().filter(note -> note.kind() == kind).toList();
     }

@@ -8,7 +8,7 @@ import dev.kubeone.model.yaml.YamlScalar;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Brings a manifest from its version to a newer one, step by step. */
+/** Migrates a manifest to a newer version, one version at a time. */
 public final class Migration {
     private static final List<MigrationStep> STEPS =
             List.of(new UnversionedStep(), new V1alpha1Step(), new V1beta1Step(), new V1beta2Step());
@@ -16,9 +16,10 @@ public final class Migration {
     private Migration() {}
 
     /**
-     * Migrates the text of a manifest; one that has the version already stays as it is.
+     * Migrates the text of a manifest. A manifest that already has the target version is unchanged.
      *
-     * @throws MigrationRefusedException if the text is no manifest, is newer, or only a person can say how to go on
+     * @throws MigrationRefusedException if the text is not a manifest, is newer than the target, or requires manual
+     *     changes
      */
     public static Migrated migrate(String text, ManifestVersion to) {
         TracedText traced = TracedText.of(text.startsWith("\uFEFF") ? text.substring(1) : text);
@@ -29,7 +30,7 @@ public final class Migration {
                     1,
                     "apiVersion",
                     "the manifest is " + from.title() + ", which is newer than " + to.title(),
-                    "There is no way back"));
+                    "Migration to an older version is not supported"));
         }
         List<MigrationNote> notes = new ArrayList<>();
         boolean kept = true;

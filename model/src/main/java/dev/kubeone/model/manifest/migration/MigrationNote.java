@@ -1,24 +1,24 @@
 package dev.kubeone.model.manifest.migration;
 
 /**
- * Something that a migration did and its user should know.
+ * A note for the user about a change made by a migration.
  *
- * @param version the version that was left
- * @param line line of the value in the text that was migrated; the first is 1
- * @param column its column; the first is 1
- * @param path path pattern of what it is about, as the old version calls it
- * @param message what became of it, without a full stop
+ * @param version the source version
+ * @param line the 1-based line of the value in the original text
+ * @param column the 1-based column
+ * @param path the path pattern in the source version
+ * @param message a description of the change, without a trailing period
  */
 public record MigrationNote(Kind kind, ManifestVersion version, int line, int column, String path, String message) {
 
-    /** What a note is about. */
+    /** The category of a note. */
     public enum Kind {
-        /** Says the same in another way. */
+        /** The value was converted to an equivalent form. */
         CHANGED("changed"),
-        /** Could not be carried over. */
+        /** The value could not be migrated. */
         LOST("not carried over"),
-        /** Is as it was, and should be looked at. */
-        CHECK("look at");
+        /** The value is unchanged but should be reviewed. */
+        CHECK("review");
 
         private final String title;
 
@@ -31,7 +31,7 @@ public record MigrationNote(Kind kind, ManifestVersion version, int line, int co
         }
     }
 
-    /** One line. */
+    /** Formats the note as one line. */
     public String text() {
         return line + ":" + column + ": " + kind.title() + ": " + (path.isEmpty() ? "" : path + ": ") + message;
     }

@@ -3,7 +3,7 @@ package dev.kubeone.model.manifest.migration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A manifest that cannot be migrated, with all that is known to stand in the way. */
+/** Thrown if a manifest cannot be migrated. Contains all known obstacles. */
 public final class MigrationRefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -18,7 +18,6 @@ public final class MigrationRefusedException extends RuntimeException {
         this.obstacles = List.copyOf(obstacles);
     }
 
-    /** What stands in the way. */
     public List<Obstacle> obstacles() {
         return obstacles;
     }

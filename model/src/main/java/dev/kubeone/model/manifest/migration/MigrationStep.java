@@ -1,16 +1,16 @@
 package dev.kubeone.model.manifest.migration;
 
-/** The way from one version to the next. */
+/** Migrates a manifest from one version to the next. */
 interface MigrationStep {
     ManifestVersion from();
 
     ManifestVersion to();
 
     /**
-     * Makes a manifest of {@link #from} one of {@link #to}; version and kind are set elsewhere. Every value is
-     * carried over or named in a note.
+     * Converts a {@link #from} manifest to {@link #to}. The caller sets the version and kind. Every value is either
+     * migrated or reported in a note.
      *
-     * @throws MigrationRefusedException if only a person can say how to go on
+     * @throws MigrationRefusedException if the manifest requires manual changes
      */
     void migrate(Rewriting manifest);
 }

@@ -3,13 +3,13 @@ package dev.kubeone.model.manifest.migration;
 import dev.kubeone.model.schema.Finding;
 
 /**
- * Something that stands in the way of a migration.
+ * A problem that prevents a migration.
  *
- * @param line line in the text that was to be migrated; the first is 1
- * @param column its column; the first is 1
- * @param path YAML path, or "" for the file as a whole
- * @param message what is wrong, without a full stop
- * @param hint what to do, or ""
+ * @param line the 1-based line in the original text
+ * @param column the 1-based column
+ * @param path the YAML path, or "" for the whole file
+ * @param message the problem, without a trailing period
+ * @param hint the suggested fix, or ""
  */
 public record Obstacle(int line, int column, String path, String message, String hint) {
     static Obstacle of(Finding finding) {

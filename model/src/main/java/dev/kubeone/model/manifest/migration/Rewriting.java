@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A manifest on its way from one version to the next, and the notes about it. Nothing is overwritten. */
+/** A manifest being migrated to the next version, with its migration notes. Existing values are never overwritten. */
 final class Rewriting {
     private final ManifestVersion from;
     private final TracedText text;
     private final YamlDraft draft;
-    /** The first of those that say the same. */
+    /** Keeps only the first of equivalent notes. */
     private final Map<String, MigrationNote> notes = new LinkedHashMap<>();
 
     Rewriting(ManifestVersion from, TracedText text, YamlDraft draft) {
@@ -43,7 +43,7 @@ final class Rewriting {
         return draft.get(at).filter(YamlMap.class::isInstance).map(YamlMap.class::cast);
     }
 
-    /** Number of items of a list; 0 where there is none. */
+    /** Returns the size of a list, or 0 if there is no list. */
     int items(YamlPlace at) {
         return draft.get(at)
                 .filter(YamlList.class::isInstance)
@@ -55,12 +55,12 @@ final class Rewriting {
         return draft.get(at).filter(YamlScalar.class::isInstance).map(YamlScalar.class::cast);
     }
 
-    /** The text at a place; none if it is a number or another thing. */
+    /** Returns the string at a location, or empty if the value is not a string. */
     Optional<String> text(YamlPlace at) {
         return scalar(at).filter(YamlScalar::isText).map(YamlScalar::text);
     }
 
-    /** Gives a field another name, if it is there. */
+    /** Renames a field if it exists. */
     void rename(YamlPlace at, String key) {
         if (has(at)) {
             YamlPlace to = at.parent().child(key);
@@ -70,7 +70,7 @@ final class Rewriting {
         }
     }
 
-    /** Puts another field into the place of one. */
+    /** Replaces a field with another one. */
     void replace(YamlPlace at, String key, YamlValue value, String message) {
         YamlPlace to = at.parent().child(key);
         if (!to.equals(at)) {
@@ -80,7 +80,7 @@ final class Rewriting {
         draft.replace(at, key, value);
     }
 
-    /** Makes {@code key: value} an {@code outer: {inner: value}}. */
+    /** Converts {@code key: value} to {@code outer: {inner: value}}. */
     void wrap(YamlPlace at, String outer, String inner) {
         YamlPlace to = at.parent().child(outer);
         if (!to.equals(at)) {
@@ -90,7 +90,7 @@ final class Rewriting {
         draft.wrap(at, outer, inner);
     }
 
-    /** Moves a field; mappings on the way to its new place are made. */
+    /** Moves a field, creating parent mappings as needed. */
     void move(YamlPlace from, YamlPlace to) {
         free(from, to);
         changed(from, "is now " + to.path().pattern());
@@ -109,13 +109,13 @@ final class Rewriting {
         draft.insert(at, value);
     }
 
-    /** Takes out a field that says nothing any more. */
+    /** Removes a redundant field. */
     void drop(YamlPlace at, String message) {
         changed(at, message);
         draft.remove(at);
     }
 
-    /** Takes out a field that cannot be carried over. */
+    /** Removes a field that cannot be migrated. */
     void lose(YamlPlace at, String message) {
         note(Kind.LOST, at, message);
         draft.remove(at);
@@ -142,7 +142,7 @@ final class Rewriting {
                 kind + pattern + message, new MigrationNote(kind, from, place[0], place[1], pattern, message));
     }
 
-    /** Line and column in the file, of the value or of what it would stand in. */
+    /** Returns the line and column of the value, or of its parent if it is absent. */
     private int[] place(YamlPlace at) {
         YamlPlace there = at;
         while (!there.steps().isEmpty()
@@ -155,7 +155,8 @@ final class Rewriting {
 
     private void free(YamlPlace from, YamlPlace to) {
         if (has(to)) {
-            throw refusal(from, "becomes " + to.path().text() + ", which is there already", "Keep one of the two");
+            throw refusal(
+                    from, "must be moved to " + to.path().text() + ", which already exists", "Remove one of them");
         }
         for (YamlPlace below = to; below.steps().size() > 1; below = below.parent()) {
             YamlPlace at = below.parent();
@@ -163,7 +164,7 @@ final class Rewriting {
                     .filter(value -> !value.isNull() && !(value instanceof YamlMap))
                     .isEmpty();
             if (!holdsIt && draft.get(below).isEmpty()) {
-                throw refusal(at, "must be a mapping: " + from.path().text() + " belongs into it", "");
+                throw refusal(at, "must be a mapping, so that " + from.path().text() + " can be moved into it", "");
             }
         }
     }

@@ -5,7 +5,7 @@ import dev.kubeone.model.yaml.YamlPlace;
 import dev.kubeone.model.yaml.YamlScalar;
 import java.util.Map;
 
-/** Before KubeOne 0.6 fields had underscores and other names. */
+/** Migrates manifests older than KubeOne 0.6, which used snake_case and different field names. */
 final class UnversionedStep implements MigrationStep {
     private static final Map<String, String> TOP = Map.of(
             "apiserver", "apiEndpoint",
@@ -74,7 +74,7 @@ final class UnversionedStep implements MigrationStep {
         renameAll(manifest, features.child("openidConnect").child("config"), OIDC);
     }
 
-    // 0.5 had a flag where there is a block since.
+    // KubeOne 0.5 used a boolean where later versions use a block.
     private static void enable(Rewriting manifest, YamlPlace flag, String feature) {
         YamlPlace block = flag.parent().child(feature);
         if (manifest.has(flag) && manifest.has(block)) {
@@ -94,7 +94,7 @@ final class UnversionedStep implements MigrationStep {
                             "Example: 192.0.2.1:6443"));
             YamlPlace port = YamlPlace.of("apiserver", "port");
             if (manifest.has(port)) {
-                throw manifest.refusal(port, "is given by apiserver.address", "Take it out");
+                throw manifest.refusal(port, "is already set in apiserver.address", "Remove the field");
             }
             manifest.replace(
                     address, "host", YamlScalar.text(endpoint.host()), "is now apiEndpoint.host and apiEndpoint.port");
@@ -104,7 +104,7 @@ final class UnversionedStep implements MigrationStep {
 
     private static void backup(Rewriting manifest) {
         if (manifest.has(YamlPlace.of("backup"))) {
-            manifest.check(YamlPlace.of("backup"), "backups with Ark are gone since KubeOne 0.6; take it out");
+            manifest.check(YamlPlace.of("backup"), "Ark backups were removed in KubeOne 0.6; remove this field");
         }
     }
 

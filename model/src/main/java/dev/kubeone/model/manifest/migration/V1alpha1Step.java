@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code kubeone.io/v1alpha1} named providers and networks; {@code kubeone.io/v1beta1} has a block for each. */
+/**
+ * Migrates {@code kubeone.io/v1alpha1}, which selects providers and CNI plugins by name, to {@code kubeone.io/v1beta1},
+ * which has a block for each.
+ */
 final class V1alpha1Step implements MigrationStep {
     private static final List<String> PROVIDERS =
             List.of("aws", "azure", "digitalocean", "gce", "hetzner", "openstack", "packet", "vsphere", "none");
@@ -70,7 +73,8 @@ final class V1alpha1Step implements MigrationStep {
         } else if (flag.get()) {
             manifest.replace(untaint, "taints", YamlList.empty(), "true is now taints: []");
         } else {
-            manifest.drop(untaint, "false says nothing: without taints a host has those of its kind");
+            manifest.drop(
+                    untaint, "false has no effect, because a host without taints uses the default taints of its role");
         }
     }
 
@@ -78,8 +82,7 @@ final class V1alpha1Step implements MigrationStep {
         Optional<String> name = manifest.text(NAME);
         if (name.isEmpty()) {
             if (manifest.has(NAME)) {
-                manifest.check(
-                        NAME, "is not a text, so it names no provider; name one as cloudProvider.<provider>: {}");
+                manifest.check(NAME, "is not a string; set the provider as cloudProvider.<provider>: {}");
             }
             return;
         }
@@ -107,7 +110,7 @@ final class V1alpha1Step implements MigrationStep {
         } else if (provider.get().equals("hetzner")) {
             manifest.drop(NETWORK_ID, "is now cloudProvider.hetzner.networkID");
         } else {
-            manifest.lose(NETWORK_ID, "only Hetzner has it, and the provider is " + provider.get());
+            manifest.lose(NETWORK_ID, "applies only to Hetzner, but the provider is " + provider.get());
         }
     }
 
@@ -119,7 +122,7 @@ final class V1alpha1Step implements MigrationStep {
         String name = manifest.text(provider).orElse("");
         if (!NETWORKS.containsKey(name)) {
             YamlPlace at = manifest.has(provider) ? provider : CNI;
-            throw unknown(manifest, at, "pod network", name, List.of("canal", "external", "weave-net"));
+            throw unknown(manifest, at, "CNI plugin", name, List.of("canal", "external", "weave-net"));
         }
         boolean encrypted = encrypted(manifest, name);
         String key = NETWORKS.get(name);
@@ -137,10 +140,10 @@ final class V1alpha1Step implements MigrationStep {
         }
         boolean encrypted = manifest.scalar(at).flatMap(YamlScalar::flag).orElse(false);
         if (encrypted && !network.equals("weave-net")) {
-            manifest.lose(at, network + " never encrypted: only weave-net did");
+            manifest.lose(at, network + " does not support encryption; only weave-net does");
             return false;
         }
-        manifest.drop(at, encrypted ? "true is now clusterNetwork.cni.weaveNet.encrypted" : "false says nothing");
+        manifest.drop(at, encrypted ? "true is now clusterNetwork.cni.weaveNet.encrypted" : "false is the default");
         return encrypted;
     }
 
@@ -151,11 +154,11 @@ final class V1alpha1Step implements MigrationStep {
         }
         String own = manifest.text(at).orElse("");
         if (own.isEmpty() || own.equals(provider)) {
-            manifest.drop(at, "machine-controller has the cluster's provider");
+            manifest.drop(at, "machine-controller uses the cluster's provider");
         } else {
             manifest.lose(
                     at,
-                    "machine-controller always has the cluster's provider, which is not " + DisplayValue.quoted(own));
+                    "machine-controller always uses the cluster's provider, which is not " + DisplayValue.quoted(own));
         }
     }
 
@@ -166,7 +169,7 @@ final class V1alpha1Step implements MigrationStep {
                     .orElse("");
             manifest.lose(
                     CREDENTIALS,
-                    "a manifest holds no credentials any more; give them as environment variables or in a credentials file"
+                    "credentials are no longer stored in the manifest; use environment variables or a credentials file"
                             + (names.isEmpty() ? "" : ": " + names));
         }
     }
@@ -175,7 +178,7 @@ final class V1alpha1Step implements MigrationStep {
             Rewriting manifest, YamlPlace at, String what, String name, List<String> known) {
         String hint = Suggestions.to(name, known)
                 .map(Suggestions::didYouMean)
-                .orElse("Known are " + String.join(", ", known));
+                .orElse("Valid values: " + String.join(", ", known));
         return manifest.refusal(at, DisplayValue.quoted(name) + " is not a " + what + " of kubeone.io/v1alpha1", hint);
     }
 }

@@ -4,7 +4,7 @@ import dev.kubeone.model.yaml.YamlMap;
 import dev.kubeone.model.yaml.YamlPlace;
 import dev.kubeone.model.yaml.YamlScalar;
 
-/** {@code kubeone.k8c.io/v1beta2} is {@code kubeone.io/v1beta1} in another group, with few differences. */
+/** Migrates {@code kubeone.io/v1beta1} to {@code kubeone.k8c.io/v1beta2}, which differs mainly in its API group. */
 final class V1beta1Step implements MigrationStep {
     private static final YamlPlace ASSETS = YamlPlace.of("assetConfiguration");
     private static final YamlPlace POD_PRESETS = YamlPlace.of("features", "podPresets");
@@ -25,27 +25,29 @@ final class V1beta1Step implements MigrationStep {
         if (manifest.has(ASSETS)) {
             throw manifest.refusal(
                     ASSETS,
-                    "has no counterpart in kubeone.k8c.io/v1beta2",
-                    "Take it out; for images from your own registry write registryConfiguration.overwriteRegistry");
+                    "has no equivalent in kubeone.k8c.io/v1beta2",
+                    "Remove the field. To pull images from your own registry, set "
+                            + "registryConfiguration.overwriteRegistry");
         }
         manifest.rename(YamlPlace.of("cloudProvider", "packet"), "equinixmetal");
         if (manifest.has(POD_PRESETS)) {
-            manifest.lose(POD_PRESETS, "Kubernetes has no pod presets since 1.20");
+            manifest.lose(POD_PRESETS, "PodPreset was removed in Kubernetes 1.20");
         }
         addons(manifest);
         for (String gone : new String[] {"csiMigration", "csiMigrationComplete"}) {
             YamlPlace at = YamlPlace.of("cloudProvider", gone);
             if (manifest.has(at)) {
-                manifest.check(at, "every supported Kubernetes migrates volumes by itself; take it out");
+                manifest.check(
+                        at, "all supported Kubernetes versions migrate volumes automatically; remove this field");
             }
         }
     }
 
-    // An addons block without a path meant the folder addons; now it means no folder.
+    // In v1beta1, the addons path defaults to ./addons. In v1beta2, it has no default.
     private static void addons(Rewriting manifest) {
         YamlPlace path = ADDONS.child("path");
         YamlScalar folder = YamlScalar.text("./addons");
-        String message = "./addons is written down: it was the default and is none any more";
+        String message = "set to ./addons explicitly, because this is no longer the default";
         if (manifest.draft().get(ADDONS).filter(YamlMap.class::isInstance).isEmpty()) {
             return;
         }

@@ -4,7 +4,7 @@ import dev.kubeone.model.yaml.YamlPlace;
 import dev.kubeone.model.yaml.YamlScalar;
 import java.util.List;
 
-/** {@code kubeone.k8c.io/v1beta3} has Helm releases among the addons, and lacks what was ignored before. */
+/** Migrates to {@code kubeone.k8c.io/v1beta3}, which lists Helm releases under addons and removes ignored fields. */
 final class V1beta2Step implements MigrationStep {
     private static final YamlPlace ADDONS = YamlPlace.of("addons");
     private static final YamlPlace LIST = ADDONS.child("addons");
@@ -31,7 +31,7 @@ final class V1beta2Step implements MigrationStep {
 
     @Override
     public void migrate(Rewriting manifest) {
-        IGNORED.stream().filter(manifest::has).forEach(at -> manifest.lose(at, "was ignored and is gone"));
+        IGNORED.stream().filter(manifest::has).forEach(at -> manifest.lose(at, "had no effect and was removed"));
         annotations(manifest);
         replacement(manifest);
         addons(manifest);
@@ -44,7 +44,7 @@ final class V1beta2Step implements MigrationStep {
         for (int i = 0; i < manifest.items(workers); i++) {
             YamlPlace at = workers.child(i).child("providerSpec").child("machineAnnotations");
             if (manifest.has(at)) {
-                manifest.lose(at, "was ignored and is gone; use machineObjectAnnotations");
+                manifest.lose(at, "had no effect and was removed; use machineObjectAnnotations");
             }
         }
     }
@@ -55,7 +55,7 @@ final class V1beta2Step implements MigrationStep {
             if (!strict && !mode.equals("disabled") && !mode.isEmpty()) {
                 throw manifest.refusal(REPLACEMENT, "expected strict or disabled", "");
             }
-            manifest.replace(REPLACEMENT, "kubeProxyReplacement", YamlScalar.flag(strict), "is now true or false");
+            manifest.replace(REPLACEMENT, "kubeProxyReplacement", YamlScalar.flag(strict), "is now a boolean");
         });
     }
 
@@ -63,14 +63,14 @@ final class V1beta2Step implements MigrationStep {
         int addons = manifest.items(LIST);
         int releases = manifest.items(RELEASES);
         if (addons > 0) {
-            manifest.changed(LIST, "each is now addons.addons[].addon");
+            manifest.changed(LIST, "each item is now addons.addons[].addon");
             manifest.draft().wrapItems(LIST, "addon");
         } else if (manifest.has(LIST)) {
-            manifest.drop(LIST, "an empty list says nothing");
+            manifest.drop(LIST, "an empty list has no effect");
         }
         if (releases == 0) {
             if (manifest.has(RELEASES)) {
-                manifest.drop(RELEASES, "an empty list says nothing");
+                manifest.drop(RELEASES, "an empty list has no effect");
             }
             return;
         }
@@ -84,10 +84,10 @@ final class V1beta2Step implements MigrationStep {
                 throw manifest.refusal(release, "expected a mapping", "");
             }
             if (!manifest.has(release.child("timeout"))) {
-                manifest.insert(release.child("timeout"), YamlScalar.text("0s"), "0s stands for the default");
+                manifest.insert(release.child("timeout"), YamlScalar.text("0s"), "0s selects the default");
             }
         }
-        manifest.changed(RELEASES, "each is now addons.addons[].helmRelease");
+        manifest.changed(RELEASES, "each item is now addons.addons[].helmRelease");
         manifest.draft().wrapItems(RELEASES, "helmRelease");
         if (addons > 0) {
             manifest.draft().append(RELEASES, LIST);
@@ -109,11 +109,11 @@ final class V1beta2Step implements MigrationStep {
                 .ifPresentOrElse(
                         host -> endpoint(manifest, host),
                         () -> manifest.check(
-                                ENDPOINT, "has no default any more; write it, or let Terraform's output give it"));
+                                ENDPOINT, "no longer has a default; set it, or provide it in the Terraform output"));
     }
 
     private static void endpoint(Rewriting manifest, String host) {
-        String message = "the address of the first control plane is written down: it was the default";
+        String message = "set explicitly to the address of the first control plane, which was the default";
         if (manifest.has(ENDPOINT)) {
             manifest.replace(ENDPOINT, "host", YamlScalar.text(host), message);
         } else {
@@ -124,7 +124,7 @@ final class V1beta2Step implements MigrationStep {
     private static void devices(Rewriting manifest) {
         YamlPlace at = YamlPlace.of("containerRuntime", "containerd", "deviceOwnershipFromSecurityContext");
         if (!manifest.has(at)) {
-            manifest.check(at, "the default was false and is true");
+            manifest.check(at, "the default changed from false to true");
         }
     }
 }

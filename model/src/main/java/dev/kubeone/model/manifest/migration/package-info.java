@@ -1,4 +1,4 @@
-/** The way of an old manifest to a newer version of the format, one step after the other. */
+/** Migrates manifests to newer versions of the format, one version at a time. */
 @NullMarked
 package dev.kubeone.model.manifest.migration;
 

@@ -14,12 +14,12 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Manifests of {@code kubeone.k8c.io/v1beta3}, brought into the form of v1beta2 while every value keeps its place in the
- * file. What v1beta3 took away is told.
+ * Converts {@code kubeone.k8c.io/v1beta3} manifests to the v1beta2 structure, preserving source locations. Reports
+ * fields that v1beta3 removed.
  */
 final class Beta3 {
     private static final String VERSION = "kubeone.k8c.io/v1beta3";
-    private static final String GONE = "is not a field of v1beta3 any more";
+    private static final String GONE = "was removed in v1beta3";
     private static final List<String> ADDONS = List.of("addons", "addons");
     private static final List<String> DEVICE_OWNERSHIP =
             List.of("containerRuntime", "containerd", "deviceOwnershipFromSecurityContext");
@@ -37,18 +37,18 @@ final class Beta3 {
                 .isPresent();
     }
 
-    /** The same document if it is of another version. */
+    /** Returns the document unchanged if it has a different version. */
     static Node asBeta2(Node root, Findings findings) {
         return is(root) ? new Beta3(findings).converted(root) : root;
     }
 
-    /** Tells where nobody names the endpoint; asked when everything that may name it is in the document. */
+    /** Reports a missing API endpoint. Must be called after all sources of the endpoint are merged. */
     static void checkEndpoint(Node root, Findings findings) {
         boolean named = Trees.get(root, List.of("apiEndpoint", "host"))
                 .or(() -> Trees.get(root, List.of("controlPlane", "nodeSets")))
                 .isPresent();
         if (!named && !findings.unread("apiEndpoint.host")) {
-            String hint = "v1beta3 guesses none; write it, or give Terraform's output with -t";
+            String hint = "v1beta3 has no default. Set it, or pass the Terraform output with -t";
             findings.problem(YamlPath.ROOT.child("apiEndpoint").child("host"), root, "is missing", hint);
         }
     }
@@ -57,14 +57,14 @@ final class Beta3 {
         Node version = Trees.get(root, "apiVersion").orElseThrow();
         Node named =
                 Trees.put(root, List.of("apiVersion"), Trees.text(ClusterFields.API_VERSION, version.getStartMark()));
-        Node top = gone(named, List.of(), "helmReleases", "Write each under addons.addons as helmRelease");
+        Node top = gone(named, List.of(), "helmReleases", "Move each release to addons.addons as a helmRelease item");
         Node runtime = gone(top, List.of("containerRuntime"), "docker", "Use containerd.registries");
         return deviceOwnership(addons(cilium(workers(features(runtime)))));
     }
 
     private Node features(Node root) {
         Node left = gone(root, List.of("features"), "podSecurityPolicy", "Use features.podSecurity");
-        String message = "is read by no released KubeOne, and is not carried out by this version";
+        String message = "is not read by any KubeOne release and is not implemented in this version";
         return removed(left, YamlPath.ROOT, List.of("features"), "webhookAuditLog", message, "Use staticAuditLog");
     }
 
@@ -82,7 +82,7 @@ final class Beta3 {
         return Trees.put(root, place, Trees.list(workers, list.getStartMark()));
     }
 
-    /** A truth value here, a word in v1beta2. */
+    /** The field is a boolean in v1beta3 and a string in v1beta2. */
     private static Node cilium(Node root) {
         List<String> place = List.of("clusterNetwork", "cni", "cilium", "kubeProxyReplacement");
         return Trees.get(root, place)
@@ -97,12 +97,12 @@ final class Beta3 {
 
     private Node addons(Node root) {
         List<String> place = List.of("addons");
-        Node left = gone(root, place, "enable", "Leave the block out to have no addons");
-        Node rest = gone(left, place, "globalParams", "Write params for each addon");
+        Node left = gone(root, place, "enable", "To disable addons, omit the addons block");
+        Node rest = gone(left, place, "globalParams", "Set params on each addon");
         return Trees.get(rest, ADDONS).orElse(null) instanceof SequenceNode list ? split(rest, list) : rest;
     }
 
-    /** One list of addons and Helm releases becomes two. */
+    /** Splits the combined list into addons and Helm releases. */
     private Node split(Node root, SequenceNode list) {
         List<Node> named = new ArrayList<>();
         List<Node> releases = new ArrayList<>();
@@ -123,7 +123,7 @@ final class Beta3 {
                 : Trees.put(addons, List.of("helmReleases"), Trees.list(releases, list.getStartMark()));
     }
 
-    /** True by default here, false in v1beta2. */
+    /** The default is true in v1beta3 and false in v1beta2. */
     private static Node deviceOwnership(Node root) {
         if (Trees.get(root, DEVICE_OWNERSHIP).isPresent()) {
             return root;
@@ -139,7 +139,7 @@ final class Beta3 {
         return removed(root, YamlPath.ROOT, block, field, GONE, hint);
     }
 
-    /** The same without a field of a block under {@code at}, after telling of it. */
+    /** Reports a field of a block under {@code at} and returns the node without it. */
     private Node removed(Node node, YamlPath at, List<String> block, String field, String message, String hint) {
         Optional<Node> within = Trees.get(node, block);
         Optional<Node> key = within.flatMap(parent -> Trees.key(parent, field));

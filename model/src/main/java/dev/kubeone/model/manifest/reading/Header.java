@@ -14,17 +14,19 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Whether a document is a manifest of the version that the field tables describe; if not, only that is told. */
+/**
+ * Checks that a document has the kind and version that the field tables describe. If not, no other errors are reported.
+ */
 final class Header {
     private static final Set<String> OLD =
             Set.of(ManifestVersion.V1ALPHA1.apiVersion(), ManifestVersion.V1BETA1.apiVersion());
 
-    /** Root fields that only manifests without a version have. */
+    /** Top-level fields that exist only in unversioned manifests. */
     private static final Set<String> UNVERSIONED = Set.of("apiserver", "provider", "network", "machine_controller");
 
     private Header() {}
 
-    /** Whether a document is a manifest of a version that is migrated before it is read. */
+    /** Returns whether a document must be migrated before it is read. */
     static boolean isOld(Node root) {
         if (!(root instanceof MappingNode mapping)) {
             return false;
@@ -38,7 +40,7 @@ final class Header {
 
     static boolean isManifest(Node root, Findings findings) {
         if (!(root instanceof MappingNode mapping)) {
-            findings.problem(YamlPath.ROOT, root, "the file is not a mapping of fields to values", "");
+            findings.problem(YamlPath.ROOT, root, "the file must contain a YAML mapping", "");
             return false;
         }
         boolean version = check(mapping, "apiVersion", ClusterFields.API_VERSION, findings);
@@ -50,7 +52,7 @@ final class Header {
         Optional<Node> value = Trees.get(root, field);
         YamlPath path = YamlPath.ROOT.child(field);
         if (value.isEmpty()) {
-            findings.problem(path, root, "is missing", "A manifest has " + field + ": " + expected);
+            findings.problem(path, root, "is missing", "Set " + field + ": " + expected);
             return false;
         }
         String found = value.get() instanceof ScalarNode scalar ? scalar.getValue() : "";

@@ -26,11 +26,11 @@ import java.util.Optional;
 import org.yaml.snakeyaml.nodes.Node;
 
 /**
- * Reads a manifest: checks every field and every rule, fills the defaults, and tells all problems at once. Never throws for
- * what a manifest holds, and takes bounded time and memory.
+ * Parses a manifest, validates all fields and rules, applies defaults, and reports all problems together. Never throws
+ * on invalid input, and uses bounded time and memory.
  */
 public final class ManifestReader {
-    /** Stands for a secret of the manifest until it is sealed: good to check, no good to use. */
+    /** A placeholder for an inline secret that is not sealed yet. It passes validation but cannot be resolved. */
     public static final String UNSEALED = "sealed:unsealed";
 
     private final Optional<String> text;
@@ -45,12 +45,12 @@ public final class ManifestReader {
         this.files = files;
     }
 
-    /** Reads a text, as {@code kubeone.yaml}, with nothing laid over it, and looks at no file beside it. */
+    /** Creates a reader for a text named {@code kubeone.yaml}, with no overlay and no access to referenced files. */
     public static ManifestReader of(String text) {
         return of(Optional.of(text));
     }
 
-    /** The same of a file's bytes, which must be UTF-8. */
+    /** Like {@link #of(String)}, for UTF-8 bytes. */
     public static ManifestReader of(byte[] content) {
         try {
             return of(StandardCharsets.UTF_8
@@ -66,22 +66,22 @@ public final class ManifestReader {
         return new ManifestReader(text, "kubeone.yaml", Overlay.NONE, RelativeFiles.NOBODY_LOOKS);
     }
 
-    /** How messages call the file. */
+    /** Sets the file name used in messages. */
     public ManifestReader named(String file) {
         return new ManifestReader(text, file, overlay, files);
     }
 
-    /** With what Terraform made laid over it. */
+    /** Merges the Terraform output into the manifest. */
     public ManifestReader over(TerraformFile terraform) {
         return new ManifestReader(text, name, new Overlay(terraform, overlay.credentials()), files);
     }
 
-    /** With what a credentials file holds, by name. */
+    /** Uses the entries of a credentials file, keyed by name. */
     public ManifestReader with(Map<String, String> credentials) {
         return new ManifestReader(text, name, new Overlay(overlay.terraform(), credentials), files);
     }
 
-    /** With the files that the manifest names beside itself. */
+    /** Provides access to the files that the manifest references. */
     public ManifestReader beside(RelativeFiles beside) {
         return new ManifestReader(text, name, overlay, beside);
     }
@@ -89,7 +89,7 @@ public final class ManifestReader {
     public ReadResult read() {
         return text.map(this::read)
                 .orElseGet(() -> ReadResult.refused(
-                        new Problem(name, 1, 1, "", "the file is not UTF-8 text", "Save it as UTF-8")));
+                        new Problem(name, 1, 1, "", "the file is not valid UTF-8", "Save it as UTF-8")));
     }
 
     private ReadResult read(String manifest) {
@@ -127,7 +127,10 @@ public final class ManifestReader {
         return filled;
     }
 
-    /** What goes beyond the defaults a plan tells; of a default only the file shows that somebody asked for it. */
+    /**
+     * Plans report gaps with non-default values. Explicitly set defaults are visible only in the file, so they are
+     * reported here.
+     */
     private static void tellGaps(KubeOneCluster cluster, Findings findings) {
         for (Gap gap :
                 Gaps.askedByDefault(cluster, pattern -> findings.first(pattern).isPresent())) {
@@ -135,7 +138,7 @@ public final class ManifestReader {
         }
     }
 
-    /** Reads the current version, or a newer one as far as it says the same. */
+    /** Reads the current version, or a newer one to the extent that it is equivalent. */
     private ReadResult reading(Optional<Node> root, Findings findings, SecretLeaves secrets) {
         boolean newer = root.filter(Beta3::is).isPresent();
         Optional<KubeOneCluster> cluster = root.map(node -> Beta3.asBeta2(node, findings))

@@ -6,11 +6,11 @@ import dev.kubeone.model.manifest.migration.MigrationRefusedException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is told of a manifest of an old version, which is migrated in memory; it names the lines of the file. */
+/** Reports on an old manifest that is migrated in memory, using the line numbers of the original file. */
 final class OldManifest {
     private OldManifest() {}
 
-    /** The reading of what a manifest was migrated to, with what there is to say of the migration. */
+    /** Adds the migration notes to the result of reading the migrated manifest. */
     static ReadResult told(ReadResult reading, Migrated migrated, String file) {
         List<String> warnings = new ArrayList<>(warnings(migrated, file));
         warnings.addAll(reading.warnings());
@@ -25,8 +25,8 @@ final class OldManifest {
 
     private static List<String> warnings(Migrated migrated, String file) {
         List<String> warnings = new ArrayList<>();
-        warnings.add(file + ":1:1: this is " + migrated.from().title() + ", read as if it were "
-                + migrated.to().title() + "; write that down with: kubeone-client config migrate -m " + file
+        warnings.add(file + ":1:1: the manifest uses " + migrated.from().title() + " and was read as "
+                + migrated.to().title() + ". To update the file, run: kubeone-client config migrate -m " + file
                 + " --in-place");
         migrated.notes().stream()
                 .filter(note -> note.kind() != MigrationNote.Kind.CHANGED)

@@ -8,7 +8,7 @@ import dev.kubeone.model.terraform.TerraformMerge;
 import java.util.Map;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** What is laid over a manifest before it is checked: what Terraform made, then what the credentials file holds. */
+/** Values merged into a manifest before validation: first the Terraform output, then the credentials file. */
 record Overlay(TerraformFile terraform, Map<String, String> credentials) {
     static final Overlay NONE = new Overlay(TerraformFile.NONE, Map.of());
 

@@ -1,18 +1,18 @@
 package dev.kubeone.model.manifest.reading;
 
 /**
- * Something that keeps a manifest from being used.
+ * An error that makes a manifest invalid.
  *
- * @param file name of the file as the operator gave it
- * @param line first line is 1
- * @param column first column is 1
- * @param path YAML path: {@code controlPlane.hosts[0].sshPort}; "" for the file as a whole
- * @param message what is wrong, without a full stop
- * @param hint what to do, or ""
+ * @param file the file name as specified by the operator
+ * @param line 1-based
+ * @param column 1-based
+ * @param path a YAML path such as {@code controlPlane.hosts[0].sshPort}, or "" for the whole file
+ * @param message the problem, without a trailing period
+ * @param hint the suggested fix, or ""
  */
 public record Problem(String file, int line, int column, String path, String message, String hint) {
 
-    /** One line as compilers write them: {@code kubeone.yaml:12:5: controlPlane.hosts[0].sshPort: expected …}. */
+    /** Formats the problem in compiler style: {@code kubeone.yaml:12:5: controlPlane.hosts[0].sshPort: expected …}. */
     public String text() {
         String place = path.isEmpty() ? "" : path + ": ";
         String advice = hint.isEmpty() ? "" : ". " + hint;

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What came out of reading a manifest. */
+/** The result of reading a manifest. */
 public final class ReadResult {
     private final @Nullable KubeOneCluster marked;
     private final @Nullable KubeOneCluster manifest;
@@ -14,7 +14,7 @@ public final class ReadResult {
     private final List<String> warnings;
     private final SecretLeaves secrets;
 
-    /** @param marked the manifest with a mark for each secret that stands in it, or null if there are problems */
+    /** @param marked the manifest with a placeholder for each inline secret, or null if there are problems */
     ReadResult(@Nullable KubeOneCluster marked, List<Problem> problems, List<String> warnings, SecretLeaves secrets) {
         this.marked = marked;
         this.manifest = marked == null ? null : secrets.replaced(marked, secret -> ManifestReader.UNSEALED);
@@ -27,41 +27,41 @@ public final class ReadResult {
         return new ReadResult(null, List.of(problems), List.of(), new SecretLeaves());
     }
 
-    /** The same with other things to tell. */
+    /** Returns a copy with different problems and warnings. */
     ReadResult telling(List<Problem> others, List<String> warned) {
         return new ReadResult(marked, others, warned, secrets);
     }
 
-    /** The manifest with its defaults; only a {@linkplain #good good} one is there. */
+    /** Returns the manifest with defaults applied. Available only if it is {@linkplain #good valid}. */
     public KubeOneCluster manifest() {
-        return Objects.requireNonNull(manifest, "a manifest with problems is none");
+        return Objects.requireNonNull(manifest, "the manifest is invalid");
     }
 
     /**
-     * The manifest with its secrets sealed.
+     * Returns the manifest with its secrets sealed.
      *
-     * @param sealer makes a {@code sealed:…} reference of each secret that stands in the manifest itself
+     * @param sealer converts an inline secret to a {@code sealed:…} reference
      */
     public KubeOneCluster sealed(UnaryOperator<String> sealer) {
-        return secrets.replaced(Objects.requireNonNull(marked, "a manifest with problems is none"), sealer);
+        return secrets.replaced(Objects.requireNonNull(marked, "the manifest is invalid"), sealer);
     }
 
-    /** How many secrets stand in the manifest itself. */
+    /** Returns the number of inline secrets. */
     public int secrets() {
         return secrets.count();
     }
 
-    /** Everything that is wrong, in the order of the file. */
+    /** Returns all problems in file order. */
     public List<Problem> problems() {
         return problems;
     }
 
-    /** What the operator should know although the manifest is good, one line each. */
+    /** Returns the warnings, one line each. */
     public List<String> warnings() {
         return warnings;
     }
 
-    /** Whether there is a manifest. */
+    /** Returns whether the manifest is valid. */
     public boolean good() {
         return problems.isEmpty();
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** The secrets that stand in a manifest itself, each kept under a mark that takes its place among the manifest's leaves. */
+/** Stores the inline secrets of a manifest. Each secret is replaced in the manifest by a placeholder. */
 final class SecretLeaves {
     private static final String MARK = ManifestReader.UNSEALED + "-";
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -23,7 +23,7 @@ final class SecretLeaves {
 
     private final List<String> secrets = new ArrayList<>();
 
-    /** The mark for a secret. */
+    /** Stores a secret and returns its placeholder. */
     String kept(String secret) {
         secrets.add(secret);
         return MARK + (secrets.size() - 1);
@@ -33,7 +33,7 @@ final class SecretLeaves {
         return secrets.size();
     }
 
-    /** The manifest with what {@code change} makes of each secret in the place of its mark. */
+    /** Replaces each placeholder with the result of applying {@code change} to its secret. */
     KubeOneCluster replaced(KubeOneCluster marked, UnaryOperator<String> change) {
         if (secrets.isEmpty()) {
             return marked;
@@ -45,7 +45,7 @@ final class SecretLeaves {
             }
             return JSON.treeToValue(replaced(JSON.valueToTree(marked), changed), KubeOneCluster.class);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a manifest that was read does not travel as JSON", e);
+            throw new IllegalStateException("could not convert the parsed manifest to or from JSON", e);
         }
     }
 

@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Leads what is told of a value to the file where it is to be corrected.
+ * Attributes each finding to the file in which it must be fixed.
  *
- * @param manifest the manifest's name
- * @param other name of the document that values came from which the manifest does not have
+ * @param manifest the name of the manifest
+ * @param other the name of the document from which values were merged
  */
 record SourceLocations(String manifest, String other) {
 
-    /** Holds once for each thing to tell: a value that became many is wrong once. */
+    /** Returns a filter that reports a finding only once, even if its source value was copied to several fields. */
     Predicate<Finding> first() {
         Set<String> told = new HashSet<>();
         return f -> own(f) || told.add(f.line() + ":" + f.column() + ":" + f.origin() + ":" + f.message());
@@ -41,6 +41,6 @@ record SourceLocations(String manifest, String other) {
 
     private static String becomes(Finding f) {
         boolean same = f.path().isEmpty() || f.origin().contains(f.path());
-        return same ? "" : " (it becomes " + f.path() + ")";
+        return same ? "" : " (maps to " + f.path() + ")";
     }
 }

@@ -2,16 +2,16 @@ package dev.kubeone.model.manifest.reading;
 
 import java.util.Map;
 
-/** What manifests usually leave to Terraform: where no output is given, its absence is told with that in mind. */
+/** Adds a hint about Terraform if a field that Terraform usually provides is missing and no output was passed. */
 final class TerraformHints {
     private static final Map<String, String> ADVICE = Map.of(
-            "name", "Write it, or give Terraform's output with -t",
-            "apiEndpoint", "Write it, or give Terraform's output with -t",
-            "controlPlane", "Write the hosts as controlPlane.hosts, or give Terraform's output with -t");
+            "name", "Set it, or pass the Terraform output with -t",
+            "apiEndpoint", "Set it, or pass the Terraform output with -t",
+            "controlPlane", "List the hosts under controlPlane.hosts, or pass the Terraform output with -t");
 
     private TerraformHints() {}
 
-    /** The same problem; with this advice if it is one of those. */
+    /** Returns the problem, with the hint added if it applies. */
     static Problem advised(Problem problem) {
         String advice = ADVICE.get(problem.path());
         return advice == null || !problem.message().equals("is missing")

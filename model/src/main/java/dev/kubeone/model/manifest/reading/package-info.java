@@ -1,4 +1,4 @@
-/** The way from YAML text to a checked manifest. */
+/** Parses YAML text into a validated manifest. */
 @NullMarked
 package dev.kubeone.model.manifest.reading;
 

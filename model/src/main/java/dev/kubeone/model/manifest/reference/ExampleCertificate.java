@@ -1,6 +1,6 @@
 package dev.kubeone.model.manifest.reference;
 
-/** A certificate of nobody, to show where certificates go. */
+/** A placeholder certificate for example manifests. */
 final class ExampleCertificate {
     static final String PEM = """
             -----BEGIN CERTIFICATE-----

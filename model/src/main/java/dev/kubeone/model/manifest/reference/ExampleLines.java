@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The fields of a shape as lines of YAML with comments. Fields that are not in use are there with a {@code #} in front
- * of the whole line, so that taking it away puts them in use.
+ * Renders the fields of a shape as commented YAML. Unused fields are commented out with a {@code #} in the first
+ * column, so removing it enables them.
  */
 final class ExampleLines {
     private static final int WIDTH = 110;
@@ -23,8 +23,8 @@ final class ExampleLines {
     private final List<String> lines = new ArrayList<>();
 
     /**
-     * @param used whether the field with a path pattern, or something in it, is in use
-     * @param unused whether fields that are not in use are written at all
+     * @param used whether the field with a path pattern, or any of its children, is enabled
+     * @param unused whether to include unused fields
      */
     ExampleLines(Predicate<String> used, boolean unused) {
         this.used = used;
@@ -100,7 +100,7 @@ final class ExampleLines {
         return value.isEmpty() ? "\"\"" : value;
     }
 
-    /** {@code docker.io} of <code>{docker.io: {}}</code>. */
+    /** Returns {@code docker.io} for <code>{docker.io: {}}</code>. */
     private static String firstKey(String example) {
         return Arrays.stream(example.split("[{:]"))
                 .filter(word -> !word.isBlank())

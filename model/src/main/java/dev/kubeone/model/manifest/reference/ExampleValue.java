@@ -6,11 +6,11 @@ import dev.kubeone.model.schema.Choice;
 import dev.kubeone.model.schema.Field;
 import dev.kubeone.model.schema.Shape;
 
-/** A value as it could stand in a manifest. */
+/** Provides example values for manifest fields. */
 final class ExampleValue {
     private ExampleValue() {}
 
-    /** The field's own example, else what its type or its default gives away; "" where neither does. */
+    /** Returns the field's example, or one derived from its type or default, or "" if there is none. */
     static String of(Field<?> field) {
         if (!field.example().isEmpty()) {
             return field.example();

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Manifests to start from, with comments, written from the field tables. */
+/** Generates commented starter manifests from the field tables. */
 public final class ManifestExample {
-    /** Fields of the least manifest that somebody would really use. */
+    /** The fields of the smallest practical manifest. */
     private static final Set<String> LEAST = Set.of(
             "apiVersion",
             "kind",
@@ -24,22 +24,22 @@ public final class ManifestExample {
             "clusterNetwork.cni.external");
 
     private static final String HEAD = """
-            # A KubeOneCluster manifest. Check it with: kubeone-client validate -m FILE
+            # A KubeOneCluster manifest. Validate it with: kubeone-client validate -m FILE
             """;
 
     private static final String HEAD_FULL = """
-            # A KubeOneCluster manifest with every field there is. Take the # away at the very beginning of lines to use them;
-            # some fields exclude each other. Check it with: kubeone-client validate -m FILE
+            # A KubeOneCluster manifest with all fields. To enable a field, remove the # in the first column.
+            # Some fields are mutually exclusive. Validate it with: kubeone-client validate -m FILE
             """;
 
     private ManifestExample() {}
 
-    /** The least manifest. */
+    /** Returns the minimal manifest. */
     public static String least() {
         return text(HEAD, ClusterFields.SHAPE, ManifestExample::inLeast, false);
     }
 
-    /** Every field, those of the least manifest in use. */
+    /** Returns a manifest with all fields, in which only those of the minimal manifest are enabled. */
     public static String full() {
         return text(HEAD_FULL, ClusterFields.SHAPE, ManifestExample::inLeast, true);
     }

@@ -24,15 +24,14 @@ import dev.kubeone.model.schema.YamlPath;
 import java.io.UncheckedIOException;
 
 /**
- * The manifest as a JSON Schema, so that editors complete, explain and check. It accepts every good manifest; what holds
- * between fields only the reader knows.
+ * Generates a JSON Schema of the manifest for completion, documentation and validation in editors. The schema accepts
+ * every valid manifest. Rules that span fields are checked only by the manifest reader.
  */
 public final class ManifestSchema {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private ManifestSchema() {}
 
-    /** The schema as text. */
     public static String text() {
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
         DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
@@ -41,7 +40,7 @@ public final class ManifestSchema {
         try {
             return JsonMapper.builder().build().writer(printer).writeValueAsString(schema()) + "\n";
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("The schema cannot be written", e);
+            throw new UncheckedIOException("Could not serialize the schema", e);
         }
     }
 
@@ -67,7 +66,7 @@ public final class ManifestSchema {
         return leaf(type);
     }
 
-    /** Values of maps such as labels may be written without quotes, whatever they look like. */
+    /** Map values such as labels can be unquoted, even if they look like numbers or booleans. */
     private static ObjectNode value(Type<?> type, YamlPath path) {
         ObjectNode value = of(type, path);
         boolean text = value.path("type").toString().contains("string") && !value.has("enum");
@@ -140,7 +139,8 @@ public final class ManifestSchema {
     private static String description(Field<?> field) {
         StringBuilder text = new StringBuilder(field.meaning().replace("`", ""));
         String expects = field.type().expects();
-        boolean said = field.type() instanceof Shape<?> || field.type() instanceof Choice || expects.endsWith("a text");
+        boolean said =
+                field.type() instanceof Shape<?> || field.type() instanceof Choice || expects.endsWith("a string");
         if (!said) {
             text.append(" Must be ").append(expects).append('.');
         }
@@ -155,7 +155,7 @@ public final class ManifestSchema {
         return text.toString();
     }
 
-    /** What KubeOne accepts and ignores gives a warning, which an editor shows as deprecated. */
+    /** Marks the fields that KubeOne accepts but ignores as deprecated, so that editors show a warning. */
     private static void ignored(YamlPath path, ObjectNode properties) {
         String start = path.pattern().isEmpty() ? "" : path.pattern() + ".";
         UpstreamFields.leaves().stream()
@@ -164,11 +164,11 @@ public final class ManifestSchema {
                 .filter(name -> !properties.has(name) && UpstreamFields.ignored(start + name))
                 .forEach(name -> properties
                         .putObject(name)
-                        .put("description", "Ignored, as KubeOne ignores it.")
+                        .put("description", "Ignored. KubeOne also ignores this field.")
                         .put("deprecated", true));
     }
 
-    /** Every field may be null, which is the same as leaving it out. */
+    /** Every field is nullable, because null is equivalent to omitting the field. */
     private static ObjectNode typed(String type) {
         return NODES.objectNode().set("type", types(type, "null"));
     }

@@ -1,4 +1,4 @@
-/** The reference of the manifest, written from the same tables that read it. */
+/** Generates the manifest reference from the field tables that are used for parsing. */
 @NullMarked
 package dev.kubeone.model.manifest.reference;
 

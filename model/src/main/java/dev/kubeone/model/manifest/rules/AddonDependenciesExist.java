@@ -9,7 +9,8 @@ import java.util.List;
 final class AddonDependenciesExist implements Rule {
     @Override
     public String sentence() {
-        return "Each entry of an addon's `dependsOn` is the `releaseName` of a Helm release in the manifest.";
+        return "Each entry in an addon's `dependsOn` must match the `releaseName` of a Helm release in the "
+                + "manifest.";
     }
 
     @Override

@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** The admission plugins do nothing without their configuration. */
+/** These admission plugins have no effect without a configuration file. */
 final class AdmissionFileGiven implements Rule {
     @Override
     public String sentence() {
-        return "`features.eventRateLimit` and `features.podNodeSelector` need a `config.configFilePath`.";
+        return "`features.eventRateLimit` and `features.podNodeSelector` require `config.configFilePath`.";
     }
 
     @Override
@@ -39,7 +39,7 @@ final class AdmissionFileGiven implements Rule {
     private static void needed(String feature, boolean enabled, Features.AdmissionFile file, Findings findings) {
         String path = "features." + feature;
         if (enabled && file.configFilePath().isEmpty() && !findings.unreadWithin(path)) {
-            findings.problem(path, "needs config.configFilePath", "Name the file that configures it");
+            findings.problem(path, "requires config.configFilePath", "Set it to the plugin's configuration file");
         }
     }
 }

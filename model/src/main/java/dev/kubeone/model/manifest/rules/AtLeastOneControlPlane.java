@@ -4,13 +4,13 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** A cluster needs something to run its control plane. */
+/** A cluster requires at least one control plane machine. */
 final class AtLeastOneControlPlane implements Rule {
     private static final String PATH = "controlPlane.hosts";
 
     @Override
     public String sentence() {
-        return "`controlPlane` has hosts or node sets, and not both.";
+        return "`controlPlane` must have either hosts or node sets, but not both.";
     }
 
     @Override
@@ -23,11 +23,13 @@ final class AtLeastOneControlPlane implements Rule {
         boolean hosts = !cluster.controlPlane().hosts().isEmpty();
         boolean sets = !cluster.controlPlane().nodeSets().isEmpty();
         if (!hosts && !sets && !findings.unreadWithin("controlPlane")) {
-            findings.problem(PATH, "at least one control plane host is needed", "");
+            findings.problem(PATH, "at least one control plane host is required", "");
         }
         if (hosts && sets) {
             findings.problem(
-                    "controlPlane.nodeSets", "hosts are given already", "Name hosts, or have machines made: not both");
+                    "controlPlane.nodeSets",
+                    "cannot be combined with controlPlane.hosts",
+                    "Set either hosts or nodeSets");
         }
     }
 }

@@ -4,11 +4,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Only one host can be initialised first, and it must be a control plane. */
+/** The cluster is initialized on a single host, which must be a control plane. */
 final class AtMostOneLeader implements Rule {
     @Override
     public String sentence() {
-        return "At most one control plane, and no worker, has `isLeader`.";
+        return "`isLeader` can be set on at most one control plane, and not on workers.";
     }
 
     @Override
@@ -26,12 +26,12 @@ final class AtMostOneLeader implements Rule {
                 .toList();
         for (PlacedHost leader : leaders) {
             if (!controlPlanes.contains(leader)) {
-                findings.problem(leader.field("isLeader"), "a worker cannot be the leader", "Take the field out");
+                findings.problem(leader.field("isLeader"), "a worker cannot be the leader", "Remove the field");
             } else if (!leader.equals(controlPlanes.get(0))) {
                 findings.problem(
                         leader.field("isLeader"),
-                        controlPlanes.get(0).path() + " is the leader already",
-                        "Mark only one control plane");
+                        controlPlanes.get(0).path() + " is already the leader",
+                        "Set isLeader on only one control plane");
             }
         }
     }

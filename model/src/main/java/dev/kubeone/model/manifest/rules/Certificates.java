@@ -5,14 +5,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 
-/** Certificates as PEM text. */
+/** Validates PEM-encoded certificates. */
 final class Certificates {
     private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
     private static final String END = "-----END CERTIFICATE-----";
 
     private Certificates() {}
 
-    /** Whether there is at least one certificate and each of them can be read. Text around them is left alone. */
+    /**
+     * Returns whether the text contains at least one certificate and all of them can be parsed. Surrounding text is
+     * ignored.
+     */
     static boolean pem(String text) {
         int begin = text.indexOf(BEGIN);
         if (begin < 0) {

@@ -2,7 +2,7 @@ package dev.kubeone.model.manifest.rules;
 
 import java.util.Set;
 
-/** TLS cipher suites that Kubernetes' programs and etcd take: those of Go's crypto/tls. */
+/** The TLS cipher suites that Kubernetes components and etcd accept, as defined by Go's crypto/tls. */
 final class CipherSuites {
     private static final Set<String> KNOWN = Set.of(
             "TLS_AES_128_GCM_SHA256",

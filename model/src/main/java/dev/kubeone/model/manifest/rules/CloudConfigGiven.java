@@ -6,13 +6,13 @@ import dev.kubeone.model.schema.Findings;
 import java.util.List;
 import java.util.Set;
 
-/** Controllers of these providers do not start without their configuration. */
+/** The controllers of these providers do not start without a cloud config. */
 final class CloudConfigGiven implements Rule {
     private static final Set<String> NEEDING = Set.of("azure", "openstack", "vsphere");
 
     @Override
     public String sentence() {
-        return "azure, openstack and vsphere need `cloudProvider.cloudConfig`.";
+        return "The azure, openstack and vsphere providers require `cloudProvider.cloudConfig`.";
     }
 
     @Override
@@ -28,8 +28,8 @@ final class CloudConfigGiven implements Rule {
         if (NEEDING.contains(provider.name()) && !given) {
             findings.problem(
                     "cloudProvider." + provider.name(),
-                    "needs cloudProvider.cloudConfig",
-                    "Give it as env:NAME or file:PATH");
+                    "requires cloudProvider.cloudConfig",
+                    "Set it to env:NAME or file:PATH");
         }
     }
 }

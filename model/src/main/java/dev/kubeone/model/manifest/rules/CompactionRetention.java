@@ -6,13 +6,14 @@ import dev.kubeone.model.schema.DisplayValue;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** etcd does not start with another one. */
+/** etcd fails to start if the retention is invalid for the compaction mode. */
 final class CompactionRetention implements Rule {
     private static final String PATH = "controlPlaneComponents.etcd";
 
     @Override
     public String sentence() {
-        return "`autoCompactionRetention` is a duration or a whole number; with mode `revision` a whole number.";
+        return "`autoCompactionRetention` must be a duration or an integer. In `revision` mode, it must be "
+                + "an integer.";
     }
 
     @Override
@@ -31,8 +32,8 @@ final class CompactionRetention implements Rule {
         if (!etcd.autoCompactionMode().isEmpty() && !good && !findings.unreadWithin(PATH)) {
             findings.problem(
                     PATH + (retention.isEmpty() ? "" : ".autoCompactionRetention"),
-                    "expected a " + (etcd.autoCompactionMode().equals("revision") ? "" : "duration or a ")
-                            + "whole number as autoCompactionRetention, got " + DisplayValue.quoted(retention),
+                    "expected " + (etcd.autoCompactionMode().equals("revision") ? "" : "a duration or ")
+                            + "an integer for autoCompactionRetention, got " + DisplayValue.quoted(retention),
                     "");
         }
     }

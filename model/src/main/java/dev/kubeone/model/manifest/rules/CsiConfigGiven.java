@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** vSphere's storage driver does not start without its configuration. */
+/** The vSphere CSI driver does not start without its configuration. */
 final class CsiConfigGiven implements Rule {
     @Override
     public String sentence() {
-        return "vsphere needs `cloudProvider.csiConfig`, unless `disableBundledCSIDrivers` is set.";
+        return "The vsphere provider requires `cloudProvider.csiConfig` unless `disableBundledCSIDrivers` is set.";
     }
 
     @Override
@@ -26,8 +26,8 @@ final class CsiConfigGiven implements Rule {
         if (needed && !given) {
             findings.problem(
                     "cloudProvider.vsphere",
-                    "needs cloudProvider.csiConfig",
-                    "Give it as env:NAME or file:PATH, or set disableBundledCSIDrivers");
+                    "requires cloudProvider.csiConfig",
+                    "Set it to env:NAME or file:PATH, or set disableBundledCSIDrivers");
         }
     }
 }

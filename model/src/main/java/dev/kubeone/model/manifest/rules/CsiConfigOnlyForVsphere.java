@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** No other storage driver reads it. */
+/** Only the vSphere CSI driver reads {@code csiConfig}. */
 final class CsiConfigOnlyForVsphere implements Rule {
     @Override
     public String sentence() {
-        return "Only vsphere has a `cloudProvider.csiConfig`.";
+        return "`cloudProvider.csiConfig` is supported only for the vsphere provider.";
     }
 
     @Override
@@ -21,7 +21,7 @@ final class CsiConfigOnlyForVsphere implements Rule {
     public void check(KubeOneCluster cluster, Findings findings) {
         CloudProvider provider = cluster.cloudProvider();
         if (!provider.csiConfig().isEmpty() && !provider.named().isEmpty() && provider.vsphere() == null) {
-            findings.problem("cloudProvider.csiConfig", "only vsphere has a csiConfig", "Take it out");
+            findings.problem("cloudProvider.csiConfig", "is supported only for vsphere", "Remove the field");
         }
     }
 }

@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** A configuration of a driver that is not deployed is an oversight. */
+/** Configuring a CSI driver that is not deployed is most likely a mistake. */
 final class CsiConfigOrNoDriver implements Rule {
     @Override
     public String sentence() {
-        return "`cloudProvider` has `csiConfig` or `disableBundledCSIDrivers`, not both.";
+        return "`cloudProvider.csiConfig` and `disableBundledCSIDrivers` are mutually exclusive.";
     }
 
     @Override
@@ -23,8 +23,8 @@ final class CsiConfigOrNoDriver implements Rule {
         if (!provider.csiConfig().isEmpty() && provider.disableBundledCSIDrivers()) {
             findings.problem(
                     "cloudProvider.csiConfig",
-                    "the driver it is for is switched off by disableBundledCSIDrivers",
-                    "Keep one of the two");
+                    "has no effect because disableBundledCSIDrivers is set",
+                    "Remove one of them");
         }
     }
 }

@@ -5,11 +5,15 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** What has no effect without another field is an oversight when that is missing. (A key or an agent is always there: the default is the agent.) */
+/**
+ * Rejects fields that have no effect without another field. No rule requires a key or an agent, because the agent is
+ * the default.
+ */
 final class DependentFields implements Rule {
     @Override
     public String sentence() {
-        return "`sshPrivateKeyPassphrase` and `sshCertFile` need `sshPrivateKeyFile`; bastion fields need `bastion`.";
+        return "`sshPrivateKeyPassphrase` and `sshCertFile` require `sshPrivateKeyFile`. Bastion fields "
+                + "require `bastion`.";
     }
 
     @Override
@@ -46,7 +50,7 @@ final class DependentFields implements Rule {
             PlacedHost placed, String field, String value, String needed, String other, Findings findings) {
         if (!value.isEmpty() && other.isEmpty() && !findings.unread(placed.field(needed))) {
             findings.problem(
-                    placed.field(field), "has no effect without " + needed, "Give " + needed + " too, or take it out");
+                    placed.field(field), "has no effect without " + needed, "Set " + needed + ", or remove this field");
         }
     }
 }

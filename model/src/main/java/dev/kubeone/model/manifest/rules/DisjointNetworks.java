@@ -7,11 +7,11 @@ import dev.kubeone.model.schema.Findings;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A packet to an address must have one place to go: pods, services and hosts keep apart. */
+/** Pod, Service and host addresses must not overlap, or routing would be ambiguous. */
 final class DisjointNetworks implements Rule {
     @Override
     public String sentence() {
-        return "The pod network, the service network and the hosts' addresses do not overlap.";
+        return "The pod network, the service network and the host addresses must not overlap.";
     }
 
     @Override
@@ -54,8 +54,8 @@ final class DisjointNetworks implements Rule {
     private static void outside(List<ClusterSubnet> networks, String path, String address, Findings findings) {
         for (ClusterSubnet network : networks) {
             if (IpAddress.parse(address).filter(network.range()::contains).isPresent()) {
-                String message = address + " is an address of the " + network.name();
-                findings.problem(path, message, "Choose a network that no host is in");
+                String message = address + " is inside the " + network.name();
+                findings.problem(path, message, "Choose a network that contains no host address");
             }
         }
     }

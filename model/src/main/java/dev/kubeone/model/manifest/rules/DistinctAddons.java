@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Which parameters would count cannot be told. */
+/** With duplicate addons, it would be ambiguous which parameters apply. */
 final class DistinctAddons implements Rule {
     @Override
     public String sentence() {
-        return "No two `addons.addons` have the same name.";
+        return "Names in `addons.addons` must be unique.";
     }
 
     @Override
@@ -25,7 +25,7 @@ final class DistinctAddons implements Rule {
             int first = names.indexOf(names.get(i));
             if (!names.get(i).isEmpty() && first < i) {
                 String message = "addons.addons[" + first + "] has the same name";
-                findings.problem("addons.addons[" + i + "].name", message, "Keep one of the two");
+                findings.problem("addons.addons[" + i + "].name", message, "Remove one of them");
             }
         }
     }

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The same name twice in a certificate is an oversight. */
+/** A duplicate name in a certificate is most likely a mistake. */
 final class DistinctAlternativeNames implements Rule {
     private static final String PATH = "apiEndpoint.alternativeNames";
 
     @Override
     public String sentence() {
-        return "`apiEndpoint.alternativeNames` has no name twice.";
+        return "Entries in `apiEndpoint.alternativeNames` must be unique.";
     }
 
     @Override
@@ -30,8 +30,8 @@ final class DistinctAlternativeNames implements Rule {
             if (!names.get(i).isEmpty() && !seen.add(names.get(i).toLowerCase(Locale.ROOT))) {
                 findings.problem(
                         PATH + "[" + i + "]",
-                        DisplayValue.quoted(names.get(i)) + " is there twice",
-                        "Keep one of the two");
+                        DisplayValue.quoted(names.get(i)) + " is a duplicate",
+                        "Remove one of them");
             }
         }
     }

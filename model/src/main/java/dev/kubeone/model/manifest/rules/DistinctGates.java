@@ -6,11 +6,11 @@ import dev.kubeone.model.schema.Findings;
 import java.util.HashSet;
 import java.util.List;
 
-/** A gate is known by its name: in the plan, in status, in history. */
+/** Plans, status and history identify a gate by its name. */
 final class DistinctGates implements Rule {
     @Override
     public String sentence() {
-        return "No two HTTP checks, and no two Jobs, in `upgrade.gates` have the same `name`.";
+        return "In `upgrade.gates`, HTTP check names must be unique, and Job names must be unique.";
     }
 
     @Override
@@ -30,9 +30,7 @@ final class DistinctGates implements Rule {
         for (var n = 0; n < names.size(); n++) {
             if (!names.get(n).isEmpty() && !seen.add(names.get(n))) {
                 findings.problem(
-                        "upgrade.gates." + list + "[" + n + "].name",
-                        "is the name of another one already",
-                        "Choose another name");
+                        "upgrade.gates." + list + "[" + n + "].name", "is already in use", "Choose another name");
             }
         }
     }

@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Helm knows a release by these two. */
+/** Helm identifies a release by its name and namespace. */
 final class DistinctHelmReleases implements Rule {
     @Override
     public String sentence() {
-        return "No two Helm releases have the same `releaseName` in the same `namespace`.";
+        return "The `releaseName` of a Helm release must be unique within its `namespace`.";
     }
 
     @Override

@@ -13,13 +13,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * No two hosts share an address or a name. Several hosts may share a public address if their SSH ports differ, as behind
- * a router.
+ * Host addresses and names must be unique. Hosts can share a public address if their SSH ports differ, for example
+ * behind a NAT router.
  */
 final class DistinctHosts implements Rule {
     @Override
     public String sentence() {
-        return "No two hosts share a `publicAddress` (with its `sshPort`), `privateAddress`, IPv6 address or `hostname`.";
+        return "Hosts must not share a `publicAddress` (with the same `sshPort`), `privateAddress`, IPv6 "
+                + "address or `hostname`.";
     }
 
     @Override
@@ -33,7 +34,8 @@ final class DistinctHosts implements Rule {
         Set<String> told = new HashSet<>();
         unique(hosts, "hostname", host -> List.of(host.hostname()), new HashSet<>(), findings);
         unique(hosts, "publicAddress", host -> List.of(dialled(host)), told, findings);
-        // A private address may only stand in for an absent one: then the public address has told it already.
+        // The private address may have been defaulted from the public one, in which case the duplicate is already
+        // reported.
         unique(hosts, "privateAddress", host -> List.of(host.privateAddress()), told, findings);
         unique(hosts, "ipv6Addresses", HostConfig::ipv6Addresses, new HashSet<>(), findings);
     }
@@ -61,7 +63,7 @@ final class DistinctHosts implements Rule {
         return standard ? host.publicAddress() : host.publicAddress() + " port " + host.sshPort();
     }
 
-    /** Addresses are the same if they mean the same: {@code ::1} and {@code 0:0::1}. */
+    /** Normalizes IP addresses, so that {@code ::1} equals {@code 0:0::1}. */
     private static Object same(String value) {
         return IpAddress.parse(value).<Object>map(address -> address).orElse(value);
     }

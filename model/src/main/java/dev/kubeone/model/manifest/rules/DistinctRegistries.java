@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Two keys for the same registry would write the same file of containerd's configuration. */
+/** Two keys for the same registry would write to the same containerd configuration file. */
 final class DistinctRegistries implements Rule {
     private static final YamlPath PATH =
             YamlPath.ROOT.child("containerRuntime").child("containerd").child("registries");
 
     @Override
     public String sentence() {
-        return "No two keys of `containerRuntime.containerd.registries` mean the same registry.";
+        return "Keys in `containerRuntime.containerd.registries` must refer to different registries.";
     }
 
     @Override
@@ -29,7 +29,7 @@ final class DistinctRegistries implements Rule {
         for (String key : cluster.containerRuntime().containerd().registries().keySet()) {
             String first = seen.putIfAbsent(host(key), key);
             if (first != null) {
-                findings.problem(PATH.key(key).text(), "means the same registry as " + first, "Keep one of the two");
+                findings.problem(PATH.key(key).text(), "refers to the same registry as " + first, "Remove one of them");
             }
         }
     }

@@ -7,11 +7,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The API server refuses a node with two taints of the same key and effect. */
+/** The API server rejects a node that has two taints with the same key and effect. */
 final class DistinctTaints implements Rule {
     @Override
     public String sentence() {
-        return "A host has no two taints with the same key and effect.";
+        return "A host must not have two taints with the same key and effect.";
     }
 
     @Override
@@ -30,8 +30,8 @@ final class DistinctTaints implements Rule {
                 if (complete && !seen.add(taint.key() + ":" + taint.effect())) {
                     findings.problem(
                             placed.field("taints[" + i + "]"),
-                            "the host has " + taint.key() + ":" + taint.effect() + " already",
-                            "Keep one of the two");
+                            "duplicate taint " + taint.key() + ":" + taint.effect(),
+                            "Remove one of them");
                 }
             }
         }

@@ -6,11 +6,11 @@ import dev.kubeone.model.manifest.NodeSet;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Two MachineDeployments, or two sets of machines, cannot have the same name. */
+/** MachineDeployments and node sets are identified by name. */
 final class DistinctWorkerSets implements Rule {
     @Override
     public String sentence() {
-        return "No two `dynamicWorkers`, and no two `controlPlane.nodeSets`, have the same name.";
+        return "Names must be unique within `dynamicWorkers` and within `controlPlane.nodeSets`.";
     }
 
     @Override

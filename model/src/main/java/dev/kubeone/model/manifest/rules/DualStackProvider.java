@@ -7,7 +7,7 @@ import dev.kubeone.model.schema.Findings;
 import java.util.List;
 import java.util.Set;
 
-/** Elsewhere the provider gives no addresses of both kinds. */
+/** Other providers do not assign both IPv4 and IPv6 addresses. */
 final class DualStackProvider implements Rule {
     private static final Set<String> PROVIDERS = Set.of("aws", "vsphere", "none");
 
@@ -40,6 +40,6 @@ final class DualStackProvider implements Rule {
     }
 
     private static void refuse(String path, String provider, Findings findings) {
-        findings.problem(path, "the provider " + provider + " gives no addresses of both kinds", "Use IPv4");
+        findings.problem(path, "the provider " + provider + " does not support dual-stack networking", "Use IPv4");
     }
 }

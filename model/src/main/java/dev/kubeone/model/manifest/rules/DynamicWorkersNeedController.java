@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Nobody else makes them. */
+/** Dynamic workers are provisioned only by machine-controller or Cluster API. */
 final class DynamicWorkersNeedController implements Rule {
     @Override
     public String sentence() {
-        return "`dynamicWorkers` need machine-controller, or `clusterAPI`.";
+        return "`dynamicWorkers` requires machine-controller or `clusterAPI`.";
     }
 
     @Override
@@ -25,8 +25,9 @@ final class DynamicWorkersNeedController implements Rule {
         if (needed && !controller && !unsure) {
             findings.problem(
                     "dynamicWorkers",
-                    "machine-controller, which makes them, is not deployed",
-                    "Use staticWorkers, set machineController.deploy, or name templates of Cluster API under clusterAPI");
+                    "requires machine-controller, which is not deployed",
+                    "Use staticWorkers, set machineController.deploy, or reference Cluster API templates under "
+                            + "clusterAPI");
         }
     }
 }

@@ -4,13 +4,13 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Without a pod network no node becomes Ready, so which one is never guessed. */
+/** Nodes do not become Ready without a CNI plugin, so an ambiguous choice is an error. */
 final class ExactlyOneCni implements Rule {
     private static final String PATH = "clusterNetwork.cni";
 
     @Override
     public String sentence() {
-        return "`clusterNetwork.cni` names exactly one pod network.";
+        return "`clusterNetwork.cni` must specify exactly one CNI plugin.";
     }
 
     @Override
@@ -23,10 +23,12 @@ final class ExactlyOneCni implements Rule {
         List<String> named = cluster.clusterNetwork().cni().named();
         if (named.isEmpty() && !findings.unreadWithin(PATH)) {
             findings.problem(
-                    PATH, "exactly one pod network must be named", "One that you bring as an addon is external: {}");
+                    PATH,
+                    "exactly one CNI plugin must be set",
+                    "To deploy your own plugin as an addon, set external: {}");
         }
         for (String other : named.subList(Math.min(1, named.size()), named.size())) {
-            findings.problem(PATH + "." + other, "a second pod network beside " + named.get(0), "Keep one of the two");
+            findings.problem(PATH + "." + other, "cannot be combined with " + named.get(0), "Set only one CNI plugin");
         }
     }
 }

@@ -4,13 +4,13 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** The provider is never guessed. */
+/** The provider must be set explicitly. */
 final class ExactlyOneProvider implements Rule {
     private static final String PATH = "cloudProvider";
 
     @Override
     public String sentence() {
-        return "`cloudProvider` names exactly one provider.";
+        return "`cloudProvider` must specify exactly one provider.";
     }
 
     @Override
@@ -22,10 +22,11 @@ final class ExactlyOneProvider implements Rule {
     public void check(KubeOneCluster cluster, Findings findings) {
         List<String> named = cluster.cloudProvider().named();
         if (named.isEmpty() && !findings.unreadWithin(PATH)) {
-            findings.problem(PATH, "exactly one provider must be named", "Hosts without a cloud have none: {}");
+            findings.problem(
+                    PATH, "exactly one provider must be set", "For hosts without a cloud provider, set none: {}");
         }
         for (String other : named.subList(Math.min(1, named.size()), named.size())) {
-            findings.problem(PATH + "." + other, "a second provider beside " + named.get(0), "Keep one of the two");
+            findings.problem(PATH + "." + other, "cannot be combined with " + named.get(0), "Set only one provider");
         }
     }
 }

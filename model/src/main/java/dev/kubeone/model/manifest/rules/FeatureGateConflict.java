@@ -5,13 +5,14 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** The flag would replace the gates that the product itself sets. */
+/** The flag would overwrite the built-in feature gates. */
 final class FeatureGateConflict implements Rule {
     private static final String FLAG = "feature-gates";
 
     @Override
     public String sentence() {
-        return "Feature gates of `controlPlaneComponents` are written under `featureGates`, not as the flag `feature-gates`.";
+        return "Feature gates in `controlPlaneComponents` must be set with `featureGates`, not with the "
+                + "`feature-gates` flag.";
     }
 
     @Override
@@ -37,8 +38,8 @@ final class FeatureGateConflict implements Rule {
         if (component.flags().containsKey(FLAG)) {
             findings.problem(
                     "controlPlaneComponents." + name + ".flags." + FLAG,
-                    "feature gates have a field of their own",
-                    "Write them under featureGates");
+                    "feature gates cannot be set as a flag",
+                    "Move them to featureGates");
         }
     }
 }

@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Whoever lets pods be deleted past their budgets says so with a name. */
+/** Deleting pods regardless of their PodDisruptionBudgets must be attributed to a person. */
 final class ForceNeedsName implements Rule {
     @Override
     public String sentence() {
-        return "`drain.then: force` needs `drain.forcedBy`.";
+        return "`drain.then: force` requires `drain.forcedBy`.";
     }
 
     @Override
@@ -21,7 +21,8 @@ final class ForceNeedsName implements Rule {
     public void check(KubeOneCluster cluster, Findings findings) {
         var drain = cluster.drain();
         if (drain.then() == Then.force && drain.forcedBy().isBlank() && !findings.unread("drain.forcedBy")) {
-            findings.problem("drain.then", "needs forcedBy", "Say who answers for it in drain.forcedBy");
+            findings.problem(
+                    "drain.then", "requires forcedBy", "Set drain.forcedBy to the name of the responsible person");
         }
     }
 }

@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Cilium serves gateways by the same means. */
+/** Cilium's Gateway API support depends on its kube-proxy replacement. */
 final class GatewayNeedsReplacement implements Rule {
     @Override
     public String sentence() {
-        return "Cilium's `enableGatewayAPI` needs `kubeProxyReplacement: strict`.";
+        return "Cilium's `enableGatewayAPI` requires `kubeProxyReplacement: strict`.";
     }
 
     @Override
@@ -23,8 +23,8 @@ final class GatewayNeedsReplacement implements Rule {
         if (cilium != null && cilium.enableGatewayAPI() && !cilium.replacesKubeProxy()) {
             findings.problem(
                     "clusterNetwork.cni.cilium.enableGatewayAPI",
-                    "needs kubeProxyReplacement: strict",
-                    "Set it, and kubeProxy.skipInstallation");
+                    "requires kubeProxyReplacement: strict",
+                    "Set it together with kubeProxy.skipInstallation");
         }
     }
 }

@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** A user without a password, or the other way round, is an oversight. */
+/** A username without a password, or the reverse, is most likely a mistake. */
 final class HelmAuthComplete implements Rule {
     @Override
     public String sentence() {
-        return "The `auth` of a Helm release has `username` and `password`.";
+        return "The `auth` of a Helm release requires both `username` and `password`.";
     }
 
     @Override
@@ -25,7 +25,7 @@ final class HelmAuthComplete implements Rule {
             boolean half =
                     auth != null && auth.username().isEmpty() != auth.password().isEmpty();
             if (half && !findings.unreadWithin(path)) {
-                findings.problem(path, "username and password come together", "Give both or neither");
+                findings.problem(path, "username and password must be set together", "Set both or neither");
             }
         }
     }

@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** There must be something to install, from one place. */
+/** A Helm release must specify the chart to install. */
 final class HelmChartNamed implements Rule {
     @Override
     public String sentence() {
-        return "A Helm release has `chart` or `chartURL`.";
+        return "A Helm release requires `chart` or `chartURL`.";
     }
 
     @Override
@@ -24,7 +24,7 @@ final class HelmChartNamed implements Rule {
             String path = "helmReleases[" + i + "]";
             boolean named = !release.chart().isEmpty() || !release.chartURL().isEmpty();
             if (!named && !findings.unreadWithin(path)) {
-                findings.problem(path, "chart or chartURL is missing", "Name what is installed");
+                findings.problem(path, "chart or chartURL is missing", "Specify the chart to install");
             }
         }
     }

@@ -5,11 +5,12 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Without a chart's name there is none to take for the release. */
+/** The release name defaults to the chart name, which may be unknown or invalid. */
 final class HelmReleaseNamed implements Rule {
     @Override
     public String sentence() {
-        return "A Helm release needs a `releaseName` if it has a `chartURL`, or if the name of its `chart` is not a valid release name.";
+        return "A Helm release requires `releaseName` if it has a `chartURL` or if its `chart` name is not a"
+                + " valid release name.";
     }
 
     @Override
@@ -30,8 +31,8 @@ final class HelmReleaseNamed implements Rule {
                         path,
                         "releaseName is missing",
                         nameless
-                                ? "A chart that is given by chartURL has no name yet"
-                                : "The chart's name is not a valid release name: use lower case letters, digits, - and .");
+                                ? "The release name cannot be derived from chartURL"
+                                : "The chart name is not a valid release name. Use lowercase letters, digits, - and .");
             }
         }
     }

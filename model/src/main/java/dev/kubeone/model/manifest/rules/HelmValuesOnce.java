@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** A file and values in place beside each other have no order. */
+/** A values file and inline values in the same item would have no defined precedence. */
 final class HelmValuesOnce implements Rule {
     @Override
     public String sentence() {
-        return "Each of a Helm release's `values` has `valuesFile` or `inline`, not both.";
+        return "Each item in a Helm release's `values` can have `valuesFile` or `inline`, but not both.";
     }
 
     @Override
@@ -27,8 +27,8 @@ final class HelmValuesOnce implements Rule {
                 if (both) {
                     findings.problem(
                             "helmReleases[" + i + "].values[" + j + "]",
-                            "valuesFile and inline exclude each other",
-                            "Make two items of them, the one that wins last");
+                            "valuesFile and inline are mutually exclusive",
+                            "Split them into two items. The later item takes precedence");
                 }
             }
         }

@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Machines of the control plane are put into a private network. */
+/** Control plane machines on Hetzner are attached to a private network. */
 final class HetznerNetworkGiven implements Rule {
     @Override
     public String sentence() {
-        return "`cloudProvider.hetzner.controlPlane` needs `cloudProvider.hetzner.networkID`.";
+        return "`cloudProvider.hetzner.controlPlane` requires `cloudProvider.hetzner.networkID`.";
     }
 
     @Override
@@ -24,7 +24,10 @@ final class HetznerNetworkGiven implements Rule {
                 && hetzner.controlPlane() != null
                 && hetzner.networkID().isEmpty()
                 && !findings.unread("cloudProvider.hetzner.networkID")) {
-            findings.problem("cloudProvider.hetzner", "controlPlane needs networkID", "Name the private network");
+            findings.problem(
+                    "cloudProvider.hetzner",
+                    "controlPlane requires networkID",
+                    "Set it to the name or ID of the private network");
         }
     }
 }

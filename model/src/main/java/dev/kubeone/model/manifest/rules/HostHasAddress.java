@@ -4,11 +4,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** A host must be reachable; either address stands in for the other. */
+/** A host needs at least one address. Each address defaults to the other. */
 final class HostHasAddress implements Rule {
     @Override
     public String sentence() {
-        return "Every host has a `publicAddress` or a `privateAddress`.";
+        return "Every host requires a `publicAddress` or a `privateAddress`.";
     }
 
     @Override
@@ -23,8 +23,7 @@ final class HostHasAddress implements Rule {
             boolean unread =
                     findings.unread(placed.field("publicAddress")) || findings.unread(placed.field("privateAddress"));
             if (!addressed && !unread) {
-                findings.problem(
-                        placed.path(), "the host has no address", "Give publicAddress, privateAddress or both");
+                findings.problem(placed.path(), "the host has no address", "Set publicAddress, privateAddress or both");
             }
         }
     }

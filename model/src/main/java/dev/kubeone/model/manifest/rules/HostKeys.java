@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
-/** SSH public keys as they are written down: a line of authorized_keys, its base64 part, or base64 of the line. */
+/**
+ * Parses SSH public keys given as an authorized_keys line, its base64 part, or the base64 encoding of the whole line.
+ */
 public final class HostKeys {
     private HostKeys() {}
 
@@ -13,7 +15,7 @@ public final class HostKeys {
         return line(text).isPresent();
     }
 
-    /** {@code algorithm base64}, whichever of the three forms {@code text} has. */
+    /** Normalizes any of the three forms to {@code algorithm base64}. */
     public static Optional<String> line(String text) {
         String[] words = text.strip().split("\\s+");
         if (words.length >= 2) {
@@ -40,7 +42,7 @@ public final class HostKeys {
         }
     }
 
-    /** The key's first field: the name of its algorithm, with the length in front (RFC 4253, 6.6). */
+    /** Reads the first field of the key, which is the length-prefixed algorithm name (RFC 4253, section 6.6). */
     private static Optional<String> algorithm(byte[] key) {
         ByteBuffer buffer = ByteBuffer.wrap(key);
         if (buffer.remaining() < 8) {

@@ -4,11 +4,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Manifests written for KubeOne may rely on the fields doing nothing; a warning only. */
+/** Warns because manifests written for KubeOne may rely on these fields having no effect. */
 final class IgnoredAddonFields implements Rule {
     @Override
     public String sentence() {
-        return "KubeOne ignores `addons.enable` and `addons.globalParams`; here, both mean what they say (a warning).";
+        return "`addons.enable` and `addons.globalParams` take effect, although KubeOne ignores them (warning).";
     }
 
     @Override
@@ -20,11 +20,12 @@ final class IgnoredAddonFields implements Rule {
     public void check(KubeOneCluster cluster, Findings findings) {
         if (!cluster.addons().enable()) {
             findings.warning(
-                    "addons.enable", "false applies none of the addons; KubeOne ignores this field and applies them");
+                    "addons.enable", "false disables all addons, whereas KubeOne ignores this field and applies them");
         }
         if (!cluster.addons().globalParams().isEmpty()) {
             findings.warning(
-                    "addons.globalParams", "are values for the templates of every addon; KubeOne ignores this field");
+                    "addons.globalParams",
+                    "is passed to the templates of all addons, whereas KubeOne ignores this field");
         }
     }
 }

@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.RegistryConfiguration;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Which registry is insecure must be said. */
+/** {@code insecureRegistry} applies only to the registry in {@code overwriteRegistry}. */
 final class InsecureRegistryIsNamed implements Rule {
     @Override
     public String sentence() {
-        return "`registryConfiguration.insecureRegistry` needs an `overwriteRegistry`.";
+        return "`registryConfiguration.insecureRegistry` requires `overwriteRegistry`.";
     }
 
     @Override
@@ -25,8 +25,8 @@ final class InsecureRegistryIsNamed implements Rule {
         if (registry.insecureRegistry() && !named) {
             findings.problem(
                     "registryConfiguration.insecureRegistry",
-                    "needs overwriteRegistry",
-                    "Name the registry that is insecure");
+                    "requires overwriteRegistry",
+                    "Set it to the insecure registry");
         }
     }
 }

@@ -4,11 +4,14 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** A node gets its IPv6 address from the manifest: two kinds cannot be found out on a host with several. */
+/**
+ * A node's IPv6 address must be in the manifest, because it cannot be detected reliably on a host with several
+ * addresses.
+ */
 final class Ipv6AddressesGiven implements Rule {
     @Override
     public String sentence() {
-        return "With `IPv4+IPv6`, every host has `ipv6Addresses`, unless the provider assigns them.";
+        return "With `IPv4+IPv6`, every host requires `ipv6Addresses` unless the provider assigns them.";
     }
 
     @Override
@@ -27,7 +30,9 @@ final class Ipv6AddressesGiven implements Rule {
                     !placed.host().ipv6Addresses().isEmpty() || findings.unreadWithin(placed.field("ipv6Addresses"));
             if (!given) {
                 findings.problem(
-                        placed.path(), "ipv6Addresses is missing", "A cluster with IPv6 needs every host's address");
+                        placed.path(),
+                        "ipv6Addresses is missing",
+                        "A dual-stack cluster requires an IPv6 address for every host");
             }
         }
     }

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** kube-proxy runs in one mode. */
+/** kube-proxy runs in exactly one mode. */
 final class KubeProxyModes implements Rule {
     @Override
     public String sentence() {
-        return "`clusterNetwork.kubeProxy` has one of `ipvs`, `iptables` and `nftables`; Kubernetes deprecates `ipvs` from 1.35 on (a warning).";
+        return "`clusterNetwork.kubeProxy` accepts only one of `ipvs`, `iptables` and `nftables`. `ipvs` is "
+                + "deprecated as of Kubernetes 1.35 (warning).";
     }
 
     @Override
@@ -30,12 +31,15 @@ final class KubeProxyModes implements Rule {
                         .filter(Objects::nonNull)
                         .count()
                 > 1) {
-            findings.problem("clusterNetwork.kubeProxy", "its modes exclude each other", "Keep one of them");
+            findings.problem(
+                    "clusterNetwork.kubeProxy",
+                    "ipvs, iptables and nftables are mutually exclusive",
+                    "Set only one mode");
         }
         if (proxy.ipvs() != null && deprecated(cluster.versions().kubernetes())) {
             findings.warning(
                     "clusterNetwork.kubeProxy.ipvs",
-                    "Kubernetes deprecates this mode from 1.35 on and removes it in 1.43; nftables takes its place");
+                    "this mode is deprecated as of Kubernetes 1.35 and will be removed in 1.43; use nftables instead");
         }
     }
 

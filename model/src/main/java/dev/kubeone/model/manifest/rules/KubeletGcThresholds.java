@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The kubelet does not start when it should stop removing images above the point where it begins. */
+/** The kubelet fails to start unless the low image GC threshold is below the high threshold. */
 final class KubeletGcThresholds implements Rule {
     private static final String LOW = "imageGCLowThresholdPercent";
     private static final String HIGH = "imageGCHighThresholdPercent";
 
     @Override
     public String sentence() {
-        return "`imageGCLowThresholdPercent` is below `imageGCHighThresholdPercent` (the kubelet's defaults are 80 and 85).";
+        return "`imageGCLowThresholdPercent` must be less than `imageGCHighThresholdPercent` (the kubelet "
+                + "defaults are 80 and 85).";
     }
 
     @Override
@@ -34,7 +35,7 @@ final class KubeletGcThresholds implements Rule {
         }
     }
 
-    /** @param other where what is not given comes from */
+    /** @param other the fallback for unset values */
     private static void check(String path, KubeletConfig kubelet, KubeletConfig other, Findings findings) {
         Integer low = kubelet.imageGCLowThresholdPercent();
         Integer high = kubelet.imageGCHighThresholdPercent();

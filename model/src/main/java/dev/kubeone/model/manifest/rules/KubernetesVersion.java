@@ -2,7 +2,7 @@ package dev.kubeone.model.manifest.rules;
 
 import java.util.regex.Pattern;
 
-/** Versions of Kubernetes as a manifest gives them. */
+/** Parses Kubernetes version strings in a manifest. */
 public final class KubernetesVersion {
     private static final String NUMBER = "(0|[1-9][0-9]{0,5})";
     private static final Pattern SEMVER = Pattern.compile(
@@ -19,7 +19,7 @@ public final class KubernetesVersion {
         return text.startsWith("v") ? text.substring(1) : text;
     }
 
-    /** {@code 1.34} of {@code 1.34.4}. */
+    /** Returns {@code 1.34} for {@code 1.34.4}. */
     public static String minor(String version) {
         int second = version.indexOf('.', version.indexOf('.') + 1);
         return second < 0 ? version : version.substring(0, second);

@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Without a load balancer nothing has an address that is known before. */
+/** Without a load balancer, the address of the API server is not known in advance. */
 final class KubevirtEndpointGiven implements Rule {
     @Override
     public String sentence() {
-        return "KubeVirt machines without a load balancer need an `apiEndpoint.host`.";
+        return "KubeVirt machines without a load balancer require `apiEndpoint.host`.";
     }
 
     @Override
@@ -28,8 +28,8 @@ final class KubevirtEndpointGiven implements Rule {
         if (sets && !balanced && unknown) {
             findings.problem(
                     "controlPlane.nodeSets",
-                    "nothing says where the API server will be",
-                    "Give apiEndpoint.host or cloudProvider.kubevirt.controlPlane.loadBalancer");
+                    "the API server address cannot be determined",
+                    "Set apiEndpoint.host or cloudProvider.kubevirt.controlPlane.loadBalancer");
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.kubeone.model.manifest.rules;
 
 import dev.kubeone.model.schema.Check;
 
-/** Checks of single numbers that may be large. */
+/** Validators for 64-bit integer values. */
 public enum LargeNumberCheck implements Check<Long> {
     GENERATION("number", "a number of at least 0") {
         @Override
@@ -16,7 +16,7 @@ public enum LargeNumberCheck implements Check<Long> {
             return value == -1 || value >= 1;
         }
     },
-    /** Below 2 GiB etcd's own default would be larger. */
+    /** A quota below 2 GiB would be smaller than the etcd default. */
     ETCD_QUOTA("bytes", "0 or a number of at least 2147483648 (2 GiB)") {
         @Override
         public boolean holds(Long value) {

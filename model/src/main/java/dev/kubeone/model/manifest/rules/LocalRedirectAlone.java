@@ -5,7 +5,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Both would answer on the same address. */
+/** Both DNS caches would listen on the same address. */
 final class LocalRedirectAlone implements Rule {
     @Override
     public String sentence() {
@@ -24,8 +24,8 @@ final class LocalRedirectAlone implements Rule {
         if (redirect && cluster.features().nodeLocalDNS().deploy()) {
             findings.problem(
                     "clusterNetwork.cni.cilium.enableLocalRedirectPolicy",
-                    "brings a cache of its own beside features.nodeLocalDNS",
-                    "Write features: {nodeLocalDNS: {deploy: false}}");
+                    "deploys a DNS cache that conflicts with features.nodeLocalDNS",
+                    "Set features: {nodeLocalDNS: {deploy: false}}");
         }
     }
 }

@@ -5,7 +5,7 @@ import dev.kubeone.model.network.IpAddress;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Names and addresses as DNS, Kubernetes and Unix allow them. */
+/** Validates names and addresses against DNS, Kubernetes and Unix syntax. */
 final class Names {
     private static final Pattern SUBDOMAIN =
             Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?){0,126}");
@@ -32,7 +32,7 @@ final class Names {
     }
 
     static boolean address(String text) {
-        // A name of nothing but digits and dots is a mistyped IPv4 address.
+        // A name that has only digits and dots is a mistyped IPv4 address.
         return IpAddress.parse(text).isPresent()
                 || (dnsSubdomain(text.toLowerCase(Locale.ROOT))
                         && !NUMBERS.matcher(text).matches());
@@ -69,7 +69,7 @@ final class Names {
                 && LABEL.matcher(key.substring(slash + 1)).matches();
     }
 
-    /** The same, where a final dash asks to remove the key. */
+    /** Like {@link #qualified}, but allows a trailing dash, which requests removal of the key. */
     static boolean qualifiedOrRemoval(String key) {
         return qualified(key.endsWith("-") ? key.substring(0, key.length() - 1) : key);
     }
@@ -114,7 +114,7 @@ final class Names {
         return SSH_KEY.matcher(text.strip()).matches();
     }
 
-    /** A plain one: it ends up in flags and in mounts of the control plane's pods. */
+    /** Allows only simple paths, because they are used in flags and volume mounts of control plane pods. */
     static boolean absolutePath(String text) {
         return PATH.matcher(text).matches() && !text.contains("/../") && !text.endsWith("/..");
     }

@@ -4,11 +4,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** The API server does not start with the flags that the feature needed. */
+/** The API server fails to start with the flags of this removed feature. */
 final class NoDynamicAuditLog implements Rule {
     @Override
     public String sentence() {
-        return "`features.dynamicAuditLog` cannot be used: Kubernetes removed it in 1.19.";
+        return "`features.dynamicAuditLog` is not supported, because Kubernetes removed it in 1.19.";
     }
 
     @Override
@@ -21,7 +21,7 @@ final class NoDynamicAuditLog implements Rule {
         if (cluster.features().dynamicAuditLog().enable()) {
             findings.problem(
                     "features.dynamicAuditLog.enable",
-                    "Kubernetes has no dynamic audit log since 1.19",
+                    "dynamic audit logging was removed in Kubernetes 1.19",
                     "Use features.staticAuditLog");
         }
     }

@@ -5,7 +5,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** VMware Cloud Director has no cloud controller manager to wait for. */
+/** VMware Cloud Director has no cloud controller manager. */
 final class NoExternalDirector implements Rule {
     @Override
     public String sentence() {
@@ -22,7 +22,9 @@ final class NoExternalDirector implements Rule {
         CloudProvider provider = cluster.cloudProvider();
         if (provider.name().equals("vmwareCloudDirector") && provider.external()) {
             findings.problem(
-                    "cloudProvider.external", "vmwareCloudDirector has no external controller", "Take the field out");
+                    "cloudProvider.external",
+                    "vmwareCloudDirector has no external cloud controller manager",
+                    "Remove the field");
         }
     }
 }

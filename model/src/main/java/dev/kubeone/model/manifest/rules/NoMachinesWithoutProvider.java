@@ -4,11 +4,12 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Without a provider there is nobody to ask for machines. */
+/** Machines cannot be provisioned without a cloud provider. */
 final class NoMachinesWithoutProvider implements Rule {
     @Override
     public String sentence() {
-        return "The provider `none` does not support `machineController.deploy` and `operatingSystemManager.deploy`.";
+        return "The `none` provider does not support `machineController.deploy` or "
+                + "`operatingSystemManager.deploy`.";
     }
 
     @Override
@@ -22,11 +23,11 @@ final class NoMachinesWithoutProvider implements Rule {
             return;
         }
         if (Boolean.TRUE.equals(cluster.machineController().deploy())) {
-            findings.problem("machineController.deploy", "the provider none makes no machines", "Take the field out");
+            findings.problem("machineController.deploy", "is not supported with the none provider", "Remove the field");
         }
         if (Boolean.TRUE.equals(cluster.operatingSystemManager().deploy())) {
             findings.problem(
-                    "operatingSystemManager.deploy", "the provider none makes no machines", "Take the field out");
+                    "operatingSystemManager.deploy", "is not supported with the none provider", "Remove the field");
         }
     }
 }

@@ -5,13 +5,13 @@ import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Kubernetes 1.25 took the old name of the control plane's taint away. */
+/** Kubernetes 1.25 removed the legacy control plane taint. */
 final class NoMasterTaint implements Rule {
     private static final String OLD = "node-role.kubernetes.io/master";
 
     @Override
     public String sentence() {
-        return "No taint is `node-role.kubernetes.io/master`.";
+        return "The `node-role.kubernetes.io/master` taint is not allowed.";
     }
 
     @Override
@@ -27,7 +27,7 @@ final class NoMasterTaint implements Rule {
                 if (OLD.equals(taints.get(i).key())) {
                     findings.problem(
                             placed.field("taints[" + i + "].key"),
-                            OLD + " does not exist since Kubernetes 1.25",
+                            OLD + " was removed in Kubernetes 1.25",
                             "Use node-role.kubernetes.io/control-plane");
                 }
             }

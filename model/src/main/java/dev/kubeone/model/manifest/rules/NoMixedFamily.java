@@ -6,11 +6,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Clusters with IPv6 alone, or with IPv6 first, are not made yet. */
+/** IPv6-only and IPv6-primary clusters are not supported yet. */
 final class NoMixedFamily implements Rule {
     @Override
     public String sentence() {
-        return "`ipFamily` is `IPv4` or `IPv4+IPv6`.";
+        return "`ipFamily` must be `IPv4` or `IPv4+IPv6`.";
     }
 
     @Override

@@ -4,11 +4,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Weave Net has had no maintainer since 2024, and its last release does not work with the Kubernetes of today. */
+/** Weave Net has been unmaintained since 2024, and its last release does not work with current Kubernetes versions. */
 final class NoWeaveNet implements Rule {
     @Override
     public String sentence() {
-        return "`clusterNetwork.cni.weaveNet` cannot be used any more.";
+        return "`clusterNetwork.cni.weaveNet` is no longer supported.";
     }
 
     @Override
@@ -21,8 +21,8 @@ final class NoWeaveNet implements Rule {
         if (cluster.clusterNetwork().cni().weaveNet() != null) {
             findings.problem(
                     "clusterNetwork.cni.weaveNet",
-                    "Weave Net is not maintained any more and cannot be installed",
-                    "Use cilium or canal, or bring your own with external: {}");
+                    "Weave Net is no longer maintained and cannot be installed",
+                    "Use cilium or canal, or set external: {} and deploy your own CNI plugin");
         }
     }
 }

@@ -4,15 +4,18 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** A service must not take a port that the cluster itself listens on. */
+/** A NodePort Service must not be allocated a port that a cluster component listens on. */
 final class NodePortRangeConflict implements Rule {
     private static final String PATH = "clusterNetwork.nodePortRange";
-    /** etcd, kubelet, kube-proxy, controller manager, scheduler; the API server's is 6443 on every host. */
+    /**
+     * The ports of etcd, the API server (6443 on every host), the kubelet, kube-proxy, the controller manager and the
+     * scheduler.
+     */
     private static final List<Integer> TAKEN = List.of(2379, 2380, 6443, 10249, 10250, 10256, 10257, 10259);
 
     @Override
     public String sentence() {
-        return "`clusterNetwork.nodePortRange` contains no port that Kubernetes itself uses.";
+        return "`clusterNetwork.nodePortRange` must not include ports that Kubernetes components use.";
     }
 
     @Override
@@ -34,7 +37,7 @@ final class NodePortRangeConflict implements Rule {
                 .findFirst()
                 .ifPresent(port -> findings.problem(
                         PATH,
-                        range + " holds port " + port + ", which Kubernetes itself needs",
-                        "Usual is 30000-32767"));
+                        range + " includes port " + port + ", which a Kubernetes component uses",
+                        "The default is 30000-32767"));
     }
 }

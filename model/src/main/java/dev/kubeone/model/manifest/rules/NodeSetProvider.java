@@ -5,11 +5,12 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Only some providers can be asked for the machines of a control plane. */
+/** Only some providers can provision control plane machines. */
 final class NodeSetProvider implements Rule {
     @Override
     public String sentence() {
-        return "`controlPlane.nodeSets` need the `controlPlane` block of hetzner, kubevirt or openstack.";
+        return "`controlPlane.nodeSets` requires the `controlPlane` block of the hetzner, kubevirt or "
+                + "openstack provider.";
     }
 
     @Override
@@ -31,8 +32,8 @@ final class NodeSetProvider implements Rule {
         if (sets && !hetzner && !kubevirt && !openstack && !findings.unreadWithin("cloudProvider")) {
             findings.problem(
                     "controlPlane.nodeSets",
-                    "the provider makes no machines for a control plane",
-                    "Name hosts, or give the controlPlane block of hetzner, kubevirt or openstack");
+                    "the provider is not configured to provision control plane machines",
+                    "Use controlPlane.hosts, or set the controlPlane block of hetzner, kubevirt or openstack");
         }
     }
 }

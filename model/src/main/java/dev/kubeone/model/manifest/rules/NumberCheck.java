@@ -2,7 +2,7 @@ package dev.kubeone.model.manifest.rules;
 
 import dev.kubeone.model.schema.Check;
 
-/** Checks of single numbers: a range, both ends included. */
+/** Validators for integer values, each with an inclusive range. */
 public enum NumberCheck implements Check<Integer> {
     PORT("port", "a number from 1 to 65535", 1, 65535),
     PERCENT("percentage", "a number from 0 to 100", 0, 100),
@@ -47,12 +47,12 @@ public enum NumberCheck implements Check<Integer> {
         return value >= least && value <= most;
     }
 
-    /** The smallest number that is good. */
+    /** The minimum valid value. */
     public int least() {
         return least;
     }
 
-    /** The largest number that is good. */
+    /** The maximum valid value. */
     public int most() {
         return most;
     }

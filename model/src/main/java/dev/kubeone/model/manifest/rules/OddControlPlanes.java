@@ -4,11 +4,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** An even number of etcd members survives no more failures than one less would; a warning only. */
+/** Warns about an even number of etcd members, which tolerates no more failures than one member fewer. */
 final class OddControlPlanes implements Rule {
     @Override
     public String sentence() {
-        return "The number of control planes should be odd (a warning).";
+        return "The number of control planes should be odd (warning).";
     }
 
     @Override
@@ -23,8 +23,8 @@ final class OddControlPlanes implements Rule {
             int survived = hosts / 2 - 1;
             findings.warning(
                     "controlPlane.hosts",
-                    hosts + " control planes survive the loss of " + survived + ", no more than " + (hosts - 1)
-                            + " would; use an odd number");
+                    hosts + " control planes tolerate the loss of " + survived + ", the same as " + (hosts - 1)
+                            + "; use an odd number");
         }
     }
 }

@@ -5,13 +5,13 @@ import dev.kubeone.model.manifest.NodeSet;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** An even number of etcd members survives no more failures than one less would. */
+/** An even number of etcd members tolerates no more failures than one member fewer. */
 final class OddNodeSets implements Rule {
     private static final String PATH = "controlPlane.nodeSets";
 
     @Override
     public String sentence() {
-        return "All `controlPlane.nodeSets` together have an odd number of machines.";
+        return "The total number of machines in `controlPlane.nodeSets` must be odd.";
     }
 
     @Override
@@ -25,7 +25,8 @@ final class OddNodeSets implements Rule {
                 .mapToInt(NodeSet::replicas)
                 .sum();
         if (machines > 0 && machines % 2 == 0 && !findings.unreadWithin(PATH)) {
-            findings.problem(PATH, machines + " control plane machines are an even number", "Use 1, 3 or 5");
+            findings.problem(
+                    PATH, "the number of control plane machines must be odd, got " + machines, "Use 1, 3 or 5");
         }
     }
 }

@@ -4,11 +4,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** The field has moved; a warning only. */
+/** Warns about the deprecated {@code caBundle} field. */
 final class OldCaBundle implements Rule {
     @Override
     public String sentence() {
-        return "`caBundle` is deprecated: use `certificateAuthority.bundle` (a warning).";
+        return "`caBundle` is deprecated in favor of `certificateAuthority.bundle` (warning).";
     }
 
     @Override
@@ -23,7 +23,8 @@ final class OldCaBundle implements Rule {
                     !cluster.caBundle().equals(cluster.certificateAuthority().bundle());
             findings.warning(
                     "caBundle",
-                    "is the old place of certificateAuthority.bundle" + (other ? ", which is taken instead" : ""));
+                    "is deprecated in favor of certificateAuthority.bundle"
+                            + (other ? ", which takes precedence" : ""));
         }
     }
 }

@@ -7,14 +7,15 @@ import dev.kubeone.model.schema.YamlPath;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A request to a registry carries one Authorization header, made from one kind of credential. */
+/** A registry request has a single Authorization header, so only one type of credential can be used. */
 final class OneRegistryCredential implements Rule {
     private static final YamlPath PATH =
             YamlPath.ROOT.child("containerRuntime").child("containerd").child("registries");
 
     @Override
     public String sentence() {
-        return "A registry's `auth` has `username` and `password`, or `auth`, or `identityToken`.";
+        return "A registry's `auth` must have exactly one of `username` with `password`, `auth`, or "
+                + "`identityToken`.";
     }
 
     @Override
@@ -34,15 +35,15 @@ final class OneRegistryCredential implements Rule {
 
     private static void check(String path, Auth auth, Findings findings) {
         if (auth.username().isEmpty() != auth.password().isEmpty()) {
-            findings.problem(path, "username and password come together", "Give both or neither");
+            findings.problem(path, "username and password must be set together", "Set both or neither");
             return;
         }
         long kinds = Stream.of(auth.username(), auth.auth(), auth.identityToken())
                 .filter(text -> !text.isEmpty())
                 .count();
         if (kinds != 1) {
-            String hint = "Give username and password, or auth, or identityToken";
-            findings.problem(path, "exactly one kind of credential is needed, got " + kinds, hint);
+            String hint = "Set username and password, or auth, or identityToken";
+            findings.problem(path, "exactly one type of credential is required, got " + kinds, hint);
         }
     }
 }

@@ -4,11 +4,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** The file would be taken and the text forgotten. */
+/** Warns that the inline bundle is ignored if a file is also set. */
 final class OneTrustSource implements Rule {
     @Override
     public String sentence() {
-        return "`certificateAuthority` has `bundle` or `file`; with both, `file` is used (a warning).";
+        return "If `certificateAuthority` has both `bundle` and `file`, `file` is used (warning).";
     }
 
     @Override
@@ -20,7 +20,7 @@ final class OneTrustSource implements Rule {
     public void check(KubeOneCluster cluster, Findings findings) {
         if (!cluster.certificateAuthority().file().isEmpty()
                 && !cluster.certificateAuthority().bundle().isEmpty()) {
-            findings.warning("certificateAuthority.file", "is taken instead of the bundle");
+            findings.warning("certificateAuthority.file", "takes precedence over certificateAuthority.bundle");
         }
     }
 }

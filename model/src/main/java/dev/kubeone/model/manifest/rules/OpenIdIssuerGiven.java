@@ -5,13 +5,13 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Tokens are checked against their issuer. */
+/** The issuer URL is required to verify tokens. */
 final class OpenIdIssuerGiven implements Rule {
     private static final String PATH = "features.openidConnect";
 
     @Override
     public String sentence() {
-        return "`features.openidConnect` needs a `config.issuerUrl`.";
+        return "`features.openidConnect` requires `config.issuerUrl`.";
     }
 
     @Override
@@ -23,7 +23,7 @@ final class OpenIdIssuerGiven implements Rule {
     public void check(KubeOneCluster cluster, Findings findings) {
         Features.OpenIdConnect openid = cluster.features().openidConnect();
         if (openid.enable() && openid.config().issuerUrl().isEmpty() && !findings.unreadWithin(PATH)) {
-            findings.problem(PATH, "needs config.issuerUrl", "Name the provider: https://login.example.com");
+            findings.problem(PATH, "requires config.issuerUrl", "Example: https://login.example.com");
         }
     }
 }

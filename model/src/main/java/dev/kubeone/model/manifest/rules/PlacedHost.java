@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A host of the manifest with the path it stands at. */
+/** A host together with its path in the manifest. */
 record PlacedHost(String path, HostConfig host) {
     private static final List<String> LISTS = List.of("controlPlane.hosts", "staticWorkers.hosts");
 
-    /** Patterns of fields that every host has. */
+    /** Returns the path patterns of the given fields in all host lists. */
     static List<String> fields(String... names) {
         return LISTS.stream()
                 .flatMap(list -> Stream.of(names).map(name -> list + "[]." + name))

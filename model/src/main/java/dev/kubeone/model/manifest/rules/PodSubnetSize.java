@@ -5,15 +5,16 @@ import dev.kubeone.model.network.Cidr;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Every node gets a part of the pod network, and there must be one for each. */
+/** The IPv4 pod network must be large enough to allocate a CIDR to every node. */
 final class PodSubnetSize implements Rule {
     private static final String PATH = "clusterNetwork.podSubnet";
-    /** kubeadm's bound on the difference, from the size of the allocator's bitmap. */
+    /** kubeadm's limit on the difference in prefix length, imposed by the size of the allocator's bitmap. */
     private static final int MOST_BITS = 16;
 
     @Override
     public String sentence() {
-        return "`clusterNetwork.podSubnet` has a subnet of size `nodeCIDRMaskSizeIPv4` for each host; its prefix is at most 16 bits shorter.";
+        return "`clusterNetwork.podSubnet` must fit one subnet of size `nodeCIDRMaskSizeIPv4` per host, and "
+                + "its prefix can be at most 16 bits shorter.";
     }
 
     @Override
@@ -33,15 +34,15 @@ final class PodSubnetSize implements Rule {
         long rooms = prefix > mask ? 0 : 1L << (mask - prefix);
         int hosts = cluster.hosts().size();
         if (prefix < widest) {
-            findings.problem(PATH, subnet + " is too large for kubeadm", "Use a prefix from /" + widest);
+            findings.problem(PATH, subnet + " is too large for kubeadm", "Use a prefix length of at least /" + widest);
         } else if (rooms < Math.max(1, hosts)) {
-            String message = subnet + " has room for " + rooms + " of the hosts, and there are " + hosts;
+            String message = subnet + " has room for only " + rooms + " of " + hosts + " hosts";
             findings.problem(PATH, message, hint(mask, hosts));
         }
     }
 
     static String hint(int mask, int hosts) {
         int bits = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, hosts) - 1);
-        return "Each takes a /" + mask + ": use a /" + Math.max(0, mask - bits) + " or larger";
+        return "Each node needs a /" + mask + ". Use a /" + Math.max(0, mask - bits) + " or a larger network";
     }
 }

@@ -6,15 +6,16 @@ import dev.kubeone.model.network.Cidr;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Every node gets a part of the pod network, and there must be one for each. */
+/** The IPv6 pod network must be large enough to allocate a CIDR to every node. */
 final class PodSubnetSizeIpv6 implements Rule {
     private static final String PATH = "clusterNetwork.podSubnetIPv6";
-    /** kubeadm's bound on the difference, from the size of the allocator's bitmap. */
+    /** kubeadm's limit on the difference in prefix length, imposed by the size of the allocator's bitmap. */
     private static final int WIDEST = 16;
 
     @Override
     public String sentence() {
-        return "`clusterNetwork.podSubnetIPv6` has a subnet of size `nodeCIDRMaskSizeIPv6` for each host; its prefix is at most 16 bits shorter.";
+        return "`clusterNetwork.podSubnetIPv6` must fit one subnet of size `nodeCIDRMaskSizeIPv6` per host, "
+                + "and its prefix can be at most 16 bits shorter.";
     }
 
     @Override
@@ -35,11 +36,11 @@ final class PodSubnetSizeIpv6 implements Rule {
             findings.problem(
                     PATH,
                     network.podSubnetIPv6() + " is too large for kubeadm",
-                    "Use a prefix from /" + (mask - WIDEST));
+                    "Use a prefix length of at least /" + (mask - WIDEST));
         } else if (prefix > mask || 1L << (mask - prefix) < hosts) {
             findings.problem(
                     PATH,
-                    network.podSubnetIPv6() + " has no room for the parts of " + hosts + " hosts",
+                    network.podSubnetIPv6() + " is too small for " + hosts + " hosts",
                     PodSubnetSize.hint(mask, hosts));
         }
     }

@@ -5,16 +5,17 @@ import dev.kubeone.model.schema.Findings;
 import java.util.List;
 import java.util.Set;
 
-/** The kubelet's probes carry no credentials: refused, they have the kubelet restart the API server for ever. */
+/** The kubelet's probes carry no credentials. If the API server rejects them, the kubelet restarts it indefinitely. */
 final class ProbesOfApiServer implements Rule {
     private static final String FLAG = "anonymous-auth";
 
-    /** All that Go reads as false. */
+    /** The values that Go parses as false. */
     private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "FALSE", "False");
 
     @Override
     public String sentence() {
-        return "The API server's flag `anonymous-auth` is not false: the kubelet's probes of it are anonymous.";
+        return "The API server flag `anonymous-auth` must not be false, because the kubelet's probes are "
+                + "anonymous.";
     }
 
     @Override
@@ -28,9 +29,9 @@ final class ProbesOfApiServer implements Rule {
         if (FALSE.contains(flags.getOrDefault(FLAG, ""))) {
             findings.problem(
                     "controlPlaneComponents.apiServer.flags." + FLAG,
-                    "the kubelet's probes of the API server are anonymous, and it restarts an API server that refuses them",
-                    "Leave the flag out. To refuse all other anonymous requests, set authentication-config to a file under"
-                            + " /etc/kubernetes/pki with an AuthenticationConfiguration whose anonymous.conditions name"
+                    "must not be false, because the kubelet restarts an API server that rejects its anonymous probes",
+                    "Remove the flag. To reject all other anonymous requests, set authentication-config to a file under"
+                            + " /etc/kubernetes/pki with an AuthenticationConfiguration whose anonymous.conditions list"
                             + " /livez, /readyz and /healthz");
         }
     }

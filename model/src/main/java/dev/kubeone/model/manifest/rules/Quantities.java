@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Amounts: of resources, time and ports. */
+/** Validates resource quantities, durations and port ranges. */
 final class Quantities {
     private static final Pattern QUANTITY =
             Pattern.compile("[0-9]{1,18}(\\.[0-9]{1,9})?([numkMGTPE]|[KMGTPE]i|[eE][-+]?[0-9]{1,2})?");

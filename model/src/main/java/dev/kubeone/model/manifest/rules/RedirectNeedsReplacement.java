@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Cilium redirects by the same means. */
+/** Cilium's local redirect policies depend on its kube-proxy replacement. */
 final class RedirectNeedsReplacement implements Rule {
     @Override
     public String sentence() {
-        return "Cilium's `enableLocalRedirectPolicy` needs `kubeProxyReplacement: strict`.";
+        return "Cilium's `enableLocalRedirectPolicy` requires `kubeProxyReplacement: strict`.";
     }
 
     @Override
@@ -25,8 +25,8 @@ final class RedirectNeedsReplacement implements Rule {
         if (cilium != null && cilium.enableLocalRedirectPolicy() && !cilium.replacesKubeProxy()) {
             findings.problem(
                     "clusterNetwork.cni.cilium.enableLocalRedirectPolicy",
-                    "needs kubeProxyReplacement: strict",
-                    "Set it, and kubeProxy.skipInstallation");
+                    "requires kubeProxyReplacement: strict",
+                    "Set it together with kubeProxy.skipInstallation");
         }
     }
 }

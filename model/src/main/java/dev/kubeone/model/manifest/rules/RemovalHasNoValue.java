@@ -6,11 +6,11 @@ import dev.kubeone.model.schema.YamlPath;
 import java.util.List;
 import java.util.Map;
 
-/** A key that ends in a dash removes a label or annotation; a value would have nowhere to go. */
+/** A key with a trailing dash removes a label or annotation, so a value would be meaningless. */
 final class RemovalHasNoValue implements Rule {
     @Override
     public String sentence() {
-        return "A label or annotation key that ends in `-` has an empty value.";
+        return "A label or annotation key with a trailing `-` must have an empty value.";
     }
 
     @Override
@@ -30,7 +30,10 @@ final class RemovalHasNoValue implements Rule {
         entries.forEach((key, value) -> {
             if (key.endsWith("-") && !value.isEmpty()) {
                 String place = YamlPath.written(path).key(key).text();
-                findings.problem(place, "a key that ends in - removes, and takes no value", "Write " + key + ": \"\"");
+                findings.problem(
+                        place,
+                        "a key with a trailing - marks a removal and cannot have a value",
+                        "Use " + key + ": \"\"");
             }
         });
     }

@@ -5,11 +5,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** Two programs would rule over the same packets. */
+/** Cilium and kube-proxy would both handle the same Service traffic. */
 final class ReplacementWithoutKubeProxy implements Rule {
     @Override
     public String sentence() {
-        return "Cilium's `kubeProxyReplacement: strict` needs `kubeProxy.skipInstallation`.";
+        return "Cilium's `kubeProxyReplacement: strict` requires `kubeProxy.skipInstallation`.";
     }
 
     @Override
@@ -24,8 +24,8 @@ final class ReplacementWithoutKubeProxy implements Rule {
         if (replaces && !cluster.clusterNetwork().kubeProxy().skipInstallation()) {
             findings.problem(
                     "clusterNetwork.cni.cilium.kubeProxyReplacement",
-                    "kube-proxy, which it replaces, is installed",
-                    "Write kubeProxy: {skipInstallation: true}");
+                    "replaces kube-proxy, but kube-proxy is enabled",
+                    "Set kubeProxy: {skipInstallation: true}");
         }
     }
 }

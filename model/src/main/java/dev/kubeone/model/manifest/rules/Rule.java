@@ -5,18 +5,18 @@ import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
 /**
- * Something that must hold between several values of a manifest.
+ * A validation rule that spans several values of a manifest.
  *
- * <p>A rule is also asked about manifests with values that could not be read; {@link Findings#unread} tells, and the
- * values are then empty. It reports every violation, at the path of the value to change.
+ * <p>Rules also run on manifests with values that could not be parsed. Such values are empty, and {@link
+ * Findings#unread} identifies them. A rule reports every violation at the path of the value to change.
  */
 public interface Rule {
-    /** What must hold, in one sentence, for the reference. */
+    /** Describes the rule in one sentence for the reference. */
     String sentence();
 
     /**
-     * The fields that it is about, by path pattern: {@code controlPlane.hosts[].isLeader}. What it reports stands at one of
-     * them, below one, or, where one is missing, at the block that it is missing in.
+     * Returns the path patterns of the fields that the rule covers, such as {@code controlPlane.hosts[].isLeader}.
+     * Violations are reported at or below one of these fields, or at the enclosing block if the field is missing.
      */
     List<String> fields();
 

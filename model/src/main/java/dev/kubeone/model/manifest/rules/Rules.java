@@ -2,7 +2,7 @@ package dev.kubeone.model.manifest.rules;
 
 import java.util.List;
 
-/** Every rule between values of a manifest. */
+/** The list of all cross-field validation rules. */
 public final class Rules {
     private static final List<Rule> ALL = List.of(
             new SupportedVersion(),

@@ -6,7 +6,7 @@ import dev.kubeone.model.schema.Findings;
 import java.util.List;
 import java.util.Set;
 
-/** The default profiles of operating-system-manager hard-code the kubelet's {@code clusterDomain}; a warning only. */
+/** Warns that the default profiles of operating-system-manager hard-code the kubelet's {@code clusterDomain}. */
 final class ServiceDomainOfMachines implements Rule {
     private static final String PATH = "clusterNetwork.serviceDomainName";
     private static final String PROFILES_DOMAIN = "cluster.local";
@@ -19,7 +19,7 @@ final class ServiceDomainOfMachines implements Rule {
     @Override
     public String sentence() {
         return "`clusterNetwork.serviceDomainName` should be `cluster.local` if `dynamicWorkers` use a default profile of"
-                + " operating-system-manager (a warning).";
+                + " operating-system-manager (warning).";
     }
 
     @Override

@@ -5,14 +5,17 @@ import dev.kubeone.model.network.Cidr;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** kubeadm wants at least ten addresses (DNS is the tenth), the API server takes no more than 20 bits of them. */
+/**
+ * kubeadm requires at least ten Service addresses (DNS uses the tenth), and the API server allows at most 20 host bits.
+ */
 final class ServiceSubnetSize implements Rule {
     private static final int MOST_BITS = 20;
     private static final int LEAST_BITS = 4;
 
     @Override
     public String sentence() {
-        return "`clusterNetwork.serviceSubnet` is from /12 to /28, `serviceSubnetIPv6` from /108 to /124.";
+        return "The prefix length of `clusterNetwork.serviceSubnet` must be /12 to /28, and that of "
+                + "`serviceSubnetIPv6` /108 to /124.";
     }
 
     @Override

@@ -5,13 +5,13 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** What can be installed is what the catalog knows, final versions only. */
+/** Only stable versions of the releases in the catalog can be installed. */
 final class SupportedVersion implements Rule {
     private static final String PATH = "versions.kubernetes";
 
     @Override
     public String sentence() {
-        return "`versions.kubernetes` is a final version of a supported release ("
+        return "`versions.kubernetes` must be a stable version of a supported release ("
                 + String.join(", ", KubernetesReleases.bundled().minors()) + ").";
     }
 
@@ -30,11 +30,11 @@ final class SupportedVersion implements Rule {
     }
 
     private static String hint(String version, List<String> supported) {
-        String known = "Supported are final versions of " + String.join(", ", supported);
+        String known = "Use a stable version of " + String.join(", ", supported);
         return isOlder(KubernetesVersion.minor(version), supported.get(0))
-                ? known + ". A cluster that runs " + version + " gets to " + supported.get(0)
-                        + " one minor release after the other, with the tools of its time; or install a new cluster and"
-                        + " move the workloads"
+                ? known + ". If the cluster runs " + version + ", upgrade it to " + supported.get(0)
+                        + " one minor release at a time with tools that support those releases, or install a new"
+                        + " cluster and migrate the workloads"
                 : known;
     }
 
@@ -42,7 +42,7 @@ final class SupportedVersion implements Rule {
         return KubernetesVersion.wellFormed(minor + ".0") && number(minor) < number(oldest);
     }
 
-    // 1.14 is 1000014.
+    // Encodes 1.14 as 1000014.
     private static long number(String minor) {
         String[] parts = minor.split("\\.", -1);
         return Long.parseLong(parts[0]) * 1_000_000 + Long.parseLong(parts[1]);

@@ -4,11 +4,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
 import java.util.List;
 
-/** operating-system-manager prepares what machine-controller makes. */
+/** operating-system-manager configures the machines that machine-controller provisions. */
 final class SystemManagerNeedsController implements Rule {
     @Override
     public String sentence() {
-        return "`operatingSystemManager.deploy` needs machine-controller.";
+        return "`operatingSystemManager.deploy` requires machine-controller.";
     }
 
     @Override
@@ -24,7 +24,7 @@ final class SystemManagerNeedsController implements Rule {
         if (manager && !controller && !none && !findings.unreadWithin("machineController")) {
             findings.problem(
                     "operatingSystemManager.deploy",
-                    "operating-system-manager needs machine-controller",
+                    "operating-system-manager requires machine-controller",
                     "Deploy both or neither");
         }
     }

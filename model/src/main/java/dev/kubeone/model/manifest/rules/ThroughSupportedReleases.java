@@ -6,13 +6,13 @@ import dev.kubeone.model.schema.Findings;
 import java.util.HashSet;
 import java.util.List;
 
-/** What an upgrade passes through are final versions of known releases, one of each. */
+/** Intermediate versions of an upgrade must be stable versions of known releases, at most one per release. */
 final class ThroughSupportedReleases implements Rule {
     private static final KubernetesReleases RELEASES = KubernetesReleases.bundled();
 
     @Override
     public String sentence() {
-        return "`upgrade.through` has final versions of supported releases, at most one of each.";
+        return "`upgrade.through` must list stable versions of supported releases, at most one per release.";
     }
 
     @Override
@@ -32,10 +32,10 @@ final class ThroughSupportedReleases implements Rule {
             var release = RELEASES.of(through.get(n));
             if (release.isEmpty()) {
                 findings.problem(
-                        path, "is not a final version of a supported release", "Supported: " + RELEASES.minors());
+                        path, "is not a stable version of a supported release", "Supported: " + RELEASES.minors());
             } else if (!seen.add(release.get().minor())) {
                 findings.problem(
-                        path, "is the second version of " + release.get().minor(), "Keep one");
+                        path, "is a second entry for " + release.get().minor(), "List only one version per release");
             }
         }
     }

@@ -3,7 +3,7 @@ package dev.kubeone.model.manifest.rules;
 import java.time.ZoneId;
 import java.util.regex.Pattern;
 
-/** Times as a manifest gives them. */
+/** Validates times of day and time zones. */
 final class Times {
     private static final Pattern OF_DAY = Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]");
 

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** URLs, registries and images; never with a user or password, which would be a secret in the manifest. */
+/**
+ * Validates URLs, registries and image references. Embedded credentials are rejected, because they would put a secret
+ * in the manifest.
+ */
 final class Urls {
     private static final Set<String> HTTP = Set.of("http", "https");
     private static final Set<String> PROXY = Set.of("http", "https", "socks5");
@@ -54,12 +57,12 @@ final class Urls {
         }
     }
 
-    /** A mirror without a scheme is reached over HTTPS. */
+    /** A mirror without a scheme uses HTTPS. */
     static boolean mirror(String text) {
         return text.contains("://") ? http(text) : registry(text);
     }
 
-    /** {@code host[:port][/path]} as it stands in front of image names. */
+    /** Matches the {@code host[:port][/path]} prefix of an image name. */
     static boolean registry(String text) {
         int slash = text.indexOf('/');
         String path = slash < 0 ? "" : text.substring(slash);

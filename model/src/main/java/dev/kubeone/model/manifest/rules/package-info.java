@@ -1,4 +1,4 @@
-/** What a manifest must be: checks of single values and rules over several, each named and with its own test case. */
+/** Manifest validation: single-value checks and cross-field rules. Each has a name and a test case. */
 @NullMarked
 package dev.kubeone.model.manifest.rules;
 

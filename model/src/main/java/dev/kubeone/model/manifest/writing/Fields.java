@@ -13,7 +13,7 @@ import dev.kubeone.model.schema.Shape;
 import dev.kubeone.model.schema.Type;
 import java.util.Collection;
 
-/** Leaves out of a manifest's data what says nothing, and what nobody may see. */
+/** Removes empty values and masks secrets in the data of a manifest. */
 final class Fields {
     private Fields() {}
 
@@ -56,7 +56,7 @@ final class Fields {
         return result;
     }
 
-    /** Whether the field written is another manifest than the field left out. */
+    /** Returns whether omitting the field would change the manifest. */
     private static boolean says(Field<?> field, JsonNode value) {
         if (value.isTextual()) {
             return !value.textValue().isEmpty();

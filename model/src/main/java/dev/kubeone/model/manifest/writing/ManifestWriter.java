@@ -11,8 +11,8 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.fields.ClusterFields;
 
 /**
- * Writes a manifest in the words of its fields: what it says and every default, without what is empty. The same manifest
- * is the same text, and read again it is the same manifest. A value that may be a secret is never written.
+ * Serializes a manifest, including defaults and omitting empty values. The output is deterministic and parses back to
+ * the same manifest. Values that may be secrets are never written.
  */
 public final class ManifestWriter {
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -37,7 +37,7 @@ public final class ManifestWriter {
         return write(JSON, cluster) + "\n";
     }
 
-    /** The fields as data. */
+    /** Returns the fields as a JSON tree. */
     public static JsonNode tree(KubeOneCluster cluster) {
         return Fields.of(ClusterFields.SHAPE, JSON.valueToTree(cluster));
     }
@@ -46,7 +46,7 @@ public final class ManifestWriter {
         try {
             return mapper.writeValueAsString(tree(cluster));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a manifest cannot be written", e);
+            throw new IllegalStateException("could not serialize the manifest", e);
         }
     }
 }

@@ -8,18 +8,18 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.kubeone.model.secret.SecretHeuristics;
 import dev.kubeone.model.secret.SecretRef;
 
-/** Puts a mask over what is, or may be, a secret. */
+/** Masks values that are, or may be, secrets. */
 final class Masks {
     static final String MASK = "(secret)";
 
     private Masks() {}
 
-    /** A reference as it is; a sealed one without its long text; nothing of anything else. */
+    /** Keeps a reference, shortens a sealed value, and masks anything else. */
     static String secret(String value) {
         return value.isEmpty() || SecretRef.parse(value).isPresent() ? value : MASK;
     }
 
-    /** The same without what a key or a URL gives away as a secret. */
+    /** Masks values that their key or URL identifies as secrets. */
     static JsonNode unknown(JsonNode data) {
         if (data.isTextual()) {
             return TextNode.valueOf(SecretHeuristics.masked(data.textValue(), MASK));
@@ -37,7 +37,7 @@ final class Masks {
         return map;
     }
 
-    /** The value of a free key. */
+    /** Masks the value of a free-form key if necessary. */
     static JsonNode entry(String key, JsonNode value) {
         if (value.isArray() && SecretHeuristics.inKey(key)) {
             ArrayNode list = JsonNodeFactory.instance.arrayNode();

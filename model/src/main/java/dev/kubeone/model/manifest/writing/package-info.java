@@ -1,4 +1,4 @@
-/** The way from a manifest back to YAML. */
+/** Serializes a manifest to YAML. */
 @NullMarked
 package dev.kubeone.model.manifest.writing;
 

@@ -1,108 +1,108 @@
-# What the change of a field means for a cluster that runs. The longest path wins; one with a change (ADDED, REMOVED,
-# PATCH, NEXT_MINOR, FAR_AHEAD, BACK, OTHER) wins over one without. Effects are those of Effect.java.
+# The impact of changing a field on a running cluster. The longest matching path takes precedence, and an entry with a
+# change (ADDED, REMOVED, PATCH, NEXT_MINOR, FAR_AHEAD, BACK, OTHER) overrides one without. Effects are in Effect.java.
 
-- {path: name, effect: IMPOSSIBLE, text: "The name is in the names of everything; another name is another cluster. Install it beside the old one and move the workloads."}
+- {path: name, effect: IMPOSSIBLE, text: "The name identifies the cluster and all its resources. Install a new cluster and migrate the workloads."}
 
-- {path: versions, effect: UPGRADE, text: "Another version of Kubernetes."}
-- {path: versions.kubernetes, change: PATCH, effect: UPGRADE, text: "A patch release: control planes one by one, then kubelets, node by node with drain."}
-- {path: versions.kubernetes, change: NEXT_MINOR, effect: UPGRADE, text: "The next minor release: control planes one by one, then kubelets, node by node with drain, then addons. Look for removed APIs first."}
-- {path: versions.kubernetes, change: FAR_AHEAD, effect: UPGRADE, text: "Several minor releases in one run: control planes go through each of them, kubelets move as seldom as Kubernetes allows. Look for removed APIs first."}
-- {path: versions.kubernetes, change: BACK, effect: IMPOSSIBLE, text: "There is no way back to an older version; etcd's data may be of the newer one already. Restore a snapshot into a new cluster."}
+- {path: versions, effect: UPGRADE, text: "The Kubernetes version changes."}
+- {path: versions.kubernetes, change: PATCH, effect: UPGRADE, text: "Patch upgrade. Control planes are upgraded one at a time, then each node is drained and its kubelet upgraded."}
+- {path: versions.kubernetes, change: NEXT_MINOR, effect: UPGRADE, text: "Minor upgrade. Control planes are upgraded one at a time, then each node is drained and its kubelet upgraded, then addons are updated. Check for removed APIs first."}
+- {path: versions.kubernetes, change: FAR_AHEAD, effect: UPGRADE, text: "Upgrade across several minor releases in one run. Control planes go through each release, and kubelets skip releases as far as the version skew policy allows. Check for removed APIs first."}
+- {path: versions.kubernetes, change: BACK, effect: IMPOSSIBLE, text: "Downgrades are not supported, because etcd data may already be in the newer format. Restore a snapshot into a new cluster."}
 
-- {path: apiVersion, effect: CLIENT, text: "The version of the manifest's format; what the fields say decides."}
-- {path: kind, effect: CLIENT, text: "Only says what the document is."}
+- {path: apiVersion, effect: CLIENT, text: "Only the manifest format changes. The impact depends on the other fields."}
+- {path: kind, effect: CLIENT, text: "Only identifies the document type."}
 
-- {path: "controlPlane.hosts[]", change: ADDED, effect: JOIN, text: "A control plane joins, and etcd has one member more."}
-- {path: "controlPlane.hosts[]", change: REMOVED, effect: LEAVE, text: "A control plane must leave: drained, its etcd member removed, then reset. Take one at a time: etcd needs a majority."}
-- {path: "controlPlane.hosts[]", effect: CLIENT, text: "How the host is described."}
-- {path: "controlPlane.hosts[].publicAddress", effect: CLIENT, text: "Only the way to the host over SSH, if the host is the same one."}
-- {path: "controlPlane.hosts[].privateAddress", effect: IMPOSSIBLE, text: "etcd, certificates and manifests of the host hold its address. Remove the host and let it join again."}
-- {path: "controlPlane.hosts[].ipv6Addresses", effect: IMPOSSIBLE, text: "The node's addresses are set when it joins. Remove the host and let it join again."}
-- {path: "controlPlane.hosts[].hostname", effect: IMPOSSIBLE, text: "A node cannot be renamed. Remove the host and let it join again under the new name."}
-- {path: "controlPlane.hosts[].isLeader", effect: CLIENT, text: "Matters only when a cluster is installed."}
-- {path: "controlPlane.hosts[].taints", effect: NODE, text: "Taints of the node; NoExecute moves pods away."}
-- {path: "controlPlane.hosts[].labels", effect: NODE, text: "Labels of the node; pods that run stay."}
-- {path: "controlPlane.hosts[].annotations", effect: NODE, text: "Annotations of the node."}
-- {path: "controlPlane.hosts[].kubelet", effect: NODE, text: "The kubelet of the host is restarted with the new settings; pods go on."}
-- {path: "controlPlane.hosts[].operatingSystem", effect: IMPOSSIBLE, text: "A host cannot be given another operating system. Remove it, reinstall it and let it join again."}
-- {path: "controlPlane.nodeSets", effect: MACHINES, text: "Machines of the control plane are made or removed at the provider."}
+- {path: "controlPlane.hosts[]", change: ADDED, effect: JOIN, text: "A control plane joins the cluster and is added as an etcd member."}
+- {path: "controlPlane.hosts[]", change: REMOVED, effect: LEAVE, text: "The control plane must be drained, removed from etcd and reset. Remove one at a time to preserve etcd quorum."}
+- {path: "controlPlane.hosts[]", effect: CLIENT, text: "Only the description of the host changes."}
+- {path: "controlPlane.hosts[].publicAddress", effect: CLIENT, text: "Only the SSH address changes, provided that it is the same host."}
+- {path: "controlPlane.hosts[].privateAddress", effect: IMPOSSIBLE, text: "The address is used in etcd, certificates and manifests on the host. Remove the host and join it again."}
+- {path: "controlPlane.hosts[].ipv6Addresses", effect: IMPOSSIBLE, text: "Node addresses are set when the node joins. Remove the host and join it again."}
+- {path: "controlPlane.hosts[].hostname", effect: IMPOSSIBLE, text: "A node cannot be renamed. Remove the host and join it again with the new name."}
+- {path: "controlPlane.hosts[].isLeader", effect: CLIENT, text: "Applies only during installation."}
+- {path: "controlPlane.hosts[].taints", effect: NODE, text: "The node's taints are updated. NoExecute taints evict pods."}
+- {path: "controlPlane.hosts[].labels", effect: NODE, text: "The node's labels are updated. Running pods are not affected."}
+- {path: "controlPlane.hosts[].annotations", effect: NODE, text: "The node's annotations are updated."}
+- {path: "controlPlane.hosts[].kubelet", effect: NODE, text: "The kubelet is restarted with the new settings. Pods keep running."}
+- {path: "controlPlane.hosts[].operatingSystem", effect: IMPOSSIBLE, text: "The operating system of a host cannot be changed. Remove the host, reinstall it and join it again."}
+- {path: "controlPlane.nodeSets", effect: MACHINES, text: "Control plane machines are created or deleted at the provider."}
 
-- {path: "staticWorkers.hosts[]", change: ADDED, effect: JOIN, text: "A worker joins."}
-- {path: "staticWorkers.hosts[]", change: REMOVED, effect: LEAVE, text: "A worker must leave: drained, removed from the cluster, then reset."}
-- {path: "staticWorkers.hosts[]", effect: CLIENT, text: "How the host is described."}
-- {path: "staticWorkers.hosts[].publicAddress", effect: CLIENT, text: "Only the way to the host over SSH, if the host is the same one."}
-- {path: "staticWorkers.hosts[].privateAddress", effect: IMPOSSIBLE, text: "The node's address is set when it joins. Remove the host and let it join again."}
-- {path: "staticWorkers.hosts[].ipv6Addresses", effect: IMPOSSIBLE, text: "The node's addresses are set when it joins. Remove the host and let it join again."}
-- {path: "staticWorkers.hosts[].hostname", effect: IMPOSSIBLE, text: "A node cannot be renamed. Remove the host and let it join again under the new name."}
-- {path: "staticWorkers.hosts[].isLeader", effect: CLIENT, text: "Means nothing for a worker."}
-- {path: "staticWorkers.hosts[].taints", effect: NODE, text: "Taints of the node; NoExecute moves pods away."}
-- {path: "staticWorkers.hosts[].labels", effect: NODE, text: "Labels of the node; pods that run stay."}
-- {path: "staticWorkers.hosts[].annotations", effect: NODE, text: "Annotations of the node."}
-- {path: "staticWorkers.hosts[].kubelet", effect: NODE, text: "The kubelet of the host is restarted with the new settings; pods go on."}
-- {path: "staticWorkers.hosts[].operatingSystem", effect: IMPOSSIBLE, text: "A host cannot be given another operating system. Remove it, reinstall it and let it join again."}
+- {path: "staticWorkers.hosts[]", change: ADDED, effect: JOIN, text: "A worker joins the cluster."}
+- {path: "staticWorkers.hosts[]", change: REMOVED, effect: LEAVE, text: "The worker must be drained, removed from the cluster and reset."}
+- {path: "staticWorkers.hosts[]", effect: CLIENT, text: "Only the description of the host changes."}
+- {path: "staticWorkers.hosts[].publicAddress", effect: CLIENT, text: "Only the SSH address changes, provided that it is the same host."}
+- {path: "staticWorkers.hosts[].privateAddress", effect: IMPOSSIBLE, text: "The node address is set when the node joins. Remove the host and join it again."}
+- {path: "staticWorkers.hosts[].ipv6Addresses", effect: IMPOSSIBLE, text: "Node addresses are set when the node joins. Remove the host and join it again."}
+- {path: "staticWorkers.hosts[].hostname", effect: IMPOSSIBLE, text: "A node cannot be renamed. Remove the host and join it again with the new name."}
+- {path: "staticWorkers.hosts[].isLeader", effect: CLIENT, text: "Has no effect on a worker."}
+- {path: "staticWorkers.hosts[].taints", effect: NODE, text: "The node's taints are updated. NoExecute taints evict pods."}
+- {path: "staticWorkers.hosts[].labels", effect: NODE, text: "The node's labels are updated. Running pods are not affected."}
+- {path: "staticWorkers.hosts[].annotations", effect: NODE, text: "The node's annotations are updated."}
+- {path: "staticWorkers.hosts[].kubelet", effect: NODE, text: "The kubelet is restarted with the new settings. Pods keep running."}
+- {path: "staticWorkers.hosts[].operatingSystem", effect: IMPOSSIBLE, text: "The operating system of a host cannot be changed. Remove the host, reinstall it and join it again."}
 
-- {path: apiEndpoint.host, effect: IMPOSSIBLE, text: "Every kubelet, kubeconfig and certificate holds this address. Keep the old name and let it point elsewhere, or reinstall."}
-- {path: apiEndpoint.port, effect: IMPOSSIBLE, text: "Every kubelet and kubeconfig holds this port. Reinstall."}
+- {path: apiEndpoint.host, effect: IMPOSSIBLE, text: "Every kubelet, kubeconfig and certificate uses this address. Keep the old name and update its DNS record, or reinstall the cluster."}
+- {path: apiEndpoint.port, effect: IMPOSSIBLE, text: "Every kubelet and kubeconfig uses this port. Reinstall the cluster."}
 - {path: apiEndpoint.alternativeNames, effect: RESTART, text: "The API server's certificate is reissued on each control plane."}
 
-- {path: cloudProvider, effect: IMPOSSIBLE, text: "A cluster cannot move to another provider. Install a new one and move the workloads."}
-- {path: cloudProvider.external, effect: RESTART, text: "Where cloud resources are managed; the control plane and every kubelet are reconfigured."}
+- {path: cloudProvider, effect: IMPOSSIBLE, text: "The provider of a cluster cannot be changed. Install a new cluster and migrate the workloads."}
+- {path: cloudProvider.external, effect: RESTART, text: "Changes which component manages cloud resources. The control plane and every kubelet are reconfigured."}
 - {path: cloudProvider.disableBundledCSIDrivers, effect: OBJECTS, text: "The storage drivers are deployed, or no longer managed."}
-- {path: cloudProvider.cloudConfig, effect: RESTART, text: "The provider's configuration is written to each host, and what reads it is restarted."}
+- {path: cloudProvider.cloudConfig, effect: RESTART, text: "The cloud config is written to each host, and the components that read it are restarted."}
 - {path: cloudProvider.csiConfig, effect: OBJECTS, text: "The storage driver is reconfigured."}
-- {path: cloudProvider.secretProviderClassName, effect: OBJECTS, text: "Where credentials of cloud components come from."}
-- {path: cloudProvider.hetzner.networkID, effect: OBJECTS, text: "The cloud controller uses another network; the hosts must be in it already."}
-- {path: cloudProvider.hetzner.controlPlane, effect: MACHINES, text: "The load balancer of the control plane at the provider."}
-- {path: cloudProvider.kubevirt.controlPlane, effect: MACHINES, text: "The load balancer of the control plane at the provider."}
+- {path: cloudProvider.secretProviderClassName, effect: OBJECTS, text: "Cloud components read their credentials from a different source."}
+- {path: cloudProvider.hetzner.networkID, effect: OBJECTS, text: "The cloud controller uses a different network. The hosts must already be attached to it."}
+- {path: cloudProvider.hetzner.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}
+- {path: cloudProvider.kubevirt.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}
 - {path: cloudProvider.kubevirt.zoneAndRegionEnabled, effect: OBJECTS, text: "The cloud controller is reconfigured."}
 - {path: cloudProvider.kubevirt.loadBalancerEnabled, effect: OBJECTS, text: "The cloud controller is reconfigured."}
-- {path: cloudProvider.openstack.controlPlane, effect: MACHINES, text: "The load balancer of the control plane at the provider."}
-- {path: cloudProvider.vmwareCloudDirector.storageProfile, effect: OBJECTS, text: "The storage class for new volumes."}
+- {path: cloudProvider.openstack.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}
+- {path: cloudProvider.vmwareCloudDirector.storageProfile, effect: OBJECTS, text: "Affects the storage class for new volumes."}
 
-- {path: containerRuntime, effect: NODE, text: "containerd is reconfigured and restarted on each host; containers go on."}
-- {path: containerRuntime.containerd.sandboxImage, effect: NODE, text: "Image of new pod sandboxes; it follows the Kubernetes version unless it is given."}
+- {path: containerRuntime, effect: NODE, text: "containerd is reconfigured and restarted on each host. Containers keep running."}
+- {path: containerRuntime.containerd.sandboxImage, effect: NODE, text: "New pod sandboxes use this image. Unless it is set, it depends on the Kubernetes version."}
 
-- {path: clusterNetwork, effect: IMPOSSIBLE, text: "Networks are fixed when a cluster is installed. Install a new one and move the workloads."}
-- {path: clusterNetwork.podSubnet, effect: IMPOSSIBLE, text: "Every node and pod has addresses of this network. Install a new cluster and move the workloads."}
-- {path: clusterNetwork.podSubnetIPv6, effect: IMPOSSIBLE, text: "Every node and pod has addresses of this network. Install a new cluster and move the workloads."}
-- {path: clusterNetwork.serviceSubnet, effect: IMPOSSIBLE, text: "Every service has an address of this network, and so has the API server's certificate. Install a new cluster and move the workloads."}
-- {path: clusterNetwork.serviceSubnetIPv6, effect: IMPOSSIBLE, text: "Every service has an address of this network. Install a new cluster and move the workloads."}
-- {path: clusterNetwork.serviceDomainName, effect: IMPOSSIBLE, text: "Every pod resolves names under this domain, and certificates hold it. Install a new cluster and move the workloads."}
-- {path: clusterNetwork.nodePortRange, effect: RESTART, text: "The API server hands out ports of the new range; services keep the ports they have."}
-- {path: clusterNetwork.cni, effect: IMPOSSIBLE, text: "Another pod network cannot take over from the old one while pods run. Install a new cluster and move the workloads."}
+- {path: clusterNetwork, effect: IMPOSSIBLE, text: "Networks cannot be changed after installation. Install a new cluster and migrate the workloads."}
+- {path: clusterNetwork.podSubnet, effect: IMPOSSIBLE, text: "Every node and pod uses addresses from this subnet. Install a new cluster and migrate the workloads."}
+- {path: clusterNetwork.podSubnetIPv6, effect: IMPOSSIBLE, text: "Every node and pod uses addresses from this subnet. Install a new cluster and migrate the workloads."}
+- {path: clusterNetwork.serviceSubnet, effect: IMPOSSIBLE, text: "Every Service and the API server certificate use addresses from this subnet. Install a new cluster and migrate the workloads."}
+- {path: clusterNetwork.serviceSubnetIPv6, effect: IMPOSSIBLE, text: "Every Service uses an address from this subnet. Install a new cluster and migrate the workloads."}
+- {path: clusterNetwork.serviceDomainName, effect: IMPOSSIBLE, text: "Pod DNS and certificates use this domain. Install a new cluster and migrate the workloads."}
+- {path: clusterNetwork.nodePortRange, effect: RESTART, text: "The API server allocates ports from the new range. Existing Services keep their ports."}
+- {path: clusterNetwork.cni, effect: IMPOSSIBLE, text: "The CNI plugin cannot be replaced while pods are running. Install a new cluster and migrate the workloads."}
 - {path: clusterNetwork.cni.canal, change: OTHER, effect: OBJECTS, text: "The pod network is reconfigured; its pods restart node by node."}
 - {path: clusterNetwork.cni.canal.mtu, effect: OBJECTS, text: "The pod network is reconfigured; pods get the new MTU when they are recreated."}
-- {path: clusterNetwork.cni.flannel, change: OTHER, effect: OBJECTS, text: "The pod network is reconfigured; its pods restart node by node, and pods of two nodes reach each other when both have the same backend."}
+- {path: clusterNetwork.cni.flannel, change: OTHER, effect: OBJECTS, text: "The pod network is reconfigured and its pods restart node by node. Pods on different nodes can communicate only when both nodes use the same backend."}
 - {path: clusterNetwork.cni.flannel.mtu, effect: OBJECTS, text: "The pod network is reconfigured; pods get the new MTU when they are recreated."}
 - {path: clusterNetwork.cni.cilium.enableGatewayAPI, effect: OBJECTS, text: "Cilium is reconfigured; its agents restart node by node."}
 - {path: clusterNetwork.cni.cilium.enableHubble, effect: OBJECTS, text: "Cilium is reconfigured; its agents restart node by node."}
 - {path: clusterNetwork.cni.cilium.enableL2Announcements, effect: OBJECTS, text: "Cilium is reconfigured; its agents restart node by node."}
 - {path: clusterNetwork.cni.cilium.enableLocalRedirectPolicy, effect: OBJECTS, text: "Cilium is reconfigured; its agents restart node by node."}
-- {path: clusterNetwork.cni.cilium.kubeProxyReplacement, effect: OBJECTS, text: "Cilium takes over from kube-proxy, or gives back; connections to services break for a moment on each node."}
-- {path: clusterNetwork.kubeProxy, effect: OBJECTS, text: "kube-proxy is reconfigured and restarted on each node; connections to services may break for a moment."}
+- {path: clusterNetwork.cni.cilium.kubeProxyReplacement, effect: OBJECTS, text: "Service traffic switches between kube-proxy and Cilium. Connections to Services are briefly interrupted on each node."}
+- {path: clusterNetwork.kubeProxy, effect: OBJECTS, text: "kube-proxy is reconfigured and restarted on each node. Connections to Services may be briefly interrupted."}
 
-- {path: proxy, effect: NODE, text: "The proxy settings of each host, of containerd and of the control plane; components restart one host after the other."}
-- {path: proxy.noProxy, effect: NODE, text: "What is reached without the proxy; containerd and the control plane restart one host after the other."}
+- {path: proxy, effect: NODE, text: "The proxy settings of the hosts, containerd and the control plane are updated. Components restart one host at a time."}
+- {path: proxy.noProxy, effect: NODE, text: "The proxy exclusions are updated. containerd and the control plane restart one host at a time."}
 
-- {path: "dynamicWorkers[]", change: ADDED, effect: MACHINES, text: "A set of machines is made, and its nodes join."}
-- {path: "dynamicWorkers[]", change: REMOVED, effect: MACHINES, text: "The set is no longer managed; its machines stay until its MachineDeployment is deleted."}
-- {path: "dynamicWorkers[]", effect: MACHINES, text: "The machines of the set are replaced one after the other."}
-- {path: "dynamicWorkers[].replicas", effect: MACHINES, text: "Machines are made or removed until there are as many."}
+- {path: "dynamicWorkers[]", change: ADDED, effect: MACHINES, text: "The machines of the worker set are created and join the cluster."}
+- {path: "dynamicWorkers[]", change: REMOVED, effect: MACHINES, text: "The worker set is no longer managed. Its machines remain until its MachineDeployment is deleted."}
+- {path: "dynamicWorkers[]", effect: MACHINES, text: "The machines of the worker set are replaced one at a time."}
+- {path: "dynamicWorkers[].replicas", effect: MACHINES, text: "Machines are created or deleted to match the replica count."}
 - {path: machineController, effect: OBJECTS, text: "machine-controller is deployed, or no longer managed."}
 - {path: operatingSystemManager, effect: OBJECTS, text: "operating-system-manager is deployed, or no longer managed."}
 
-- {path: caBundle, effect: RESTART, text: "The certificates that the control plane and the hosts trust."}
-- {path: certificateAuthority, effect: RESTART, text: "The certificates that the control plane and the hosts trust."}
-- {path: certificateAuthority.certificateValidityPeriod, effect: CLIENT, text: "Holds for certificates that are issued from now on."}
-- {path: certificateAuthority.caCertificateValidityPeriod, effect: CLIENT, text: "Matters only when a cluster is installed."}
+- {path: caBundle, effect: RESTART, text: "Changes the CA certificates that the control plane and the hosts trust."}
+- {path: certificateAuthority, effect: RESTART, text: "Changes the CA certificates that the control plane and the hosts trust."}
+- {path: certificateAuthority.certificateValidityPeriod, effect: CLIENT, text: "Applies only to newly issued certificates."}
+- {path: certificateAuthority.caCertificateValidityPeriod, effect: CLIENT, text: "Applies only during installation."}
 
-- {path: features, effect: RESTART, text: "The API server is restarted with other flags on each control plane."}
+- {path: features, effect: RESTART, text: "The API server is restarted with the new flags on each control plane."}
 - {path: features.coreDNS, effect: OBJECTS, text: "CoreDNS is reconfigured."}
 - {path: features.metricsServer, effect: OBJECTS, text: "metrics-server is deployed, or no longer managed."}
-- {path: features.nodeLocalDNS, effect: NODE, text: "A DNS cache on each node; kubelets are restarted with another DNS address, and pods use it when they are recreated."}
-- {path: features.encryptionProviders, effect: RESTART, text: "How secrets are stored in etcd: the API servers restart, then every secret is rewritten."}
+- {path: features.nodeLocalDNS, effect: NODE, text: "Changes the DNS cache on each node. Kubelets are restarted with a new DNS address, which pods use when they are recreated."}
+- {path: features.encryptionProviders, effect: RESTART, text: "Changes how Secrets are stored in etcd. The API servers restart, then every Secret is rewritten."}
 
-- {path: addons, effect: OBJECTS, text: "Addons are applied; what is no longer listed stays until it is deleted."}
+- {path: addons, effect: OBJECTS, text: "Addons are applied. An addon that is no longer listed remains until it is deleted."}
 - {path: "addons.addons[]", change: ADDED, effect: OBJECTS, text: "The addon is applied."}
 - {path: "addons.addons[]", change: REMOVED, effect: OBJECTS, text: "The addon is no longer managed; to remove its objects, set delete: true instead."}
 - {path: addons.deleteData, effect: OBJECTS, text: "The listed objects are deleted with their data once no addon, component or Helm release contains them."}
@@ -111,31 +111,31 @@
 - {path: "helmReleases[]", change: REMOVED, effect: OBJECTS, text: "The Helm release is uninstalled."}
 
 - {path: systemPackages, effect: NODE, text: "Package repositories of the hosts are configured, or no longer managed."}
-- {path: packageSources, effect: NODE, text: "Where packages come from the next time that one is installed."}
-- {path: registryConfiguration, effect: NODE, text: "Images come from another registry: containerd is reconfigured on each host, and components when they are rendered next."}
-- {path: loggingConfig, effect: NODE, text: "Kubelets are restarted with other limits for container logs."}
-- {path: kubeletConfig, effect: NODE, text: "Every kubelet is restarted with the new settings; pods go on. One that is taken out stays until the next upgrade."}
-- {path: tlsCipherSuites, effect: RESTART, text: "The API server, etcd and kubelets are restarted with other cipher suites."}
-- {path: controlPlaneComponents, effect: RESTART, text: "The component is restarted with other flags on each control plane."}
-- {path: controlPlaneComponents.etcd, effect: RESTART, text: "etcd is restarted with other settings, one member after the other."}
+- {path: packageSources, effect: NODE, text: "Applies the next time a package is installed."}
+- {path: registryConfiguration, effect: NODE, text: "Images are pulled from a different registry. containerd is reconfigured on each host, and components are updated the next time they are rendered."}
+- {path: loggingConfig, effect: NODE, text: "Kubelets are restarted with the new container log limits."}
+- {path: kubeletConfig, effect: NODE, text: "Every kubelet is restarted with the new settings. Pods keep running. A removed setting remains in effect until the next upgrade."}
+- {path: tlsCipherSuites, effect: RESTART, text: "The API server, etcd and kubelets are restarted with the new cipher suites."}
+- {path: controlPlaneComponents, effect: RESTART, text: "The component is restarted with the new flags on each control plane."}
+- {path: controlPlaneComponents.etcd, effect: RESTART, text: "etcd is restarted with the new settings, one member at a time."}
 
-- {path: drain, effect: CLIENT, text: "How pods are evicted, from the next node that is drained."}
-- {path: drain.waitSeconds, effect: CLIENT, text: "How long the next drain retries evictions that a budget refuses."}
-- {path: drain.notifySeconds, effect: CLIENT, text: "How long the next drain waits for the owners of pods after it notified them."}
-- {path: drain.retrySeconds, effect: CLIENT, text: "How long the next drain retries evictions after the owners were notified."}
-- {path: drain.then, effect: CLIENT, text: "What the next drain does when evictions are still refused at the end: ask a person, skip the node, or delete the pods."}
-- {path: drain.forcedBy, effect: CLIENT, text: "Who is recorded as the person that allows pods to be deleted in spite of their budgets."}
-- {path: drain.emptyDir, effect: CLIENT, text: "Whether the next drain evicts pods with emptyDir volumes, whose data is lost then."}
-- {path: drain.unmanaged, effect: CLIENT, text: "Whether the next drain evicts pods that no controller starts again."}
+- {path: drain, effect: CLIENT, text: "Applies to the next drain."}
+- {path: drain.waitSeconds, effect: CLIENT, text: "Sets how long the next drain retries evictions that a PodDisruptionBudget blocks."}
+- {path: drain.notifySeconds, effect: CLIENT, text: "Sets how long the next drain waits after notifying pod owners."}
+- {path: drain.retrySeconds, effect: CLIENT, text: "Sets how long the next drain retries evictions after notifying pod owners."}
+- {path: drain.then, effect: CLIENT, text: "Sets what the next drain does if evictions remain blocked: wait for an operator, skip the node, or delete the pods."}
+- {path: drain.forcedBy, effect: CLIENT, text: "Sets who is recorded as approving pod deletion regardless of PodDisruptionBudgets."}
+- {path: drain.emptyDir, effect: CLIENT, text: "Sets whether the next drain evicts pods with emptyDir volumes, whose data is lost on eviction."}
+- {path: drain.unmanaged, effect: CLIENT, text: "Sets whether the next drain evicts pods that are not managed by a controller."}
 
-- {path: upgrade, effect: CLIENT, text: "How the next upgrade goes."}
-- {path: upgrade.through, effect: CLIENT, text: "Which patch versions the next upgrade installs of the minor releases that it passes through."}
-- {path: upgrade.maxUnavailable, effect: CLIENT, text: "How many workers the next upgrade takes at once."}
-- {path: upgrade.growing, effect: CLIENT, text: "Whether the batches of the next upgrade double in size up to the limit."}
-- {path: upgrade.failureBudget, effect: CLIENT, text: "How many workers may fail in the next upgrade before a person is asked."}
-- {path: upgrade.groups, effect: CLIENT, text: "Which workers have a limit of their own in the next upgrade."}
-- {path: upgrade.windows, effect: CLIENT, text: "When the next upgrade may begin a control plane or a batch."}
-- {path: upgrade.gates, effect: CLIENT, text: "What the next upgrade checks before it moves workers and after each batch."}
-- {path: upgrade.returnMinutes, effect: CLIENT, text: "How long the next upgrade waits at its end for workers that could not be reached."}
+- {path: upgrade, effect: CLIENT, text: "Applies to the next upgrade."}
+- {path: upgrade.through, effect: CLIENT, text: "Sets the patch versions that the next upgrade uses for intermediate minor releases."}
+- {path: upgrade.maxUnavailable, effect: CLIENT, text: "Sets how many workers the next upgrade processes in parallel."}
+- {path: upgrade.growing, effect: CLIENT, text: "Sets whether the next upgrade doubles the batch size up to the limit."}
+- {path: upgrade.failureBudget, effect: CLIENT, text: "Sets how many workers can fail in the next upgrade before it waits for an operator."}
+- {path: upgrade.groups, effect: CLIENT, text: "Sets which workers have a separate limit in the next upgrade."}
+- {path: upgrade.windows, effect: CLIENT, text: "Sets when the next upgrade can start a control plane or a batch."}
+- {path: upgrade.gates, effect: CLIENT, text: "Sets the checks that the next upgrade runs before upgrading workers and after each batch."}
+- {path: upgrade.returnMinutes, effect: CLIENT, text: "Sets how long the next upgrade waits at the end for unreachable workers."}
 
-- {path: hostPolicy, effect: CLIENT, text: "Counts when a host becomes a node, and when drift of its operating system is fixed."}
+- {path: hostPolicy, effect: CLIENT, text: "Applies when a host joins the cluster and when operating system drift is repaired."}

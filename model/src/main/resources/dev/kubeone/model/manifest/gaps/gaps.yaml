@@ -1,17 +1,18 @@
-# What a manifest may say and this version does not carry out, and what happens instead. One entry is a field or a whole
-# block. "blocks": a plan that asks for it does not run; "warns": it runs and says so. docs/compatibility.md is written
-# from this list. "defaultHappens": what the default says is what happens anyway. Whoever makes a field work takes its entry out.
+# Fields that the manifest accepts but this version does not implement. An entry covers a field or a whole block.
+# "blocks": a plan that uses the field does not run. "warns": the plan runs with a warning.
+# "defaultHappens": the actual behavior matches the field's default.
+# docs/compatibility.md is generated from this list. Remove an entry when its field is implemented.
 gaps:
   - path: controlPlane.nodeSets[]
     effect: blocks
-    reason: no machines are made for a control plane
-    instead: make the hosts and name them under controlPlane.hosts
+    reason: control plane machines are not provisioned
+    instead: create the hosts and list them under controlPlane.hosts
   - path: clusterNetwork.cni.weaveNet
     effect: blocks
-    reason: Weave Net is not maintained any more
-    instead: bring a pod network as an addon and write external {}
-  - {path: cloudProvider.hetzner.controlPlane, effect: warns, reason: no load balancer is made for a control plane, instead: make one and name it in apiEndpoint.host}
-  - {path: cloudProvider.kubevirt.controlPlane, effect: warns, reason: no load balancer is made for a control plane, instead: make one and name it in apiEndpoint.host}
-  - {path: cloudProvider.openstack.controlPlane, effect: warns, reason: no load balancer is made for a control plane, instead: make one and name it in apiEndpoint.host}
-  - {path: cloudProvider.equinixmetal, effect: warns, reason: "Equinix Metal ended in June 2026, and its cloud controller manager with it", instead: the cluster is made on its hosts as with provider none}
-  - {path: features.dynamicAuditLog.enable, effect: blocks, reason: Kubernetes has none since 1.19, instead: use features.staticAuditLog}
+    reason: Weave Net is no longer maintained
+    instead: deploy a CNI plugin as an addon and set external {}
+  - {path: cloudProvider.hetzner.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
+  - {path: cloudProvider.kubevirt.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
+  - {path: cloudProvider.openstack.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
+  - {path: cloudProvider.equinixmetal, effect: warns, reason: "Equinix Metal and its cloud controller manager were discontinued in June 2026", instead: the cluster is installed on the hosts as with provider none}
+  - {path: features.dynamicAuditLog.enable, effect: blocks, reason: dynamic audit logging was removed in Kubernetes 1.19, instead: use features.staticAuditLog}

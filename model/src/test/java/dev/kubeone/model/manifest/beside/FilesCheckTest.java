@@ -66,7 +66,7 @@ class FilesCheckTest {
 
         assertThat(reading.problems()).isEmpty();
         assertThat(reading.warnings())
-                .anyMatch(warning -> warning.contains("v holds what looks like a secret"))
+                .anyMatch(warning -> warning.contains("v appears to contain a secret"))
                 .noneMatch(warning -> warning.contains("hunter2"));
     }
 
@@ -145,7 +145,7 @@ class FilesCheckTest {
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.text())
                         .startsWith("kubeone.yaml:8:")
-                        .contains("e is not a configuration of EventRateLimit", "limits"));
+                        .contains("e is not an EventRateLimit configuration", "limits"));
     }
 
     @Test
@@ -156,7 +156,7 @@ class FilesCheckTest {
 
         assertThat(reading.problems())
                 .singleElement()
-                .satisfies(problem -> assertThat(problem.message()).isEqualTo("ca.der is not UTF-8 text"));
+                .satisfies(problem -> assertThat(problem.message()).isEqualTo("ca.der is not valid UTF-8"));
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param said whether a note is about this very value, or about what it stands in
  */
 record FollowedValue(String path, boolean said) {
-    private static final Pattern MOVED = Pattern.compile("(?:each )?is now ([A-Za-z]+[A-Za-z0-9_.\\[\\]{}]*)");
+    private static final Pattern MOVED = Pattern.compile("(?:each item )?is now ([A-Za-z]+[A-Za-z0-9_.\\[\\]{}]*)");
 
     static FollowedValue of(String path, List<MigrationNote> notes) {
         FollowedValue value = new FollowedValue(path, false);

@@ -32,7 +32,7 @@ class ManifestReaderTest {
 
         assertThat(ManifestReader.of(latin1).named("f").read().problems())
                 .singleElement()
-                .satisfies(problem -> assertThat(problem.message()).contains("not UTF-8"));
+                .satisfies(problem -> assertThat(problem.message()).contains("not valid UTF-8"));
     }
 
     @Test

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * What is observed on every host for one subject, and the rules that judge it. The collector is {@code collect.sh} in the
+ * The facts collected from every host for one subject, and the rules that evaluate them. The collector is {@code collect.sh} in the
  * directory of the subclass. See docs/adding-a-check.md.
  *
  * @param <F> the public record that the collector's {@code fact} lines are read into, see {@link FactBinding}
@@ -31,8 +31,8 @@ public abstract class HostCheck<F extends Record> {
 
     /**
      * @param name the prefix of its facts, which are stored in histories
-     * @param title completes "could not check …"
-     * @param limitSeconds after which the collector is killed and the check is unknown
+     * @param title the subject in the message "could not check …"
+     * @param limitSeconds the timeout after which the collector is killed and the result is unknown
      */
     protected HostCheck(String name, String title, Class<F> type, int limitSeconds) {
         this.name = name;
@@ -50,7 +50,7 @@ public abstract class HostCheck<F extends Record> {
         return guards.getOrDefault(scope, List.of()).stream();
     }
 
-    /** Override it to add the functions that the collector uses. */
+    /** Override this to add the shell functions that the collector uses. */
     public Script collector() {
         return Script.file(Script.directory(getClass()) + "collect.sh").with("check/functions.sh");
     }
@@ -68,7 +68,10 @@ public abstract class HostCheck<F extends Record> {
         return DriftKind.system;
     }
 
-    /** For a host that is about to become a node: what it already has, and what happens to that. Shown as warnings. */
+    /**
+     * Describes the existing state of a host that is about to become a node and how the run affects it. Shown as
+     * warnings.
+     */
     public Stream<String> takeover(KubeOneCluster manifest, HostView host) {
         return Stream.of();
     }

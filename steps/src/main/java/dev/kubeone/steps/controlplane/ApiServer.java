@@ -10,13 +10,13 @@ import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The control plane as the manifest configures it. */
+/** The control plane configuration from the manifest. */
 public final class ApiServer extends Feature {
     public ApiServer() {
         super(
                 "api-server",
                 DriftKind.files,
-                "flags of the control plane's components, and the files that the API server's name");
+                "control plane component flags and the files that the API server flags reference");
     }
 
     @Override

@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Nodes Ready, static pods ready, etcd whole, CoreDNS available. */
+/** Checks that nodes and static pods are ready, etcd is healthy, and CoreDNS is available. */
 public final class CheckComponents implements ClusterStep<CheckComponents.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
     /**
      * @param hosts display names, in the order of the nodes
      * @param nodes names of all nodes
-     * @param controlPlanes names of the nodes of control planes
+     * @param controlPlanes names of the control plane nodes
      */
     public record Inputs(List<String> hosts, List<String> nodes, List<String> controlPlanes) {}
 
@@ -40,7 +40,7 @@ public final class CheckComponents implements ClusterStep<CheckComponents.Inputs
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {
-        return Need.of(this, "a run ends with a cluster that works")
+        return Need.of(this, "verify cluster health at the end of the run")
                 .inputs(new Inputs(
                         view.hosts().stream().map(HostView::name).toList(),
                         names(view.hosts()),
@@ -67,7 +67,10 @@ public final class CheckComponents implements ClusterStep<CheckComponents.Inputs
                 progress.await(
                         "the components of " + host.displayName(), LIMIT, () -> ComponentHealth.problem(context, host));
             }
-            progress.await("etcd to be whole", LIMIT, () -> EtcdHealth.problem(context, members, members.size()));
+            progress.await(
+                    "all etcd members to be healthy",
+                    LIMIT,
+                    () -> EtcdHealth.problem(context, members, members.size()));
             progress.await(
                     "CoreDNS", LIMIT, () -> api.workloads().whyNotAvailable("kube-system", "Deployment/coredns"));
         }
@@ -78,7 +81,7 @@ public final class CheckComponents implements ClusterStep<CheckComponents.Inputs
                 0);
     }
 
-    /** Nodes of hosts that the run has left out are somebody's to repair: they do not keep it from its end. */
+    /** Excludes the nodes of hosts that the run skipped. They need manual repair and must not block the run. */
     public static List<String> notLeftOut(StepContext context, List<String> hosts, List<String> nodes) {
         var leftOut = context.input().leftOut();
         return IntStream.range(0, nodes.size())

@@ -22,14 +22,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The gate between two control planes: the one that was upgraded is whole again, as the other members see it. */
+/**
+ * The gate between two control planes. Checks from the other members that the upgraded control plane is healthy again.
+ */
 public final class CheckControlPlane implements HostStep<CheckControlPlane.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final List<String> LED = List.of("kube-controller-manager", "kube-scheduler");
 
     /**
-     * @param members how many etcd members there must be; without it as many as the manifest has control planes
-     * @param waiting control planes of the manifest that are none yet, separated by commas: nobody asks them
+     * @param members the expected number of etcd members; defaults to the number of control planes in the manifest
+     * @param waiting comma-separated control planes in the manifest that have not joined yet and are not queried
      */
     public record Inputs(String node, Optional<Integer> members, Optional<String> waiting) {}
 
@@ -50,7 +52,9 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
                 : Optional.empty();
     }
 
-    /** The same when the kubelet has been moved: one of another minor release restarts the control plane's pods. */
+    /**
+     * Plans the check after a kubelet upgrade. A kubelet of a different minor version restarts the control plane pods.
+     */
     public Optional<PlannedStep> afterKubelet(ClusterView view, HostView host) {
         return NodeVersion.kubeletDiffers(view, host)
                 ? planned(moving(host).after("kubelet"), view, host, Optional.empty())
@@ -58,31 +62,32 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
     }
 
     /**
-     * The same after a step of another kind that interrupts the host's control plane.
+     * Plans the check after any other step that interrupts the host's control plane.
      *
-     * @param members how many etcd members there must be: more than the manifest has while some are still to leave
+     * @param members the expected number of etcd members, which exceeds the number in the manifest while removals are
+     *     pending
      */
     public Optional<PlannedStep> planned(ClusterView view, HostView host, int members) {
         return planned(touched(host), view, host, Optional.of(members));
     }
 
-    /** The same after a step of this name; a host may have several of them in one plan. */
+    /** Plans the check after the named step. A host can have several checks in one plan. */
     public Optional<PlannedStep> planned(ClusterView view, HostView host, int members, String step) {
         return planned(touched(host).after(step), view, host, Optional.of(members));
     }
 
-    /** The same when a control plane has left, seen from one that stays. */
+    /** Plans the check on a remaining control plane after another one is removed. */
     public Optional<PlannedStep> planned(ClusterView view, HostView host, int members, HostView gone) {
-        var need = Need.of(this, host, gone.name() + " has left").after(gone.name());
+        var need = Need.of(this, host, gone.name() + " was removed").after(gone.name());
         return planned(need, view, host, Optional.of(members));
     }
 
     private Need<Inputs> moving(HostView host) {
-        return Need.of(this, host, "the next one moves only when this one is whole");
+        return Need.of(this, host, "must be healthy before the next control plane is upgraded");
     }
 
     private Need<Inputs> touched(HostView host) {
-        return Need.of(this, host, "the next one is touched only when this one is whole");
+        return Need.of(this, host, "must be healthy before the next control plane is changed");
     }
 
     private static Optional<PlannedStep> planned(
@@ -108,22 +113,22 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
                 "node " + node,
                 LIMIT,
                 asking(context, inputs, api -> api.nodes().whyNotReady(node)));
-        progress.await("etcd to be whole", LIMIT, () -> EtcdHealth.problem(context, witnesses, all));
+        progress.await("all etcd members to be healthy", LIMIT, () -> EtcdHealth.problem(context, witnesses, all));
         progress.await(
                 "etcd on " + node,
                 LIMIT,
                 () -> EtcdHealth.problem(context, List.of(context.input().target()), all));
         var first = new TreeMap<String, String>();
-        progress.await("leaders at work", LIMIT, asking(context, inputs, api -> notLed(api, first)));
+        progress.await("leader election", LIMIT, asking(context, inputs, api -> notLed(api, first)));
         return new StepResult(
                 false,
-                "API, " + Count.of(all, "etcd member") + " and leaders are well, seen from " + names(witnesses),
+                "API, " + Count.of(all, "etcd member") + " and leaders are healthy, checked from " + names(witnesses),
                 0);
     }
 
     /**
-     * All its containers run, and say themselves that they are well. A kubelet asks them the same, but for the first time
-     * after ten seconds; and what is known of a pod whose kubelet has just been restarted may be old.
+     * Checks that all containers are running and report healthy. The kubelet runs the same probes, but only after an
+     * initial delay of ten seconds, and pod status can be stale after a kubelet restart.
      */
     private static Optional<String> notWell(StepContext context, Inputs inputs) {
         var notRunning = asking(context, inputs, api -> api.controlPlanes().whyNotRunning(inputs.node()))
@@ -133,7 +138,7 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
                 : ComponentHealth.problem(context, context.input().target());
     }
 
-    /** The other control planes; the only one is its own witness. */
+    /** Returns the other control planes, or the target itself if it is the only one. */
     private static List<HostConfig> witnesses(StepContext context, Inputs inputs) {
         var target = context.input().target().displayName();
         var waiting = List.of(inputs.waiting().orElse("").split(","));
@@ -156,7 +161,7 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
         };
     }
 
-    /** A lease that was renewed since we first looked has a leader; no clock is asked. */
+    /** A lease has a leader if it was renewed since the first check. This does not depend on any clock. */
     private static Optional<String> notLed(ClusterApi api, Map<String, String> first) {
         var waiting = new ArrayList<String>();
         for (var component : LED) {
@@ -167,7 +172,7 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
         }
         return waiting.isEmpty()
                 ? Optional.empty()
-                : Optional.of("not renewed yet: the lease of " + String.join(", ", waiting));
+                : Optional.of("lease not yet renewed by " + String.join(", ", waiting));
     }
 
     private static String names(List<HostConfig> hosts) {

@@ -8,13 +8,16 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Asks API server, controller manager and scheduler of a host what the kubelet's probes ask them, only sooner. */
+/**
+ * Queries the health endpoints of a host's API server, controller manager and scheduler without waiting for the
+ * kubelet's probes.
+ */
 final class ComponentHealth {
     private static final String SILENT = " silent";
 
     private ComponentHealth() {}
 
-    /** Which of them does not say that it is well, or empty if all do. */
+    /** Describes the first unhealthy component, or returns empty if all are healthy. */
     static Optional<String> problem(StepContext context, HostConfig host) {
         var result = context.session(host)
                 .run(new Command(
@@ -25,12 +28,12 @@ final class ComponentHealth {
                         Map.of(),
                         Duration.ofSeconds(20)));
         if (!result.succeeded()) {
-            return Optional.of("the components of " + host.displayName() + " cannot be asked");
+            return Optional.of("could not check the control plane components on " + host.displayName());
         }
         return result.stdout()
                 .lines()
                 .filter(line -> line.endsWith(SILENT))
-                .map(line -> line.replace(SILENT, "") + " on " + host.displayName() + " does not say that it is well")
+                .map(line -> line.replace(SILENT, "") + " on " + host.displayName() + " does not report healthy")
                 .findFirst();
     }
 }

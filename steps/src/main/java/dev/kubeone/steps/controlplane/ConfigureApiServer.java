@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The API server of a running control plane as the manifest says: its flags and the files that they name. */
+/** Updates the flags of a running API server, and the files that they reference, to match the manifest. */
 public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inputs>, ScriptStep {
     private static final String MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 
@@ -37,7 +37,7 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
 
     @Override
     public String title() {
-        return "bring the API server up to the manifest";
+        return "configure the API server";
     }
 
     @Override
@@ -57,7 +57,10 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
                         .planned();
     }
 
-    /** Why the server is to be reconfigured; an upgrade that is still to come, or to end, does that by itself. */
+    /**
+     * Returns the reasons to reconfigure the API server. There are none during a pending or unfinished upgrade, which
+     * reconfigures it anyway.
+     */
     private static List<Difference> differences(ClusterView view, HostView host) {
         var components = host.facts().components();
         if (!host.controlPlane()
@@ -72,7 +75,7 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
                 .toList();
     }
 
-    /** What somebody changed by hand is put back from the record first. */
+    /** Manual changes are first reverted from the record. */
     private static List<Difference> flags(Map<String, String> seen, ClusterView view, HostView host) {
         return host.facts().record().drifts().stream()
                         .anyMatch(drift -> drift.path().equals(MANIFEST))

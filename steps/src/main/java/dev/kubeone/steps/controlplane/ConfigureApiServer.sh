@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Purpose: bring the API server on this host up to the manifest's features.
-# Inputs:  KUBEADM_CONFIG   what the cluster should be like, at the version that runs
+# Purpose: configure this host's API server with the features in the manifest.
+# Inputs:  KUBEADM_CONFIG   the desired configuration, at the running version
 #          KUBERNETES_VERSION, API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS   see kubeadm/program-flags.sh
-#          AUDIT_POLICY, … API_SERVER_FILE_<n>   files of the API server, where wanted: see write_api_server_files
+#          AUDIT_POLICY, … API_SERVER_FILE_<n>   optional API server files, see write_api_server_files
 #          ENCRYPTION, and as secrets ENCRYPTION_CONFIGURATION, ENCRYPTION_FILE: see encryption/encryption.sh
-# Effect:  files, flags and kubeadm's configuration as wanted; the API server restarted, or the old one is back
+# Effect:  updates files, flags and the kubeadm configuration and restarts the API server; rolls back on failure
 
 config=/etc/kubernetes/kubeone/kubeadm.yaml
 try_program_flags
@@ -13,7 +13,7 @@ spare_kube_system
 old=$(api_server)
 write_api_server_files
 if ! encryption_is_there; then
-  # Read first: an API server that does not know the key yet must be able to read what the others write.
+  # Enable reading first: every API server must have the key before any of them writes encrypted data.
   if write_encryption identity; then rewriting_due; fi
 else
   write_encryption key || true
@@ -28,13 +28,13 @@ if same_manifest && same_files; then
 fi
 if same_manifest; then stop_api_server "$old"; fi
 if ! await_api_server "$old"; then
-  echo "kubeone: the API server does not become ready; its old configuration is put back"
+  echo "kubeone: the API server did not become ready; restoring the previous configuration"
   old=$(api_server)
   if ! put_api_server_back; then stop_api_server "$old"; fi
-  if wait_until 180 "this host's old API server" own_api; then answers="and it answers"; else answers="but it does not answer yet"; fi
+  if wait_until 180 "this host's previous API server" own_api; then answers="and it responds"; else answers="but it does not respond yet"; fi
   forget_api_server
-  fail --decision "the API server did not become ready with the manifest's features; its old configuration is back, $answers" \
-    "look at its logs in /var/log/pods on the host, correct the files or flags, then retry"
+  fail --decision "the API server did not become ready with the features in the manifest; its previous configuration was restored, $answers" \
+    "check its logs in /var/log/pods on the host, fix the files or flags, then retry"
 fi
 kubeadm init phase upload-config kubeadm --config "$config" >/dev/null
 remove_old_files

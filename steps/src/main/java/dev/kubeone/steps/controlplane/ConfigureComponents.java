@@ -18,20 +18,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** etcd, controller manager and scheduler of a running control plane, with the flags that follow from the manifest. */
+/**
+ * Updates the flags of etcd, the controller manager and the scheduler on a running control plane to match the manifest.
+ */
 public final class ConfigureComponents implements HostStep<ConfigureComponents.Inputs>, ScriptStep {
     /**
-     * @param components those that differ, separated by spaces
+     * @param components the components to update, separated by spaces
      */
     public record Inputs(
             String components, String kubeadmConfig, Optional<String> kubernetesVersion, ProgramFlags.Inputs flags) {}
 
     @Override
     public String title() {
-        return "bring components of the control plane up to the manifest";
+        return "configure control plane components";
     }
 
-    /** An upgrade that is still to come, or to end, does that by itself; what was changed by hand is put back first. */
+    /**
+     * Not needed during a pending or unfinished upgrade, which updates the flags anyway. Manual changes are reverted
+     * first.
+     */
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         if (!host.controlPlane() || !host.member() || NodeVersion.controlPlaneDiffers(view, host)) {

@@ -1,15 +1,16 @@
 #!/usr/bin/env bash
-# Purpose: bring parts of this host's control plane up to the manifest; the API server has a step of its own.
-# Inputs:  COMPONENTS       etcd, kube-controller-manager, kube-scheduler: which of them, separated by spaces
-#          KUBEADM_CONFIG   what the cluster should be like, at the version that runs
+# Purpose: configure this host's control plane components. The API server has a separate step.
+# Inputs:  COMPONENTS       any of etcd, kube-controller-manager and kube-scheduler, separated by spaces
+#          KUBEADM_CONFIG   the desired configuration, at the running version
 #          KUBERNETES_VERSION, API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS   see kubeadm/program-flags.sh
-# Effect:  flags and kubeadm's configuration as wanted; each part restarted, or as it was before
+# Effect:  updates flags and the kubeadm configuration and restarts each component; rolls a component back on failure
 
 config=/etc/kubernetes/kubeone/kubeadm.yaml
 try_program_flags
 write_file "$config" 0600 "$KUBEADM_CONFIG" || true
 
-# runs_as_written <component>: with the flags of its manifest, and well. The kernel cuts a process's name at 15 characters.
+# runs_as_written <component>: whether it is healthy and runs with the flags in its static pod manifest. The kernel truncates
+# process names to 15 characters.
 runs_as_written() {
   local process written
   process=$(pgrep -o -x "${1:0:15}") || return 1
@@ -19,7 +20,7 @@ runs_as_written() {
 
 for component in $COMPONENTS; do
   manifest=/etc/kubernetes/manifests/$component.yaml
-  # What ran before: of an attempt that did not end, what ran before that.
+  # Back up the current manifest, unless an interrupted attempt already did.
   before=$KUBEONE_STATE/$component-before.yaml
   if [[ ! -e $before ]]; then
     cp -p "$manifest" "$before.new"
@@ -30,10 +31,10 @@ for component in $COMPONENTS; do
   if ! wait_until 150 "$component with its new flags" runs_as_written "$component"; then
     cp -p "$before" "/etc/kubernetes/$component.kubeone-new"
     mv "/etc/kubernetes/$component.kubeone-new" "$manifest"
-    if wait_until 150 "$component as it was" runs_as_written "$component"; then answers="and it is well"; else answers="but it is not well yet"; fi
+    if wait_until 150 "$component with its previous flags" runs_as_written "$component"; then answers="and it is healthy"; else answers="but it is not healthy yet"; fi
     rm "$before"
-    fail --decision "$component does not run with the manifest's flags; its old configuration is back, $answers" \
-      "look at its logs in /var/log/pods on the host, correct controlPlaneComponents in the manifest, cancel this run, then kubeone-client apply"
+    fail --decision "$component did not start with the flags in the manifest; its previous configuration was restored, $answers" \
+      "check its logs in /var/log/pods on the host, fix controlPlaneComponents in the manifest, cancel this run, then run kubeone-client apply"
   fi
   if ! cmp -s "$before" "$manifest"; then changed "$component configured"; fi
   record_anew "$manifest"

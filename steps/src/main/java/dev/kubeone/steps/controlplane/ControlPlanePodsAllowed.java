@@ -6,8 +6,8 @@ import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
 /**
- * kubeadm waits for the pods of each new component to show in the API. Where kube-system does not let them, it waits five
- * minutes and puts the old ones back.
+ * kubeadm waits for the mirror pod of each new component to appear in the API. If kube-system rejects these pods,
+ * kubeadm rolls back after five minutes.
  */
 public final class ControlPlanePodsAllowed implements Guard {
     @Override
@@ -18,7 +18,7 @@ public final class ControlPlanePodsAllowed implements Guard {
                 : List.of(
                         blocker(
                                 "",
-                                "the API takes no pods of a control plane in kube-system: " + refusal,
-                                "take out of kube-system what refuses them: a pod-security.kubernetes.io label, a quota, a policy"));
+                                "the API server rejects control plane pods in kube-system: " + refusal,
+                                "remove the pod-security.kubernetes.io label, quota or policy that rejects them from kube-system"));
     }
 }

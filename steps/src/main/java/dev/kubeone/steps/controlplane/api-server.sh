@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: functions that restart the API server on this host and see it through.
+# Purpose: functions to restart this host's API server and roll it back.
 # Inputs:  none
 # Effect:  none by itself
 
@@ -7,7 +7,7 @@ api_manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
 api_files=/etc/kubernetes/kubeone
 api_before=$KUBEONE_STATE/api-server-before
 
-# keep_api_server: what runs well now is kept until the new one does; of an attempt that did not end, what ran before it.
+# keep_api_server: backs up the working configuration until the new one works. Keeps the backup of an interrupted attempt.
 keep_api_server() {
   if [[ -d $api_before ]]; then return; fi
   rm -rf "$api_before.new"
@@ -19,7 +19,7 @@ keep_api_server() {
 same_manifest() { cmp -s "$api_before/manifest.yaml" "$api_manifest"; }
 same_files() { diff -rq --exclude kubeadm.yaml "$api_before/files" "$api_files" >/dev/null; }
 
-# put_api_server_back: files and manifest as they were kept; true if that changed the manifest.
+# put_api_server_back: restores the files and the manifest from the backup. Succeeds if the manifest changed.
 put_api_server_back() {
   cp -a "$api_before/files/." "$api_files/" || exit 1
   if same_manifest; then return 1; fi
@@ -27,7 +27,7 @@ put_api_server_back() {
   mv /etc/kubernetes/kube-apiserver.kubeone-new "$api_manifest"
 }
 
-# remove_old_files: what features that are off by now had beside the server; kubeadm's configuration stays.
+# remove_old_files: removes the files of disabled features. Keeps the kubeadm configuration.
 remove_old_files() {
   local file
   while read -r file; do
@@ -36,27 +36,28 @@ remove_old_files() {
   find "$api_files" -mindepth 1 -type d -empty -delete
 }
 
-# forget_api_server: nothing has to be put back any more.
+# forget_api_server: deletes the backup.
 forget_api_server() { rm -rf "$api_before"; }
 
-# The kernel cuts a process's name at 15 characters.
+# The kernel truncates process names to 15 characters.
 api_server() { pgrep -o -x kube-apiserver || true; }
 other_api_server() { local now; now=$(api_server) && [[ -n $now && $now != "$1" ]]; }
 
-# await_api_server <pid>: another process than that one, and it is ready.
+# await_api_server <pid>: waits until a process other than <pid> is running and ready.
 await_api_server() {
   wait_until 120 "the API server to restart" other_api_server "$1" && wait_until 120 "this host's API server" own_api
 }
 
-# stop_api_server <pid>: the kubelet restarts it, with the files that are there then. It drains its clients
-# first, and gets as long for that as the kubelet gives a static pod.
+# stop_api_server <pid>: the kubelet then restarts it with the current files. The API server gets the grace period of a static
+# pod to drain its connections.
 stop_api_server() {
   # shellcheck disable=SC2317 # wait_until calls it
   gone() { ! kill -0 "$1" 2>/dev/null; }
-  if kill "$1" 2>/dev/null && ! wait_until 30 "the API server to end" gone "$1"; then kill -9 "$1" 2>/dev/null || true; fi
+  if kill "$1" 2>/dev/null && ! wait_until 30 "the API server to exit" gone "$1"; then kill -9 "$1" 2>/dev/null || true; fi
 }
 
-# any_ends_within <seconds>: whether a certificate of the control plane on this host does. The authorities' are nobody's to renew.
+# any_ends_within <seconds>: whether a control plane certificate on this host expires within that time. CA certificates are
+# excluded because they are not renewed.
 any_ends_within() {
   local certificate
   for certificate in /etc/kubernetes/pki/{apiserver*,front-proxy-client,etcd/{server,peer,healthcheck-client}}.crt; do

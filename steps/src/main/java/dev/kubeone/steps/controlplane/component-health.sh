@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: ask this host's control plane for its own health: see controlplane/health.sh.
+# Purpose: check the health of this host's control plane components. See controlplane/health.sh.
 # Inputs:  none
 # Effect:  none; prints a line for each component: its name, then ok or silent
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: a function that asks a part of this host's control plane for its own health, where the kubelet's probes ask it.
+# Purpose: a function that checks a control plane component on this host at the endpoint that the kubelet probes.
 # Inputs:  none
 # Effect:  none by itself
 

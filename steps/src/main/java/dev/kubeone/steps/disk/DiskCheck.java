@@ -59,7 +59,7 @@ public final class DiskCheck extends HostCheck<DiskCheck.Facts> {
                         host,
                         host.controlPlane() ? CONTROL_PLANE_UPGRADE_MB : UPGRADE_MB,
                         "an upgrade needs",
-                        ": crictl rmi --prune (package cri-tools) removes unused images"));
+                        "; to remove unused images, run crictl rmi --prune (package cri-tools)"));
     }
 
     private static Optional<Problem> free(HostView host, long neededMb, String purpose, String hint) {
@@ -67,7 +67,7 @@ public final class DiskCheck extends HostCheck<DiskCheck.Facts> {
         return free >= neededMb || !host.observed()
                 ? Optional.empty()
                 : Problem.of(
-                        "/var, or a disk of its own below it for containerd or the kubelet, has " + free + " MB free, "
+                        "/var, or the containerd or kubelet filesystem below it, has " + free + " MB free, but "
                                 + purpose + " " + neededMb + " MB",
                         "free or add disk space" + hint);
     }
@@ -77,16 +77,16 @@ public final class DiskCheck extends HostCheck<DiskCheck.Facts> {
         return of(host).belowEviction().stream()
                 .filter(disk -> view.manifest().kubeletConfig().evictionHard().isEmpty())
                 .map(disk -> new Problem(
-                        "the disk of images, mounted at " + disk.mount() + ", has only " + disk.free()
-                                + " free, and the kubelet takes no pods there",
-                        "free space or inodes there, or set kubeletConfig.evictionHard"));
+                        "the image filesystem at " + disk.mount() + " has only " + disk.free()
+                                + " free, so the kubelet would reject pods",
+                        "free space or inodes on it, or set kubeletConfig.evictionHard"));
     }
 
     private Stream<Problem> noExec(ClusterView view, HostView host) {
         return of(host).noExec().stream()
                 .map(found -> new Problem(
-                        found.mount() + " is mounted noexec, and programs must run in " + found.directory(),
-                        "run mount -o remount,exec " + found.mount() + " and take noexec out of /etc/fstab"));
+                        found.mount() + " is mounted noexec, but binaries must be executable in " + found.directory(),
+                        "run mount -o remount,exec " + found.mount() + " and remove noexec from /etc/fstab"));
     }
 
     private Stream<Problem> readOnly(ClusterView view, HostView host) {
@@ -95,9 +95,9 @@ public final class DiskCheck extends HostCheck<DiskCheck.Facts> {
 
     private static Problem readOnly(String mount) {
         return new Problem(
-                mount + " takes no writes, and containers cannot start",
-                "see what happened to its disk (dmesg, findmnt -T " + mount
-                        + "); then mount it writable or reboot the host");
+                mount + " is read-only, so containers cannot start",
+                "check the disk for errors (dmesg, findmnt -T " + mount
+                        + "), then remount it read-write or reboot the host");
     }
 
     @Override
@@ -106,9 +106,9 @@ public final class DiskCheck extends HostCheck<DiskCheck.Facts> {
                 .forEach(disk -> report.accept(
                         "room/" + disk.mount(),
                         new Problem(
-                                disk.mount() + " is full (" + disk.free()
-                                        + " free), and no container starts without room there",
-                                "free space on it: du -xh " + disk.mount() + " | sort -h | tail shows who takes it")));
+                                disk.mount() + " is full (" + disk.free() + " free), so containers cannot start",
+                                "free up space; to find the largest directories, run du -xh " + disk.mount()
+                                        + " | sort -h | tail")));
         of(host).readOnly().forEach(mount -> report.accept("read-only" + mount, readOnly(mount)));
     }
 }

@@ -4,7 +4,7 @@
 # Family:  package_programs   optional: prints the directory in which the package manager runs scripts
 # Effect:  none
 
-# Images and volumes may have their own filesystems. The fullest one counts.
+# Images and volumes can be on separate filesystems. Report the one with the least free space.
 free=
 while read -r _ _ _ available _; do
   if [[ $available == [0-9]* && (-z $free || $available -lt $free) ]]; then free=$available; fi
@@ -18,7 +18,7 @@ while read -r mount; do fact readOnly "$mount"; done < <(
 )
 
 if is_node; then
-  # The kubelet reports pressure only for its own filesystem and for that of images.
+  # The kubelet reports disk pressure only for nodefs and imagefs.
   while read -r _ _ _ free _ mount; do
     if [[ $free == [0-9]* ]] && ((free < 1024)); then fact full "$mount" "$free KB"; fi
   done < <(df -Pk /run /tmp /etc /var/log /var/lib/{containerd,kubelet,etcd} 2>/dev/null | sort -u || true)

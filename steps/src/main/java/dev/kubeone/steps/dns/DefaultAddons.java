@@ -6,13 +6,13 @@ import dev.kubeone.steps.feature.OnHost;
 import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
-/** What kubeadm deploys into every cluster. */
+/** The addons that kubeadm deploys to every cluster. */
 public final class DefaultAddons extends Feature {
     public DefaultAddons() {
         super(
                 RestoreAddons.NAME,
                 DriftKind.addons,
-                "CoreDNS, kube-proxy and kubeadm's own ConfigMaps, also after somebody has deleted them");
+                "CoreDNS, kube-proxy and the kubeadm ConfigMaps, restored if they are deleted");
     }
 
     @Override

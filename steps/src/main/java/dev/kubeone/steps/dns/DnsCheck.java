@@ -19,7 +19,7 @@ public final class DnsCheck extends HostCheck<DnsCheck.Facts> {
     public record Facts(List<NameServer> unusableServers, Optional<String> withoutLocalhost) {}
 
     /**
-     * CoreDNS forwards to the host's name servers from inside a pod, where a loopback address is the pod's own. See
+     * CoreDNS forwards to the host's name servers from inside a pod, where a loopback address refers to the pod itself. See
      * https://coredns.io/plugins/loop.
      *
      * @param address a loopback address, or "" if the file has no name server
@@ -28,9 +28,9 @@ public final class DnsCheck extends HostCheck<DnsCheck.Facts> {
         String why() {
             return file
                     + (address.isEmpty()
-                            ? " names no name server, and CoreDNS does not start without one"
-                            : " names the host itself as name server (" + address
-                                    + "), and CoreDNS asks itself in a loop");
+                            ? " lists no name server, and CoreDNS cannot start without one"
+                            : " lists the host itself as a name server (" + address
+                                    + "), which causes a forwarding loop in CoreDNS");
         }
     }
 
@@ -48,14 +48,14 @@ public final class DnsCheck extends HostCheck<DnsCheck.Facts> {
                         server -> new Problem(
                                 server.why(),
                                 server.address().isEmpty()
-                                        ? "add the line \"nameserver ADDRESS\" there, with one that pods reach"
-                                        : "name a server there that pods reach, for example the one that the local resolver asks"));
+                                        ? "add the line \"nameserver ADDRESS\" to the file, with an address that pods can reach"
+                                        : "list a name server that pods can reach, such as the upstream server of the local resolver"));
     }
 
     private Stream<Problem> localhost(ClusterView view, HostView host) {
         return of(host).withoutLocalhost().filter(file -> host.controlPlane()).stream()
                 .map(file -> new Problem(
-                        file + " does not name localhost, and the API server does not start without it",
+                        file + " has no entry for localhost, and the API server cannot start without one",
                         "add the line \"127.0.0.1 localhost\" to it"));
     }
 
@@ -71,6 +71,6 @@ public final class DnsCheck extends HostCheck<DnsCheck.Facts> {
                                 "resolver",
                                 new Problem(
                                         server.why(),
-                                        "name a server there that pods reach; then kubectl -n kube-system rollout restart deployment coredns")));
+                                        "list a name server that pods can reach, then run kubectl -n kube-system rollout restart deployment coredns")));
     }
 }

@@ -13,24 +13,24 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * CoreDNS with its Service, kube-proxy, and the configuration that joins and upgrades read, where somebody deleted them:
- * kubeadm deploys them once more.
+ * Uses kubeadm to redeploy CoreDNS and its Service, kube-proxy, and the configuration that joins and upgrades read, if
+ * they were deleted.
  */
 public final class RestoreAddons implements HostStep<RestoreAddons.Inputs>, ScriptStep {
-    /** What its differences go by; the path of each is the name of the object. */
+    /** The name under which its differences are reported. The path of each difference is the object name. */
     public static final String NAME = "kubeadm-addons";
 
     /**
-     * @param addons names of the objects, separated by blanks
+     * @param addons names of the objects, separated by spaces
      */
     public record Inputs(String kubeadmConfig, String addons) {}
 
     @Override
     public String title() {
-        return "deploy again what kubeadm keeps in the cluster";
+        return "restore objects managed by kubeadm";
     }
 
-    /** From the first control plane. */
+    /** Runs on the first control plane. */
     @Override
     public boolean wanted(ClusterView view, HostView host) {
         return view.controlPlanesLeaderFirst().stream()

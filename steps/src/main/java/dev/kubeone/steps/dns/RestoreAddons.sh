@@ -1,19 +1,20 @@
 #!/usr/bin/env bash
-# Purpose: have kubeadm bring once more what it keeps in every cluster.
+# Purpose: redeploy the objects that kubeadm manages in every cluster.
 # Inputs:  KUBEADM_CONFIG   as for kubeadm init on this host
 #          ADDONS           names of the objects, separated by spaces: coredns, kube-dns, kube-proxy, kubeadm-config, kubelet-config,
 #                           ConfigMap/coredns, ConfigMap/kube-proxy, cluster-info, and KIND/NAME of roles and bindings
-# Effect:  they are in the cluster as kubeadm makes them
+# Effect:  the objects exist as kubeadm creates them
 
-# restore_one <addon> <kind>: the object of that kind alone; what people have set on the others stays. The address of a Service can only
-# be given to a new one.
+# restore_one <addon> <kind>: restores only the object of that kind, which preserves user changes to the others. A Service
+# address can be set only on creation.
 restore_one() {
   kubeadm init phase addon "$1" --config "$config" --print-manifest |
     awk -v kind="$2" 'BEGIN {RS = "---\n"} $0 ~ "(^|\n)kind: " kind "\n"' |
     kubectl --kubeconfig /etc/kubernetes/admin.conf replace --force -f -
 }
 
-# bind_role <role>: to nodes and to hosts that join. kubeadm's own phase would overwrite the ConfigMap that it is for.
+# bind_role <role>: binds the role to nodes and joining hosts. The kubeadm phase would also overwrite the ConfigMap that the role
+# grants access to.
 bind_role() {
   local kubectl=(kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system) map=${1#*:}
   "${kubectl[@]}" create role "$1" --verb get --resource configmaps --resource-name "${map#nodes-}" --dry-run=client -o yaml |

@@ -13,18 +13,18 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /**
- * The first half of switching encryption off: one API server after the other writes secrets plain, and still reads both; the
- * last one rewrites all. Only then does any of them lose the key.
+ * The first phase of disabling encryption. Each API server in turn starts to write Secrets unencrypted while it still
+ * reads both forms, and the last one rewrites all Secrets. The key is removed only after that.
  */
 public final class DecryptSecrets implements HostStep<DecryptSecrets.Inputs>, ScriptStep {
     /**
-     * @param last whether no other control plane is still to be switched
+     * @param last whether this is the last control plane to switch
      */
     public record Inputs(boolean last) {}
 
     @Override
     public String title() {
-        return "write secrets plain in etcd";
+        return "decrypt secrets in etcd";
     }
 
     @Override
@@ -35,7 +35,7 @@ public final class DecryptSecrets implements HostStep<DecryptSecrets.Inputs>, Sc
         if (!due.contains(host)) {
             return Optional.empty();
         }
-        return Need.of(this, host, "the manifest no longer enables their encryption")
+        return Need.of(this, host, "encryption is no longer enabled in the manifest")
                 .inputs(new Inputs(due.get(due.size() - 1).equals(host)))
                 .policy(900, 3, false)
                 .mayInterrupt()

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Purpose: let the API server on this host write secrets plain; on the last control plane, rewrite all of them.
-# Inputs:  LAST   true: every other control plane writes them plain by now
-# Effect:  new secrets are plain in etcd; after the last control plane, all are. Every server still reads both
+# Purpose: make this host's API server write secrets unencrypted. On the last control plane, rewrite all secrets.
+# Inputs:  LAST   true if all other control planes already write them unencrypted
+# Effect:  new secrets are unencrypted in etcd; after the last control plane, all are. API servers still read both forms
 
 if plain_from_now_on; then
   restart_with_encryption
-  changed "secrets are written plain"
+  changed "secrets are written unencrypted"
 fi
-# The mark stays until the API server runs without the key: whoever goes on from here rewrites them once more.
+# The marker remains until the API server runs without the key, so a resumed run rewrites the secrets again.
 if [[ $LAST == true ]] && rewriting_is_due; then rewrite_secrets; fi

@@ -13,12 +13,12 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /**
- * The second half of switching encryption on for a cluster that runs: only when every API server can read encrypted
- * secrets does the first one write them so. The last one rewrites those that were there before.
+ * The second phase of enabling encryption on a running cluster. API servers start to write encrypted Secrets only after
+ * all of them can read them. The last one rewrites the existing Secrets.
  */
 public final class EncryptSecrets implements HostStep<EncryptSecrets.Inputs>, ScriptStep {
     /**
-     * @param last whether no other control plane is still to be switched
+     * @param last whether this is the last control plane to switch
      */
     public record Inputs(Encryption.Inputs encryption, boolean last) {}
 
@@ -36,7 +36,10 @@ public final class EncryptSecrets implements HostStep<EncryptSecrets.Inputs>, Sc
             return Optional.empty();
         }
         var last = due.get(due.size() - 1).equals(host);
-        return Need.of(this, host, last ? "secrets were written before they were encrypted" : "it writes them plain")
+        return Need.of(
+                        this,
+                        host,
+                        last ? "existing secrets are not encrypted" : "the API server writes secrets unencrypted")
                 .inputs(new Inputs(Encryption.inputs(view.manifest()), last))
                 .policy(900, 3, false)
                 .mayInterrupt()

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Purpose: let the API server on this host write secrets encrypted; on the last control plane, rewrite all of them.
-# Inputs:  LAST         true: every other control plane writes them encrypted by now
+# Purpose: make this host's API server write secrets encrypted. On the last control plane, rewrite all secrets.
+# Inputs:  LAST         true if all other control planes already write them encrypted
 #          ENCRYPTION   as in encryption/encryption.sh
 # Effect:  new secrets are encrypted in etcd; after the last control plane, all are
 

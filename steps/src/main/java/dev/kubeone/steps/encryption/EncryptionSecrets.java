@@ -12,21 +12,21 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
-/** What secrets are encrypted with, on its way to a control plane; asked for only when a job really starts. */
+/** Provides the encryption configuration to a control plane. It is read only when a job starts. */
 public final class EncryptionSecrets {
     private static final String SCRIPT = "encryption/read-encryption.sh";
     private static final String CONFIGURATION = "ENCRYPTION_CONFIGURATION";
     private static final String SHARED = "ENCRYPTION_FILE";
 
-    /** What scripts get of it. */
+    /** The names of the secrets passed to scripts. */
     public static final Set<String> NAMES = Set.of(CONFIGURATION, SHARED);
 
     private static final Duration READ = Duration.ofSeconds(20);
-    private static final String ACTION = "read what secrets are encrypted with";
+    private static final String ACTION = "read the encryption configuration";
 
     private EncryptionSecrets() {}
 
-    /** The operator's own configuration, where there is one. */
+    /** Returns the user-provided configuration, if any. */
     public static Map<String, Secret> given(StepContext context, Encryption.Inputs encryption) {
         var reference = encryption.encryptionReference().orElse("");
         if (reference.isEmpty()) {
@@ -40,14 +40,14 @@ public final class EncryptionSecrets {
                     "",
                     "features.encryptionProviders.customEncryptionConfiguration is not "
                             + FileKind.ENCRYPTION.expects(),
-                    "correct it, then start again");
+                    "fix it, then start a new run");
         }
         return Map.of(CONFIGURATION, secret);
     }
 
     /**
-     * The same, or what another control plane has already. One that cannot be asked might have a key: making a second
-     * one would cost the secrets, so its exception ends the attempt.
+     * Returns the user-provided configuration or that of another control plane. Fails if a control plane cannot be
+     * queried: it might have a key, and generating a second key would make Secrets unreadable.
      */
     public static Map<String, Secret> givenOrShared(StepContext context, Encryption.Inputs encryption) {
         var given = given(context, encryption);
@@ -64,8 +64,8 @@ public final class EncryptionSecrets {
                             FailureKind.COMMAND_FAILED,
                             ACTION,
                             host.displayName(),
-                            "the script ended with exit code " + result.exitCode(),
-                            "see that /etc/kubernetes/pki can be read there, then retry");
+                            "the script exited with code " + result.exitCode(),
+                            "check that /etc/kubernetes/pki is readable on the host, then retry");
                 }
                 if (!result.stdout().isBlank()) {
                     return Map.of(SHARED, new Secret(result.stdout().strip()));

@@ -8,8 +8,8 @@ import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 
 /**
- * Encryption of secrets is switched at the right time: an API server that loses the key cannot read what is in etcd, and
- * one that has it must not write before the others can read.
+ * Blocks enabling or disabling encryption at an unsafe time. An API server without the key cannot read the data in
+ * etcd, and one with the key must not encrypt before the others can decrypt.
  */
 public final class EncryptionSwitch implements Guard {
     private final boolean upgrade;
@@ -32,28 +32,30 @@ public final class EncryptionSwitch implements Guard {
         if (upgrade && Encryption.wanted(view.manifest()) && !without.isEmpty()) {
             return List.of(blocker(
                     without.get(0).name(),
-                    "secrets are not encrypted in etcd yet, and an upgrade cannot enable that",
+                    "secrets are not encrypted in etcd yet, and an upgrade cannot enable encryption",
                     "run apply at the current version first, then upgrade"));
         }
         return List.of();
     }
 
-    /** Whoever gets a new API server meanwhile has no key, and secrets are still encrypted. */
+    /**
+     * An API server that is deployed while encryption is being disabled has no key, but Secrets are still encrypted.
+     */
     private List<Blocker> off(ClusterView view, List<HostView> seen) {
         if (seen.stream()
                 .anyMatch(host -> host.facts().components().encryption().equals("given"))) {
             return List.of(
                     blocker(
                             "",
-                            "secrets are encrypted as your own configuration says, and the manifest no longer enables that",
-                            "set features.encryptionProviders.enable: true; what was encrypted with your keys is yours to rewrite"));
+                            "secrets are encrypted with a custom configuration, but encryption is no longer enabled in the manifest",
+                            "set features.encryptionProviders.enable: true; secrets encrypted with your own keys must be rewritten manually"));
         }
         var moves = upgrade
                 || seen.stream().anyMatch(host -> !host.facts().components().allAt(view.version()));
         return moves || seen.size() < view.controlPlanes().size()
                 ? List.of(blocker(
                         "",
-                        "secrets are encrypted in etcd, and neither an upgrade nor a joining control plane can disable that",
+                        "secrets are encrypted in etcd, and encryption cannot be disabled during an upgrade or a control plane join",
                         "run apply at the current version and with the current control planes first"))
                 : List.of();
     }

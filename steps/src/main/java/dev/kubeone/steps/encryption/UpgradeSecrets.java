@@ -12,15 +12,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What the upgrade of a control plane is told only when it starts: what secrets are encrypted with, and what people set on
- * CoreDNS and kube-proxy. kubeadm replaces these two whole, with the last control plane that reaches the new version.
+ * The inputs that a control plane upgrade receives only when it starts: the encryption configuration, and user changes
+ * to CoreDNS and kube-proxy. kubeadm replaces both addons entirely when it upgrades the last control plane.
  */
 public final class UpgradeSecrets {
     private static final String CHANGED_BY_OTHERS = "CHANGED_BY_OTHERS";
 
     private UpgradeSecrets() {}
 
-    /** What scripts get. */
+    /** The names of the secrets passed to scripts. */
     public static Set<String> names() {
         var names = new TreeSet<>(EncryptionSecrets.NAMES);
         names.add(CHANGED_BY_OTHERS);
@@ -28,8 +28,8 @@ public final class UpgradeSecrets {
     }
 
     /**
-     * Without an API the second is not in it: an attempt that was cut off may have left the only API server away, and the script
-     * puts that back before it needs to know.
+     * Omits the user changes if the API is unavailable. An interrupted attempt may have left the only API server down,
+     * and the script restores it before it needs them.
      */
     public static Map<String, Secret> given(StepContext context, Encryption.Inputs encryption) {
         var given = new TreeMap<>(EncryptionSecrets.given(context, encryption));
@@ -42,7 +42,7 @@ public final class UpgradeSecrets {
             if (e.failure().kind() != FailureKind.KUBERNETES_API) {
                 throw e;
             }
-            context.progress().line("what people set on CoreDNS and kube-proxy is not known: " + e.getMessage());
+            context.progress().line("could not read user changes to CoreDNS and kube-proxy: " + e.getMessage());
         }
         return given;
     }

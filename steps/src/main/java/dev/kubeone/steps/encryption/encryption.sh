@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# Purpose: functions about the encryption of secrets in etcd: its key is made once, on the first control plane that needs
-#          it, and lives beside kubeadm's own keys from then on.
-# Inputs:  ENCRYPTION   made: with a key of our own; given: as the operator's configuration says; empty: none
-#          secret: ENCRYPTION_CONFIGURATION, the operator's; ENCRYPTION_FILE, what another control plane has, in base64
+# Purpose: functions for the encryption of secrets in etcd. The key is generated once, on the first control plane that
+#          needs it, and is stored next to the kubeadm keys.
+# Inputs:  ENCRYPTION   made: use a generated key; given: use the user's configuration; empty: no encryption
+#          secret: ENCRYPTION_CONFIGURATION, from the user; ENCRYPTION_FILE, from another control plane, in base64
 # Effect:  none by itself
 
 encryption=/etc/kubernetes/pki/kubeone/encryption.yaml
 encryption_mark='# Made by kubeone, once: without its key nobody reads the secrets in etcd.'
 
-# While the mark is there, secrets that were written before are still to be rewritten.
+# The marker means that existing secrets still have to be rewritten.
 rewriting_is_due() { [[ -e $KUBEONE_STATE/secrets-to-rewrite ]]; }
 rewriting_due() { touch "$KUBEONE_STATE/secrets-to-rewrite"; }
 rewriting_done() { rm -f "$KUBEONE_STATE/secrets-to-rewrite"; }
@@ -16,7 +16,7 @@ rewriting_done() { rm -f "$KUBEONE_STATE/secrets-to-rewrite"; }
 encryption_is_there() { [[ -s $encryption ]]; }
 encryption_is_made() { grep -qsxF "$encryption_mark" "$encryption"; }
 
-# encryption_document <key> <first>: what comes first, key or identity, is what secrets are written with; both are read.
+# encryption_document <key> <first>: secrets are written with the first provider (key or identity) and read with both.
 encryption_document() {
   local box identity
   box=$'      - secretbox:\n          keys:\n            - name: kubeone-1\n              secret: '$1
@@ -26,7 +26,8 @@ encryption_document() {
   if [[ $2 == key ]]; then printf '%s\n%s\n' "$box" "$identity"; else printf '%s\n%s\n' "$identity" "$box"; fi
 }
 
-# write_encryption <first>: the file, if it is wanted; a key that was made stays for good. True if it was written.
+# write_encryption <first>: writes the file if encryption is enabled. A generated key is never replaced. Succeeds if it wrote the
+# file.
 write_encryption() {
   local document
   case ${ENCRYPTION:-} in
@@ -41,8 +42,8 @@ write_encryption() {
       ;;
     given)
       if encryption_is_made; then
-        fail "secrets are encrypted with a key that kubeone made, which your configuration does not have" \
-          "add that key to it: it is in $encryption on the control planes"
+        fail "secrets are encrypted with a key that kubeone generated, and your configuration does not contain it" \
+          "copy the key from $encryption on a control plane into your configuration"
       fi
       write_file "$encryption" 0600 '@@ENCRYPTION_CONFIGURATION@@'
       ;;
@@ -50,13 +51,13 @@ write_encryption() {
   esac
 }
 
-# encrypt_from_now_on: the key that was made comes first. True if it did not before.
+# encrypt_from_now_on: makes the generated key the first provider. Succeeds if the file changed.
 encrypt_from_now_on() { first_from_now_on key secretbox; }
 
-# plain_from_now_on: secrets are written as they are, and read both ways. True if it was otherwise before.
+# plain_from_now_on: makes identity the first provider; both forms remain readable. Succeeds if the file changed.
 plain_from_now_on() { first_from_now_on identity identity; }
 
-# first_from_now_on <first> <provider>: what encryption_document puts first, and how the file calls it.
+# first_from_now_on <first> <provider>: <first> is the argument for encryption_document, <provider> its name in the file.
 first_from_now_on() {
   local key
   if ! encryption_is_made || [[ $(sed -nE 's/^ +- (identity|secretbox):.*/\1/p' "$encryption" | head -1) == "$2" ]]; then return 1; fi
@@ -65,19 +66,19 @@ first_from_now_on() {
   write_file "$encryption" 0600 "$(encryption_document "$key" "$1")"$'\n' as-it-is
 }
 
-# restart_with_encryption: the API server reads the file by itself too, but nobody could say when.
+# restart_with_encryption: the API server also reloads the file automatically, but at an unpredictable time.
 restart_with_encryption() {
   local old
   old=$(api_server)
   stop_api_server "$old"
   await_api_server "$old" ||
-    fail "the API server on this host does not become ready" "look at its logs in /var/log/pods on the host, then retry"
+    fail "the API server on this host did not become ready" "check its logs in /var/log/pods on the host, then retry"
 }
 
-# rewrite_secrets: whoever changes a secret in between has it rewritten himself, but the whole list then counts as refused.
+# rewrite_secrets: a concurrent update also rewrites a secret, but the conflict fails the whole list, so this retries.
 rewrite_secrets() {
   wait_until 180 "all secrets to be rewritten" replace_secrets ||
-    fail "not all secrets could be rewritten" "see that the API accepts changes of secrets, then retry"
+    fail "could not rewrite all secrets" "check that the API server accepts updates to secrets, then retry"
   changed "all secrets rewritten"
 }
 
@@ -88,7 +89,7 @@ replace_secrets() {
   "${kubectl[@]}" get secrets --all-namespaces -o json | "${kubectl[@]}" replace -f -
 }
 
-# retire_encryption: nothing is encrypted any more. The key stays under another name, for snapshots of etcd from before.
+# retire_encryption: call it when no secret is encrypted anymore. The key is kept under another name for older etcd snapshots.
 retire_encryption() {
   rewriting_done
   if encryption_is_made; then mv "$encryption" "${encryption%.yaml}-until-$(date +%s).yaml"; fi

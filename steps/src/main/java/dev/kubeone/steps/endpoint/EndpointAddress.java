@@ -11,7 +11,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Every host takes the API endpoint's name for the same address, and none for itself: images write names into /etc/hosts. */
+/**
+ * Checks that all hosts resolve the API endpoint to the same address and not to loopback. Some OS images add names to
+ * /etc/hosts.
+ */
 public final class EndpointAddress implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
@@ -20,15 +23,16 @@ public final class EndpointAddress implements Guard {
                 .filter(host -> ENDPOINT.of(host).addresses().contains(""))
                 .map(host -> blocker(
                         host.name(),
-                        "the host finds no address for the API endpoint " + endpoint,
-                        "add a DNS record for it, or a line in /etc/hosts on every host"));
+                        "the host cannot resolve the API endpoint " + endpoint,
+                        "add a DNS record for it, or an entry in /etc/hosts on every host"));
         var own = view.hosts().stream()
                 .filter(host -> !(host.controlPlane() && view.controlPlanes().size() == 1))
                 .filter(host -> addresses(host).matches("(.* )?(127[.]|::1( |$)).*"))
                 .map(host -> blocker(
                         host.name(),
-                        "the API endpoint " + endpoint + " is " + addresses(host) + " there: the host itself",
-                        "correct its line in /etc/hosts on the host"));
+                        "the API endpoint " + endpoint + " resolves to " + addresses(host)
+                                + ", which is the host itself",
+                        "fix its entry in /etc/hosts on the host"));
         return Stream.concat(unknown, own).toList();
     }
 
@@ -43,7 +47,7 @@ public final class EndpointAddress implements Guard {
         return hosts.size() < 2
                 ? List.of()
                 : List.of("the API endpoint " + view.manifest().apiEndpoint().host()
-                        + " is not the same address everywhere: "
+                        + " resolves to different addresses: "
                         + hosts.entrySet().stream()
                                 .map(entry -> entry.getKey() + " on " + entry.getValue())
                                 .collect(Collectors.joining("; ")));

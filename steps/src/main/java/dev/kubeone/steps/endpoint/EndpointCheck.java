@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The API endpoint as a host sees it, and the host's own API server. */
+/** The API endpoint as seen from a host, and the host's local API server. */
 public final class EndpointCheck extends HostCheck<EndpointCheck.Facts> {
     public static final EndpointCheck ENDPOINT = new EndpointCheck();
 
     /**
      * @param addresses what the endpoint's name resolves to; one "" if it does not resolve
      * @param refused on a host that is not a node: the connection failed
-     * @param otherServer on such a host: what responds is not an API server
+     * @param otherServer on such a host: the server that responds is not an API server
      * @param apiResponds on such a host: an API server responds
      * @param forwardingRefused the API server's address, if sshd does not forward connections to it
      */
@@ -58,7 +58,7 @@ public final class EndpointCheck extends HostCheck<EndpointCheck.Facts> {
                 .map(
                         address -> new Problem(
                                 "sshd refuses to forward connections to " + address
-                                        + ", and the API server is asked through one",
-                                "permit that for this user: AllowTcpForwarding, DisableForwarding and PermitOpen in sshd_config (then reload sshd); restrict, no-port-forwarding and permitopen at the key in authorized_keys"));
+                                        + ", which is required to reach the API server",
+                                "allow TCP forwarding for this user; check AllowTcpForwarding, DisableForwarding and PermitOpen in sshd_config (then reload sshd), and the key's restrict, no-port-forwarding and permitopen options in authorized_keys"));
     }
 }

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Hosts that are to join reach the API endpoint, and it passes TLS through. That no host reaches it before there is a cluster is
- * only told: a balancer may wait for a backend, and an address that control planes share comes with them.
+ * Checks that joining hosts can reach the API endpoint and that it passes TLS through. Before the cluster exists, an
+ * endpoint that no host can reach is only a warning: a load balancer may be waiting for a backend, and a virtual IP
+ * comes up with the control planes.
  */
 public final class EndpointReached implements Guard {
     @Override
@@ -23,9 +24,9 @@ public final class EndpointReached implements Guard {
                 .map(
                         found -> blocker(
                                 "",
-                                "what answers at the endpoint " + endpoint + " " + found.detail()
-                                        + ", and kubelets must show their certificates to the API servers",
-                                "have the load balancer pass TCP through to port 6443 of the control planes (mode tcp), or correct apiEndpoint"));
+                                "the server at the endpoint " + endpoint + " " + found.detail()
+                                        + ", but kubelets must present their client certificates to the API servers",
+                                "configure the load balancer for TCP passthrough (mode tcp) to port 6443 of the control planes, or fix apiEndpoint"));
         var cutOff = answers(view)
                 ? bare(view)
                         .flatMap(
@@ -35,7 +36,7 @@ public final class EndpointReached implements Guard {
                                                         host.name(),
                                                         "the host cannot connect to the API endpoint " + endpoint + ": "
                                                                 + found.detail(),
-                                                        "open the way there: firewalls, routes, and whom the load balancer lets in, its own backends included (hairpin)")))
+                                                        "check firewalls, routes, and the clients that the load balancer allows, which must include its own backends (hairpinning)")))
                 : Stream.<Blocker>of();
         return Stream.concat(other, cutOff).toList();
     }
@@ -48,15 +49,14 @@ public final class EndpointReached implements Guard {
                 : bare(view)
                         .flatMap(host -> ENDPOINT.of(host).refused().stream())
                         .limit(1)
-                        .map(
-                                found -> "nothing answers at the endpoint " + manifest.controlPlaneEndpoint()
-                                        + " yet: it must lead to port 6443 of "
-                                        + manifest.leader().displayName()
-                                        + " before other hosts can join; see that apiEndpoint.host and apiEndpoint.port are right")
+                        .map(found -> "the endpoint " + manifest.controlPlaneEndpoint()
+                                + " does not respond yet; it must forward to port 6443 of "
+                                + manifest.leader().displayName()
+                                + " before other hosts can join; check apiEndpoint.host and apiEndpoint.port")
                         .toList();
     }
 
-    /** Whether it should, or does for another host. */
+    /** Whether the endpoint is expected to respond, or responds to another host. */
     private static boolean answers(ClusterView view) {
         return view.facts().api().reachable()
                 || (!isAnApiServer(view)
@@ -64,7 +64,7 @@ public final class EndpointReached implements Guard {
                                 .anyMatch(host -> ENDPOINT.of(host).refused().isEmpty()));
     }
 
-    /** The way to such an endpoint is tried with the other ports of its host. */
+    /** Connectivity to such an endpoint is tested together with the other ports of its host. */
     private static boolean isAnApiServer(ClusterView view) {
         var endpoint = view.manifest().apiEndpoint();
         var leader = view.manifest().leader();

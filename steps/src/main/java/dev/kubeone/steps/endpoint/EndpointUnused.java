@@ -5,7 +5,10 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** A manifest that was copied with its endpoint leads the new hosts' kubelets to the other cluster. */
+/**
+ * Detects a manifest that was copied without changing its endpoint, which would point the new kubelets at the other
+ * cluster.
+ */
 public final class EndpointUnused implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
@@ -16,9 +19,9 @@ public final class EndpointUnused implements Guard {
                 ? List.of()
                 : List.of(blocker(
                         "",
-                        "the API server of another cluster answers at the endpoint "
+                        "the API server of another cluster responds at the endpoint "
                                 + view.manifest().controlPlaneEndpoint(),
-                        "choose another apiEndpoint, or have the load balancer lead to the hosts of this manifest"));
+                        "choose another apiEndpoint, or point the load balancer at the hosts in this manifest"));
     }
 
     private static boolean exists(ClusterView view) {

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Every kubeconfig of a cluster names its endpoint: kubelets', kube-proxy's, people's. Nothing rewrites them, and a
- * certificate without the old name would cut them off.
+ * Blocks a change of the API endpoint. The kubeconfigs of kubelets, kube-proxy and users all contain it and are not
+ * rewritten, so a certificate without the old name would lock them out.
  */
 public final class SameEndpoint extends HostGuard {
     @Override
@@ -19,12 +19,15 @@ public final class SameEndpoint extends HostGuard {
         return !host.member() || is.isEmpty() || is.equalsIgnoreCase(wanted) || isOwn(is, host)
                 ? Optional.empty()
                 : Problem.of(
-                        "the cluster's API endpoint is " + is + ", the manifest wants " + wanted
-                                + ", and the endpoint of a running cluster cannot be changed",
-                        "set apiEndpoint back; a further name goes to apiEndpoint.alternativeNames");
+                        "the cluster's API endpoint is " + is + ", but the manifest specifies " + wanted
+                                + "; the endpoint of a running cluster cannot be changed",
+                        "revert apiEndpoint; add other names to apiEndpoint.alternativeNames");
     }
 
-    /** People let a control plane's admin.conf ask its own API server; that says nothing of the cluster's endpoint. */
+    /**
+     * Users sometimes point a control plane's admin.conf at the local API server. That address is not the cluster's
+     * endpoint.
+     */
     private static boolean isOwn(String server, HostView host) {
         var withoutBrackets = server.replaceAll("[\\[\\]]", "");
         return host.controlPlane()

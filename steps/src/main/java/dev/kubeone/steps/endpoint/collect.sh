@@ -5,7 +5,7 @@
 #          WANTED     the Kubernetes version, without a leading v
 # Effect:  none
 
-# ask_endpoint: a load balancer may refuse connections until it has a backend; a guard knows what that means.
+# ask_endpoint: a load balancer may refuse connections until it has a backend. A guard interprets the result.
 ask_endpoint() {
   local host=${SERVER#https://} said
   local port=${host##*:}
@@ -13,9 +13,9 @@ ask_endpoint() {
   # shellcheck disable=SC2016 # for the other shell
   if ! said=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/$1/$2"' _ "${host//[\[\]]/}" "$port" 2>&1); then
     said=${said##*: }
-    fact refused "$SERVER" "${said:-no answer}"
+    fact refused "$SERVER" "${said:-no response}"
   elif said=$(curl -ksS --noproxy '*' --max-time 5 "$SERVER/version" 2>&1); then
-    if [[ $said =~ \"(gitVersion|kind)\":\ *\"(v|Status\") ]]; then fact apiResponds; else fact otherServer "$SERVER" "ends TLS itself"; fi
+    if [[ $said =~ \"(gitVersion|kind)\":\ *\"(v|Status\") ]]; then fact apiResponds; else fact otherServer "$SERVER" "terminates TLS"; fi
   elif [[ $said == *'wrong version number'* ]]; then
     fact otherServer "$SERVER" "does not speak TLS"
   fi

@@ -41,7 +41,7 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
                 "EtcdAlarm",
                 (view, host) -> of(host).alarm()
                         .map(alarm -> new Problem(
-                                "etcd has raised the alarm " + alarm + " and takes no writes",
+                                "etcd has raised the alarm " + alarm + " and is read-only",
                                 disarm(host.nodeName(), alarm))));
     }
 
@@ -57,7 +57,7 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
                         ? Optional.empty()
                         : Problem.of(
                                 String.join(", ", of(host).otherFiles())
-                                        + " would be deleted: kubeadm empties that folder when it resets a host",
+                                        + " would be deleted because kubeadm empties that directory when it resets a host",
                                 "move it elsewhere"));
     }
 
@@ -69,10 +69,10 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
                     .forEach(url -> report.accept(
                             "ghost/" + url,
                             new Problem(
-                                    "etcd has a member at " + url
-                                            + " that never started; while it is there no other control plane can join",
-                                    "remove it: " + etcdctl(host.nodeName())
-                                            + " member list shows its ID, the same with member remove ID")));
+                                    "the etcd member at " + url
+                                            + " never started and prevents other control planes from joining",
+                                    "to find its ID, run " + etcdctl(host.nodeName())
+                                            + " member list, then run the same command with member remove ID")));
         }
     }
 
@@ -83,12 +83,12 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
 
     static String disarm(String node, String alarm) {
         return alarm.contains("NOSPACE")
-                ? "delete objects that nobody needs, then run these one by one: endpoint status -w json (tells the revision), compact REVISION, defrag --cluster, alarm disarm; each behind: "
+                ? "delete unused objects, then run these etcdctl commands in order: endpoint status -w json (shows the revision), compact REVISION, defrag --cluster, alarm disarm. Prefix each with: "
                         + etcdctl(node)
-                : "replace the corrupt member, then: " + etcdctl(node) + " alarm disarm";
+                : "replace the corrupt member, then run " + etcdctl(node) + " alarm disarm";
     }
 
-    /** The start of an etcdctl command. Only the pods of members have the binary. */
+    /** The start of an etcdctl command. The binary exists only in the etcd pods. */
     static String etcdctl(String node) {
         var pki = "/etc/kubernetes/pki/etcd/";
         return "kubectl -n kube-system exec etcd-" + node + " -- etcdctl --cacert " + pki + "ca.crt --cert " + pki

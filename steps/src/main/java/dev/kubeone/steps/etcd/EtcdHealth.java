@@ -15,13 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Asks etcd's members for their health, each on its own host. */
+/** Checks the health of each etcd member from its own host. */
 public final class EtcdHealth {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private EtcdHealth() {}
 
-    /** Why not each of these hosts' members is healthy and knows as many started members as wanted; empty if all do. */
+    /**
+     * Returns the first problem, or empty if the member on each host is healthy and lists the expected number of
+     * started members.
+     */
     public static Optional<String> problem(StepContext context, List<HostConfig> hosts, int wanted) {
         return hosts.stream()
                 .map(host -> problem(context, host, wanted))
@@ -37,7 +40,7 @@ public final class EtcdHealth {
                         Map.of(),
                         Duration.ofSeconds(20)));
         if (!result.succeeded()) {
-            return Optional.of("etcd on " + host.displayName() + " does not answer");
+            return Optional.of("etcd on " + host.displayName() + " does not respond");
         }
         var lines = Arrays.stream(result.stdout().split("\n"))
                 .filter(line -> !line.isBlank())
@@ -49,7 +52,7 @@ public final class EtcdHealth {
         var voting = EtcdResponses.voting(parse(lines.get(1)));
         return voting == wanted
                 ? Optional.empty()
-                : Optional.of("etcd on " + host.displayName() + " knows " + voting + " of " + wanted + " members");
+                : Optional.of("etcd on " + host.displayName() + " lists " + voting + " of " + wanted + " members");
     }
 
     private static JsonNode parse(String json) {
@@ -57,7 +60,7 @@ public final class EtcdHealth {
             return JSON.readTree(json);
         } catch (JsonProcessingException e) {
             throw new OperatorException(
-                    FailureKind.ETCD, "ask etcd", "", "its answer is not JSON", "look at etcd's log");
+                    FailureKind.ETCD, "query etcd", "", "the response is not JSON", "check the etcd log");
         }
     }
 }

@@ -12,11 +12,14 @@ import dev.kubeone.steps.plan.Problem;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Every member of etcd is healthy, all know one another, no alarm is raised: one may be away without harm then. */
+/**
+ * Checks that etcd can tolerate the loss of one member: all members are healthy, agree on the membership, and have no
+ * alarms.
+ */
 public final class EtcdHealthy implements Guard {
     private static final String SEE_LOG = "check its log under /var/log/pods on the host";
 
-    /** etcd's default quota is 2 GiB; beyond it takes no more writes. */
+    /** etcd becomes read-only when it exceeds its quota, which is 2 GiB by default. */
     private static final long LARGE = 1_600_000_000L;
 
     @Override
@@ -32,12 +35,11 @@ public final class EtcdHealthy implements Guard {
         var members = members(view);
         var large = members.stream()
                 .filter(member -> member.bytes() > LARGE)
-                .map(
-                        member -> "etcd on " + member.host() + " holds " + member.bytes() / 1_000_000
-                                + " MB, its quota is 2147 MB unless you raised it: defragment it or delete objects that are not needed");
+                .map(member -> "etcd on " + member.host() + " uses " + member.bytes() / 1_000_000
+                        + " MB of a default quota of 2147 MB; defragment it or delete unused objects");
         var spare = members.size() == 1 || members.size() == 2
                 ? Stream.of("etcd has " + members.size() + (members.size() == 1 ? " member" : " members")
-                        + ": the API is unavailable while a control plane is upgraded")
+                        + ", so the API is unavailable while a control plane is upgraded")
                 : Stream.<String>empty();
         return Stream.concat(spare, large).toList();
     }
@@ -55,8 +57,8 @@ public final class EtcdHealthy implements Guard {
                 .anyMatch(pod -> pod.name().equals("etcd") && !pod.lastError().isEmpty());
         return crashed
                 ? SEE_LOG
-                        + "; only if it reports damaged data and most members are healthy: kubeadm reset --force on the"
-                        + " host, then kubeone-client apply joins it again"
+                        + "; only if it reports damaged data and most members are healthy, run kubeadm reset --force on the"
+                        + " host, then run kubeone-client apply to rejoin it"
                 : SEE_LOG;
     }
 
@@ -72,7 +74,7 @@ public final class EtcdHealthy implements Guard {
         if (member.problem().contains("ALARM")) {
             return Stream.of(blocker(
                     member.host(),
-                    "etcd has raised an alarm and takes no writes: " + member.problem(),
+                    "etcd has raised an alarm and is read-only: " + member.problem(),
                     EtcdCheck.disarm(member.host(), member.problem())));
         }
         var advice = view.controlPlanes().stream()
@@ -82,8 +84,8 @@ public final class EtcdHealthy implements Guard {
                 .orElse(SEE_LOG);
         return Stream.of(blocker(
                 member.host(),
-                "the etcd member of the host is unhealthy: " + member.problem(),
-                advice + "; with one member down no other may be restarted"));
+                "the host's etcd member is unhealthy: " + member.problem(),
+                advice + "; no other member can be restarted while one is down"));
     }
 
     private Stream<Blocker> known(EtcdFacts member, int wanted) {
@@ -91,9 +93,9 @@ public final class EtcdHealthy implements Guard {
                 ? Stream.empty()
                 : Stream.of(blocker(
                         member.host(),
-                        "the host's etcd knows " + member.members() + " started members, there are " + wanted
+                        "the host's etcd member lists " + member.members() + " started members, but there are " + wanted
                                 + " control planes",
-                        "finish joins with start-install, or remove stale members: etcdctl member remove"));
+                        "finish pending joins with start-install, or remove stale members with etcdctl member remove"));
     }
 
     private Blocker raised(EtcdFacts member, String alarm) {

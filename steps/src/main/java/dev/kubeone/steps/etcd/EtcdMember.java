@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The etcd member of one host, as far as snapshots need it. */
+/** Snapshot operations on the etcd member of one host. */
 public final class EtcdMember {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Duration TAKE = Duration.ofMinutes(10);
@@ -31,7 +31,7 @@ public final class EtcdMember {
         this.session = session;
     }
 
-    /** A snapshot that lies on the host, as the host's own etcdutl reads it. */
+    /** A snapshot file on the host, as reported by etcdutl on that host. */
     public record Taken(long bytes, String sha256, String hash, long revision, long keys) {}
 
     /**
@@ -50,7 +50,7 @@ public final class EtcdMember {
                 status.path("totalKey").asLong());
     }
 
-    /** Hands the file's content on. */
+    /** Streams the snapshot file to the sink. */
     public void read(String name, OutputStream sink) throws IOException {
         try {
             var result = session.stream(command("read-snapshot", "etcd/read-snapshot.sh", name, READ), sink);
@@ -78,7 +78,7 @@ public final class EtcdMember {
                 "take a snapshot of etcd",
                 session.address().name(),
                 lines.isEmpty() ? "exit code " + result.exitCode() : lines.get(lines.size() - 1),
-                "look at etcd on the host: its log under /var/log/pods, /var/lib/etcd, free disk space");
+                "check the etcd log under /var/log/pods, /var/lib/etcd, and free disk space on the host");
     }
 
     private static Command command(String name, String script, String snapshot, Duration limit) {
@@ -100,8 +100,8 @@ public final class EtcdMember {
                     FailureKind.ETCD,
                     "verify the snapshot of etcd",
                     session.address().name(),
-                    "etcdutl's answer is not JSON",
-                    "look at etcd's image on the host");
+                    "the etcdutl output is not JSON",
+                    "check the etcd image on the host");
         }
     }
 

@@ -5,22 +5,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What the JSON means that an etcd member answers with. */
+/** Interprets the JSON responses of an etcd member. */
 public final class EtcdResponses {
     private EtcdResponses() {}
 
-    /** Of {@code /health}. */
+    /** Interprets the response of {@code /health}. */
     public static boolean healthy(JsonNode health) {
         return health.path("health").asText().equals("true");
     }
 
-    /** Why {@code /health} is not well, in etcd's own words: ": ALARM NOSPACE", or "". */
+    /** Returns the reason that {@code /health} reports, such as ": ALARM NOSPACE", or "". */
     public static String reason(JsonNode health) {
         var reason = health.path("reason").asText();
         return reason.isEmpty() ? "" : ": " + reason;
     }
 
-    /** Of {@code /v3/cluster/member/list}: members that have started and have a vote. */
+    /** Counts the started voting members in the response of {@code /v3/cluster/member/list}. */
     public static int voting(JsonNode list) {
         var voting = 0;
         for (var member : list.path("members")) {
@@ -33,10 +33,10 @@ public final class EtcdResponses {
     }
 
     /**
-     * How the members in etcd's database differ from those that it answers with.
+     * Describes how the members in etcd's database differ from the members that etcd reports.
      *
-     * @param list the answer of {@code /v3/cluster/member/list}
-     * @param stored members as the database holds them; none where it was not read
+     * @param list the response of {@code /v3/cluster/member/list}
+     * @param stored the members in the database; empty if it was not read
      */
     public static List<String> unlike(JsonNode list, List<JsonNode> stored) {
         if (stored.isEmpty()) {
@@ -51,7 +51,7 @@ public final class EtcdResponses {
                 found.add(named(member) + " was removed");
             } else if (member.path("isLearner").asBoolean()
                     && !known.path("isLearner").asBoolean()) {
-                found.add(named(member) + " has a vote, and is held for a learner");
+                found.add(named(member) + " is a voting member but is stored as a learner");
             }
         }
         members.values().forEach(member -> found.add(named(member) + " is missing"));

@@ -8,7 +8,10 @@ import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** kubeadm lets no control plane join while a member of etcd does not answer: it would wait for it in vain. */
+/**
+ * Blocks a control plane join while an etcd member does not respond, because kubeadm would time out waiting for that
+ * member.
+ */
 public final class LostMembers implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
@@ -17,7 +20,7 @@ public final class LostMembers implements Guard {
         if (!joins || !api.reachable()) {
             return List.of();
         }
-        // The API takes a node for Ready until its host has been silent for most of a minute.
+        // A node stays Ready in the API for almost a minute after its host stops responding.
         var silent = Stream.concat(view.controlPlanes().stream(), view.leaving().stream())
                 .filter(host -> !host.facts().reachable() && host.node() != null)
                 .map(HostView::nodeName)
@@ -33,10 +36,10 @@ public final class LostMembers implements Guard {
         return lost.stream()
                 .map(name -> blocker(
                         name,
-                        "its etcd member does not answer, and kubeadm lets no control plane join beside it",
-                        "start its host; if it is gone for good, remove the member and the node: "
+                        "its etcd member does not respond, so kubeadm cannot join another control plane",
+                        "start its host; if it is permanently lost, remove the member and the node: run "
                                 + EtcdCheck.etcdctl(running.orElse("NODE"))
-                                + " member list, the same with member remove ID, and"
+                                + " member list, then the same command with member remove ID, then"
                                 + " kubectl delete node " + name))
                 .toList();
     }

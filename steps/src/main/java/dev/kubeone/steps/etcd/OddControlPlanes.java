@@ -4,7 +4,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** An even number of etcd members bears no more losses than one fewer. */
+/** Warns about an even number of etcd members, which tolerates no more failures than one member fewer. */
 public final class OddControlPlanes implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
@@ -12,6 +12,6 @@ public final class OddControlPlanes implements Guard {
         return count % 2 == 1
                 ? List.of()
                 : List.of(count + " control planes tolerate no more failures than " + (count - 1)
-                        + ": use an odd number");
+                        + "; use an odd number");
     }
 }

@@ -21,10 +21,11 @@ import java.util.ArrayList;
 import java.util.Optional;
 
 /**
- * A snapshot of etcd, verified, outside the cluster's hosts. Old ones are deleted only after that.
+ * Takes an etcd snapshot, verifies it, and stores it outside the cluster's hosts. Old snapshots are deleted only after
+ * that.
  *
- * <p>It holds every secret of the cluster: it goes from the host straight into the store, and no log or history sees
- * any of it.
+ * <p>A snapshot contains every Secret in the cluster. It is streamed from the host directly to the store and never
+ * appears in logs or histories.
  */
 public final class SnapshotEtcd implements ClusterStep<SnapshotEtcd.Inputs> {
     /** How many snapshots of a cluster are kept. */
@@ -35,7 +36,7 @@ public final class SnapshotEtcd implements ClusterStep<SnapshotEtcd.Inputs> {
 
     /**
      * @param keep how many snapshots of the cluster are kept
-     * @param version the API server's
+     * @param version the API server version
      */
     public record Inputs(int keep, String version) {}
 
@@ -52,7 +53,7 @@ public final class SnapshotEtcd implements ClusterStep<SnapshotEtcd.Inputs> {
         var moves = !api.version().equals(view.version())
                 || nodes.anyMatch(node -> !node.kubeletVersion().equals(view.version()));
         return moves && api.reachable()
-                ? Need.of(this, "going back is only possible to it: what is written after it would be lost")
+                ? Need.of(this, "required for a rollback, which loses all data written after the snapshot")
                         .inputs(new Inputs(KEPT, api.version()))
                         .policy(1800, 4, false)
                         .planned()
@@ -71,7 +72,7 @@ public final class SnapshotEtcd implements ClusterStep<SnapshotEtcd.Inputs> {
         return new StepResult(before.isEmpty(), message(store, snapshot, deleted), 0);
     }
 
-    /** From the first member that is healthy. */
+    /** Takes the snapshot from the first healthy member. */
     private static Snapshot taken(StepContext context, Inputs inputs, SnapshotStore store, String origin) {
         var problems = new ArrayList<String>();
         for (var host : context.input().controlPlanes()) {
@@ -82,14 +83,14 @@ public final class SnapshotEtcd implements ClusterStep<SnapshotEtcd.Inputs> {
                     throw e;
                 }
                 problems.add(e.getMessage());
-                context.progress().line(host.displayName() + " gives no snapshot: " + e.getMessage());
+                context.progress().line("could not take a snapshot on " + host.displayName() + ": " + e.getMessage());
             }
         }
         throw new OperatorException(
                 FailureKind.ETCD,
                 "take a snapshot of etcd",
                 "",
-                "no member gives one: " + String.join("; ", problems),
+                "all members failed: " + String.join("; ", problems),
                 "repair etcd first; nothing was changed");
     }
 
@@ -114,7 +115,7 @@ public final class SnapshotEtcd implements ClusterStep<SnapshotEtcd.Inputs> {
                 file.hash(),
                 file.revision(),
                 file.keys());
-        context.progress().line("bringing " + file.bytes() + " bytes to " + store.place(snapshot.cluster(), name));
+        context.progress().line("copying " + file.bytes() + " bytes to " + store.place(snapshot.cluster(), name));
         try {
             store.keep(snapshot, sink -> member.read(name, sink));
         } finally {
@@ -123,24 +124,24 @@ public final class SnapshotEtcd implements ClusterStep<SnapshotEtcd.Inputs> {
         return snapshot;
     }
 
-    /** One that stays is readable for root only, and the next snapshot on the host removes it. */
+    /** A leftover file is readable only by root, and the next snapshot on the host removes it. */
     private static void remove(StepContext context, EtcdMember member, String name) {
         try {
             member.remove(name);
         } catch (HostException | OperatorException e) {
-            context.progress().line("the snapshot's file stays on the host for now: " + e.getMessage());
+            context.progress().line("could not remove the snapshot file from the host: " + e.getMessage());
         }
     }
 
-    /** A snapshot without a revision or keys is none, whatever the tools' exit codes say. */
+    /** A snapshot without a revision or keys is invalid, regardless of the tools' exit codes. */
     private static void requireContent(Taken file, HostConfig host) {
         if (file.revision() <= 0 || file.keys() <= 0 || file.sha256().length() != 64) {
             throw new OperatorException(
                     FailureKind.ETCD,
                     "verify the snapshot of etcd",
                     host.displayName(),
-                    "etcdutl finds " + file.keys() + " keys at revision " + file.revision() + " in it",
-                    "look at etcd on the host, then retry");
+                    "etcdutl reports " + file.keys() + " keys at revision " + file.revision(),
+                    "check etcd on the host, then retry");
         }
     }
 
@@ -156,6 +157,6 @@ public final class SnapshotEtcd implements ClusterStep<SnapshotEtcd.Inputs> {
         return snapshot.keys() + " keys at revision " + snapshot.revision() + ", hash " + snapshot.hash() + ", "
                 + (snapshot.bytes() + 500_000) / 1_000_000 + " MB from " + snapshot.member() + ", verified; "
                 + store.place(snapshot.cluster(), snapshot.name())
-                + (deleted == 0 ? "" : "; " + deleted + " old deleted");
+                + (deleted == 0 ? "" : "; old snapshots deleted: " + deleted);
     }
 }

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * etcd 3.6 takes for members what its database holds, where earlier ones go by another record: members that were removed
- * come back as zombies, and the cluster may lose its quorum. See https://etcd.io/blog/2025/zombie_members_upgrade/.
+ * etcd 3.6 reads its membership from its database, while earlier versions use a separate store. If the two differ,
+ * removed members reappear as zombies and the cluster can lose quorum. See
+ * https://etcd.io/blog/2025/zombie_members_upgrade/.
  */
 public final class ZombieMembers implements Guard {
     @Override
@@ -35,10 +36,10 @@ public final class ZombieMembers implements Guard {
         }
         return Optional.of(blocker(
                 member.host(),
-                "etcd's database disagrees with its members, and the etcd of Kubernetes " + view.version()
-                        + " goes by the database: " + String.join("; ", member.unlike()),
-                "let etcd 3.5.26 or a later 3.5 correct it: set its image in"
-                        + " /etc/kubernetes/manifests/etcd.yaml, on one control plane after the other;"
-                        + " when all members are healthy, start the upgrade"));
+                "etcd's database disagrees with its member list, and the etcd version in Kubernetes " + view.version()
+                        + " uses the database: " + String.join("; ", member.unlike()),
+                "upgrade to etcd 3.5.26 or a later 3.5 release, which repairs this: set the image in"
+                        + " /etc/kubernetes/manifests/etcd.yaml on one control plane at a time,"
+                        + " and start the upgrade when all members are healthy"));
     }
 }

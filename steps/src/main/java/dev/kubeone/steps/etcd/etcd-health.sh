@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: ask this host's etcd member for its health and for the members it knows.
+# Purpose: query this host's etcd member for its health and its member list.
 # Inputs:  none
 # Effect:  none; prints two JSON lines: /health, member list
 

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Purpose: the members that the database of this host's etcd holds, read from its file. Up to 3.5 etcd goes by another record,
-#          which is what it answers with; from 3.6 on it goes by this one. The two can differ:
+# Purpose: read the members from the database file of this host's etcd. Up to 3.5, etcd uses and reports a separate
+#          store. From 3.6 on, it uses the database. The two can differ:
 #          https://etcd.io/blog/2025/zombie_members_upgrade/
-# Inputs:  ETCD_DATABASE   the file; that of kubeadm's etcd if it is not said
+# Inputs:  ETCD_DATABASE   the database file; defaults to kubeadm's location
 # Effect:  none
 
-# The file is a bbolt database: pages with a header of 16 bytes, then 16 bytes for each entry, which say where its key and
-# value are. Entries of a branch lead to other pages; a bucket's value begins with its first page, or holds a page itself.
+# The file is a bbolt database. Each page has a 16-byte header, followed by 16 bytes per entry that locate its key and value.
+# Branch entries point to other pages. A bucket's value starts with its root page number or contains an inline page.
 database=${ETCD_DATABASE:-/var/lib/etcd/member/snap/db}
 
 # etcd reuses pages while they are read, so each page is read with one call and validated before any number in it is trusted.
@@ -66,7 +66,7 @@ members_once() {
   local -a bytes
   local n page_size first meta=0
   load 0 32 && number 24 4 && page_size=$n || return 1
-  # Of the two pages that lead to all others, the one of the newer transaction.
+  # Use the meta page with the newer transaction.
   load 0 $((page_size + 80)) || return 1
   number 64 8 && first=$n
   number $((page_size + 64)) 8

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Purpose: functions that ask the etcd member of this host.
+# Purpose: functions that query this host's etcd member.
 # Inputs:  none
 # Effect:  none by itself
 
-# ask_etcd <path> [curl arguments…]: the answer as it comes, whatever its status; fails if there is none.
+# ask_etcd <path> [curl arguments…]: prints the response body regardless of the status. Fails if there is no response.
 ask_etcd() {
   local path=$1
   shift

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Purpose: hand on a snapshot of etcd.
-# Inputs:  NAME  file name without ending
+# Purpose: print an etcd snapshot.
+# Inputs:  NAME  file name without extension
 # Effect:  none; prints the content
 
 exec cat "/var/lib/kubeone/snapshots/$NAME.db"

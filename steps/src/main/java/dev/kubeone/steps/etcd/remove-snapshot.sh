@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Purpose: leave no snapshot of etcd on the host.
-# Inputs:  NAME  file name without ending
-# Effect:  the file is gone
+# Purpose: remove an etcd snapshot from the host.
+# Inputs:  NAME  file name without extension
+# Effect:  deletes the file
 
 rm -f "/var/lib/kubeone/snapshots/$NAME.db"

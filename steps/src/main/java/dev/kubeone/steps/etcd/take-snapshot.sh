@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Purpose: take a snapshot of this host's etcd member and ask etcdutl what is in it.
-# Inputs:  NAME  file name without ending
-# Effect:  /var/lib/kubeone/snapshots/NAME.db, readable for root only; prints bytes=, sha256=, status={json}
+# Purpose: take a snapshot of this host's etcd member and inspect it with etcdutl.
+# Inputs:  NAME  file name without extension
+# Effect:  /var/lib/kubeone/snapshots/NAME.db, readable only by root; prints bytes=, sha256=, status={json}
 
 umask 077
 folder=/var/lib/kubeone/snapshots
@@ -18,11 +18,11 @@ fi
 used=$(du -k /var/lib/etcd/member/snap/db | cut -f 1)
 free=$(df -Pk "$folder" | awk 'NR == 2 { print $4 }')
 if [ "$free" -lt $((used + used / 4 + 100000)) ]; then
-  echo "$folder has $((free / 1024)) MB free, the snapshot may need $((used / 1024)) MB" >&2
+  echo "$folder has $((free / 1024)) MB free, but the snapshot may need $((used / 1024)) MB" >&2
   exit 1
 fi
 
-# etcd's image has the tools, and nothing else; hosts made by kubeadm have none.
+# kubeadm does not install the etcd tools on hosts. Run them from the etcd image, which contains nothing else.
 tool() {
   ctr -n k8s.io run --rm --net-host --mount "type=bind,src=$folder,dst=/snapshots,options=rbind:rw" \
     --mount "type=bind,src=$pki,dst=/pki,options=rbind:ro" "$image" "kubeone-snapshot-$$-$RANDOM" "$@" \

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** TCP ports of nodes that pods of components and addons take on every one of them. */
+/** The host TCP ports that component and addon pods use on every node. */
 final class ComponentPorts {
     private static final List<String> PROBES = List.of("livenessProbe", "readinessProbe", "startupProbe");
 

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tries the connections between hosts that a cluster needs, before there is one: hosts that are no nodes yet listen for a
- * moment, and the others connect. This finds firewalls, security groups and wrong addresses alike.
+ * Tests the required connections between hosts before the cluster exists. Hosts that are not nodes yet listen briefly,
+ * and the other hosts connect to them. This detects firewalls, security groups and wrong addresses.
  */
 public final class ConnectionObserver {
     private static final int API_SERVER = 6443;
@@ -34,7 +34,7 @@ public final class ConnectionObserver {
     private static final String LISTEN = Script.file("firewall/listen.sh").withoutPrelude();
     private static final String CONNECT = Script.file("firewall/connect.sh").withoutPrelude();
 
-    /** How a connection ends where nothing listens. */
+    /** The error when no process is listening. */
     private static final String REFUSED = "Connection refused";
 
     private final Hosts hosts;
@@ -43,7 +43,7 @@ public final class ConnectionObserver {
         this.hosts = hosts;
     }
 
-    /** What is closed. On a node a refused connection only means that a program does not run there. */
+    /** Returns the closed ports. On a node, a refused connection only means that the process is not running. */
     public ClosedPorts observe(ConnectionsRequest request) {
         var ends = Stream.concat(
                         request.controlPlanes().stream().map(host -> new End(host, true, request)),
@@ -66,11 +66,11 @@ public final class ConnectionObserver {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new HostException(
-                    HostException.Kind.UNREACHABLE, "", "trying connections was interrupted", "retry", e);
+                    HostException.Kind.UNREACHABLE, "", "the connectivity check was interrupted", "retry", e);
         }
     }
 
-    /** One that a host needs a connection to, or from. */
+    /** The source or destination of a required connection. */
     private record End(HostConfig host, boolean controlPlane, boolean node) {
         End(HostConfig host, boolean controlPlane, ConnectionsRequest request) {
             this(host, controlPlane, request.nodes().contains(host.displayName()));
@@ -80,7 +80,7 @@ public final class ConnectionObserver {
             return host.displayName();
         }
 
-        /** Ports of another that this one connects to. */
+        /** Returns the ports of the other host that this host connects to. */
         List<Integer> ports(End other) {
             var ports = new ArrayList<Integer>();
             if (other.controlPlane) {
@@ -103,16 +103,15 @@ public final class ConnectionObserver {
                 .toList();
     }
 
-    /** A connection that did not come about. */
     private record Failed(String from, End to, int port, String how) {}
 
-    /** @param unknown gets why a host cannot listen, by its name */
+    /** @param unknown collects, by host name, the reason why a host cannot listen */
     private Said listen(End end, Map<String, String> unknown) {
         var ports = String.join(" ", ports(end.controlPlane()));
         return command(end, "listen", LISTEN, Map.of("PORTS", ports)).orWhy(end, unknown);
     }
 
-    /** What a host does not reach of the others. */
+    /** Returns the failed connections from one host to the others. */
     private List<Failed> connect(End from, List<End> others, Map<String, String> unknown) {
         var byAddress = new TreeMap<String, End>();
         var wanted = new ArrayList<String>();
@@ -136,7 +135,7 @@ public final class ConnectionObserver {
     }
 
     private static End end(Map<String, End> byAddress, String address) {
-        return Objects.requireNonNull(byAddress.get(address), () -> "nobody asked for " + address);
+        return Objects.requireNonNull(byAddress.get(address), () -> "unexpected address " + address);
     }
 
     private static Map<String, List<CheckFact>> closed(List<Failed> failed, Map<String, String> unknown) {
@@ -155,7 +154,7 @@ public final class ConnectionObserver {
         return CheckFact.of("firewall.closed", port, detail);
     }
 
-    /** Who does not reach a port, and how it ended: "no answer for cp-2, cp-3". */
+    /** Lists the errors and the affected hosts, such as "no response for cp-2, cp-3". */
     private static String who(List<Failed> same) {
         return same.stream()
                 .collect(Collectors.groupingBy(
@@ -166,7 +165,7 @@ public final class ConnectionObserver {
                 .collect(Collectors.joining("; "));
     }
 
-    /** A closed port of a control plane is closed to all workers: a few of them tell enough. */
+    /** Abbreviates the list, because a closed control plane port affects all workers. */
     public static String some(List<String> names) {
         var most = 3;
         return names.size() <= most + 1
@@ -174,7 +173,7 @@ public final class ConnectionObserver {
                 : String.join(", ", names.subList(0, most)) + " and " + (names.size() - most) + " more";
     }
 
-    /** @param problem why a command did not do what it should, or "" */
+    /** @param problem why the command failed, or "" */
     private record Said(String output, String problem) {
         Said orWhy(End end, Map<String, String> unknown) {
             if (!problem.isEmpty()) {

@@ -52,15 +52,16 @@ public final class FirewallCheck extends HostCheck<FirewallCheck.Facts> {
     @Override
     public Stream<String> takeover(KubeOneCluster manifest, HostView host) {
         var policy = switch (manifest.hostPolicy().firewall()) {
-            case open -> "it will let the cluster's hosts and pods in until a reset, and stays as it is otherwise";
-            case keep -> "it stays as it is; let the cluster's hosts and pods in yourself";
-            case disable -> "it is switched off until a reset";
+            case open ->
+                "rules that allow the cluster's hosts and pods are added until a reset; other rules are unchanged";
+            case keep -> "it is left unchanged; you must allow traffic from the cluster's hosts and pods";
+            case disable -> "it is disabled until a reset";
         };
         return Stream.concat(
                 of(host).active().stream().map(name -> name + " is active: " + policy),
                 of(host).forwardingRules().stream()
                         .map(rule -> rule
-                                + ": it stays, and pods reach nothing unless a rule before it accepts packets from and to "
+                                + "; it is left unchanged, and pods have no connectivity unless an earlier rule accepts packets from and to "
                                 + manifest.clusterNetwork().podSubnet()));
     }
 }

@@ -11,16 +11,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an active firewall of a host must let in: the cluster's hosts, its pods, and everybody to an API server. Published
- * services need no rule: their packets go on to pods.
+ * The traffic that an active host firewall must allow: from the cluster's hosts and pods, and from anywhere to the API
+ * server. Exposed Services need no rule because their packets are forwarded to pods.
  */
 public final class FirewallRules {
-    /** What was let in, one rule a line; how it is done depends on the firewall. */
+    /** The file that records the applied rules, one per line, in a firewall-independent format. */
     public static final String PATH = "/var/lib/kubeone/firewall";
 
     private FirewallRules() {}
 
-    /** One rule a line: "host ADDRESS", "pods NETWORK", "port NUMBER/tcp"; "" where no firewall is ours to open. */
+    /**
+     * Returns one rule per line ("host ADDRESS", "pods NETWORK", "port NUMBER/tcp"), or "" if no firewall is managed.
+     */
     public static String of(KubeOneCluster manifest, HostView host) {
         if (manifest.hostPolicy().firewall() != Firewall.open
                 || FIREWALL.of(host).active().isEmpty()) {

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Nothing else listens where Kubernetes will, or pods of the node's own network. */
+/** Checks that the ports needed by Kubernetes and by host-network pods are not in use. */
 public final class FreePorts extends HostGuard {
-    /** API server, etcd's two, kubelet, scheduler, controller manager. */
+    /** API server, etcd client and peer, kubelet, scheduler, controller manager. */
     public static final List<Integer> CONTROL_PLANE = List.of(6443, 2379, 2380, 10250, 10259, 10257);
 
     private static final List<Integer> WORKER = List.of(10250);
@@ -32,8 +32,8 @@ public final class FreePorts extends HostGuard {
         return taken.isEmpty()
                 ? Optional.empty()
                 : Problem.of(
-                        listener(host, taken.get(0)) + " listens on port " + taken.get(0) + " already" + others(taken),
-                        "stop it, or give it another port");
+                        listener(host, taken.get(0)) + " is already listening on port " + taken.get(0) + others(taken),
+                        "stop it, or move it to another port");
     }
 
     private static String listener(HostView host, int port) {
@@ -45,6 +45,6 @@ public final class FreePorts extends HostGuard {
     }
 
     private static String others(List<Integer> taken) {
-        return taken.size() == 1 ? "" : ", and on " + taken.subList(1, taken.size());
+        return taken.size() == 1 ? "" : "; also in use: " + taken.subList(1, taken.size());
     }
 }

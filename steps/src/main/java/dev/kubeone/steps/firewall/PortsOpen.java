@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Nothing between the cluster's hosts, and no rule of iptables on one of them, closes the ports of a node to the others. */
+/** Checks that neither the network nor an iptables rule blocks a node's ports for the other hosts. */
 public final class PortsOpen extends HostGuard {
     @Override
     protected Optional<Problem> check(ClusterView view, HostView host) {
-        // On a node the rules of pods are among the others.
+        // On a node, the host's rules are mixed with the rules for pods.
         if (host.member() || willBeOpened(view, host)) {
             return Optional.empty();
         }
@@ -26,7 +26,7 @@ public final class PortsOpen extends HostGuard {
                 .toList();
         if (!refused.isEmpty()) {
             return Problem.of(
-                    "iptables lets no other host reach port " + ports(refused) + " ("
+                    "iptables blocks other hosts from port " + ports(refused) + " ("
                             + refused.get(0).detail() + ")",
                     "allow the cluster's hosts and pods before that rule, for example iptables -I INPUT -s NETWORK -j ACCEPT,"
                             + " and save the rules");
@@ -37,8 +37,8 @@ public final class PortsOpen extends HostGuard {
                 : Problem.of(
                         "other hosts cannot connect to port " + ports(closed) + ": "
                                 + closed.stream().map(Port::detail).distinct().collect(Collectors.joining("; ")),
-                        "let the cluster's hosts reach each other: look at the host's firewall, the security groups of its"
-                                + " provider, and whether privateAddress is right");
+                        "allow traffic between the cluster's hosts; check the host firewall, the provider's security groups,"
+                                + " and privateAddress");
     }
 
     @Override
@@ -47,19 +47,21 @@ public final class PortsOpen extends HostGuard {
                 .filter(host -> !host.member())
                 .flatMap(host -> tried(host, false).stream()
                         .map(unknown ->
-                                host.name() + ": whether the cluster's hosts reach each other was not tried there: "
-                                        + unknown.detail()))
+                                host.name() + ": could not check connectivity to the other hosts: " + unknown.detail()))
                 .toList();
     }
 
-    /** What came of trying connections: ports that are closed, or why it is not known. */
+    /**
+     * Returns the closed ports if {@code known} is set, and otherwise the reasons why connectivity could not be
+     * checked.
+     */
     private static List<Port> tried(HostView host, boolean known) {
         return FIREWALL.of(host).closed().stream()
                 .filter(port -> port.number().isEmpty() != known)
                 .toList();
     }
 
-    /** What ufw and firewalld refuse they are told to let in, unless somebody else sees to them. */
+    /** The run opens the ports in ufw and firewalld unless the firewall is user-managed. */
     private static boolean willBeOpened(ClusterView view, HostView host) {
         return !FIREWALL.of(host).active().isEmpty()
                 && view.manifest().hostPolicy().firewall() != HostPolicy.Firewall.keep;

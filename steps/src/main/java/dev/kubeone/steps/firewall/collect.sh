@@ -3,9 +3,8 @@
 # Inputs:  PORTS   TCP ports of a node, separated by spaces
 # Effect:  none
 
-# refused_by <port>: of the rules read, as "iptables -S INPUT" writes them, the one that refuses a new connection of any other
-# host to it. Nothing where one accepts it, and where it depends on more than the port: on a source, or on a chain of
-# somebody's own.
+# refused_by <port>: reads the output of "iptables -S INPUT" and prints the rule that rejects new connections to the port from
+# all other hosts. Prints nothing if a rule accepts them, or if the result depends on the source or on a user-defined chain.
 refused_by() {
   awk -v port="$1" '
     function named(ports, list, n, i, range) {
@@ -39,13 +38,13 @@ if [[ $rules == *@(REJECT|DROP)* ]]; then
   done
 fi
 
-# What tries connections between hosts takes ports for a moment, and a second look may come in it.
+# The connectivity check occupies the ports briefly, and a concurrent observation must ignore that.
 trying=false
 for unit in /sys/fs/cgroup/{,systemd/}system.slice/kubeone-listen.service; do
   if [[ -e $unit ]]; then trying=true; fi
 done
-# Of a host that is no node yet also all others that pods of the node's own network would meet: on every address, and on the
-# loopback but for name servers, beside which others may listen. The kernel writes ports in hex; state 0A is LISTEN.
+# If the host is not a node yet, also report ports that could conflict with host-network pods: wildcard listeners, and loopback
+# listeners other than DNS servers, which can share their port. The kernel prints ports in hex; state 0A is LISTEN.
 taken=
 while read -r port address; do
   port=$((16#${port:-0}))

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Purpose: functions that let a cluster through the firewalls of a host, ufw and firewalld, and shut them again.
-# Inputs:  FIREWALL_RULES   one rule a line: "host ADDRESS", "pods NETWORK", "port NUMBER/tcp"
+# Purpose: functions that add and remove the ufw and firewalld rules for cluster traffic.
+# Inputs:  FIREWALL_RULES   one rule per line: "host ADDRESS", "pods NETWORK", "port NUMBER/tcp"
 # Effect:  none by itself
 
 ufw_active() { command -v ufw >/dev/null && ufw status | grep '^Status: active' >/dev/null; }
 firewalld_active() { systemctl is-active --quiet firewalld; }
 
-# open_firewalls: rules that were there before are not ours; those that are no longer wanted go.
+# open_firewalls: pre-existing rules remain unmanaged. Managed rules that are no longer needed are removed.
 open_firewalls() {
   local sort value
   while read -r sort value; do
@@ -22,18 +22,18 @@ open_firewalls() {
 
 opened() {
   remember firewall "$1 $2"
-  changed "the firewall lets $1 $2 in"
+  changed "firewall rule for $1 $2 added"
 }
 
-# shut <sort> <value>: a rule that we added
+# shut <sort> <value>: removes a managed rule
 shut() {
   if ufw_active; then ufw_rules "$1" "$2" delete >/dev/null 2>&1 || true; fi
   if firewalld_active; then firewalld_rules remove "$1" "$2" >/dev/null || true; fi
   forget firewall "$1 $2"
-  changed "the firewall no longer lets $1 $2 in"
+  changed "firewall rule for $1 $2 removed"
 }
 
-# ufw_rules <sort> <value> [delete]: what ufw says of each rule
+# ufw_rules <sort> <value> [delete]: prints the ufw output for each rule
 ufw_rules() {
   local value=$2 delete=("${@:3}")
   case $1 in
@@ -47,7 +47,8 @@ ufw_rules() {
   esac
 }
 
-# firewalld_rules <add|remove> <sort> <value>: now and for good; a reload would take the rules of pods away.
+# firewalld_rules <add|remove> <sort> <value>: changes both the runtime and the permanent configuration, because a reload would
+# remove the rules for pods.
 firewalld_rules() {
   local option=(--zone=trusted "--$1-source=$3")
   if [[ $2 == port ]]; then option=("--$1-port=$3"); fi

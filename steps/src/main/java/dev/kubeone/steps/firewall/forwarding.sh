@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Purpose: a function that tells what keeps a host from forwarding the packets of pods.
+# Purpose: a function that lists the rules that prevent a host from forwarding pod traffic.
 # Inputs:  none
 # Effect:  none
 
-# forwarding_rules: a sentence for each. Pod networks append their own rules to iptables' FORWARD: these overrule its policy, but
-# neither an earlier rule nor another table.
+# forwarding_rules: prints one sentence per rule. CNI plugins append their rules to the iptables FORWARD chain. These override
+# the chain's policy, but not an earlier rule or another table.
 forwarding_rules() {
   {
     iptables -S FORWARD | sed -nE '/cali|KUBE|INVALID/d; s/^-A .*-j (DROP|REJECT).*/iptables has the rule "&"/p'

@@ -4,7 +4,7 @@ import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.model.manifest.HostConfig;
 import org.jspecify.annotations.Nullable;
 
-/** Where the host layer finds a host of the manifest. */
+/** Converts a host in the manifest to an address for the host layer. */
 public final class HostAddresses {
     private HostAddresses() {}
 

@@ -4,11 +4,11 @@ import dev.kubeone.hosts.HostException;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 
-/** Failures of the host layer in the product's vocabulary. */
+/** Converts host layer exceptions to {@link Failure}s. */
 public final class HostFailures {
     private HostFailures() {}
 
-    /** @param what what was being done, as a verb phrase */
+    /** @param what the failed action, as a verb phrase */
     public static Failure of(String what, HostException e) {
         return new Failure(kind(e.kind()), what, e.host(), e.getMessage(), e.next());
     }

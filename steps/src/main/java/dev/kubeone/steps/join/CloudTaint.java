@@ -6,7 +6,9 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** By which a node says that no cloud controller manager has looked at it yet. Kubelets set it when they register. */
+/**
+ * The taint that marks a node as not yet initialized by a cloud controller manager. Kubelets set it when they register.
+ */
 public final class CloudTaint {
     private static final Taint TAINT =
             new Taint("node.cloudprovider.kubernetes.io/uninitialized", "true", "NoSchedule");
@@ -17,7 +19,10 @@ public final class CloudTaint {
         return node.taints().stream().anyMatch(taint -> taint.key().equals(TAINT.key()));
     }
 
-    /** On a node that registered without it. Its pods go on; new ones come when the controller has taken it away. */
+    /**
+     * Taints a node that registered without it. Existing pods keep running; new pods are scheduled after the controller
+     * removes it.
+     */
     public static void set(StepContext context, String name) {
         try (var api = context.api()) {
             api.facts().nodes().stream()

@@ -25,9 +25,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What joining as a control plane and joining as a worker have in common. The token, and for control planes the shared
- * keys, are made or read only when the job really starts, live in the memory of worker and host, and the token is taken
- * back afterwards.
+ * The logic shared by control plane and worker joins. The bootstrap token is created, and the shared control plane keys
+ * are read, only when the job starts. They are kept in memory on the worker and the host, and the token is deleted
+ * afterward.
  */
 public final class Join {
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(20);
@@ -35,10 +35,10 @@ public final class Join {
 
     private static final String PKI = "PKI_ARCHIVE";
 
-    /** What a host makes itself known with. */
+    /** The secrets that a host needs to authenticate to the cluster. */
     public static final Set<String> TOKEN = Set.of(name(KubeadmConfig.TOKEN), name(KubeadmConfig.CA_DATA));
 
-    /** What the script gets of a control plane's; a worker gets no keys. */
+    /** The secrets passed to the script on a control plane. Workers do not receive the keys. */
     static final Set<String> SECRETS = Set.of(name(KubeadmConfig.TOKEN), name(KubeadmConfig.CA_DATA), PKI);
 
     private final StepContext context;
@@ -46,10 +46,9 @@ public final class Join {
     private @Nullable Secret token;
 
     /**
-     * What a join must know.
-     *
-     * @param apiServer the host's own, which is to answer afterwards; "" on workers
-     * @param staleNode a Node object that goes first: kubeadm does not join a name whose Node still counts as Ready
+     * @param apiServer the host's local API server, which must respond after the join; "" on workers
+     * @param staleNode a Node object to delete first, because kubeadm refuses to join while a Node of the same name is
+     *     Ready
      */
     public record Inputs(
             ControlPlaneFiles.Inputs files,
@@ -70,8 +69,8 @@ public final class Join {
         }
         var stale = host.nodeOfBefore();
         var reason = host.facts().cluster().any()
-                ? "an earlier join did not end"
-                : stale.map(node -> "the host was reinstalled: its old Node " + node + " is deleted")
+                ? "an earlier join did not finish"
+                : stale.map(node -> "the host was reinstalled; its old Node " + node + " will be deleted")
                         .orElse("the host is not a node yet");
         var config = new KubeadmConfig(view);
         return Need.of(step, host, reason)
@@ -94,7 +93,7 @@ public final class Join {
         return run(script(), inputs, inputs.staleNode());
     }
 
-    /** Runs a script with what a host needs that makes itself known to the cluster. */
+    /** Runs a script with the secrets that a host needs to authenticate to the cluster. */
     public StepResult run(Script script, Record inputs, Optional<String> staleNode) {
         try {
             return context.runJob(script, inputs, () -> secrets(staleNode));
@@ -122,16 +121,17 @@ public final class Join {
         return secrets;
     }
 
-    /** A token that cannot be taken back now expires by itself; the join is not undone for that. */
+    /** A failure to delete the token does not fail the join, because the token expires. */
     private void takeBack(Secret token) {
         try (var api = context.api()) {
             api.tokens().delete(token);
         } catch (OperatorException e) {
-            context.progress().line("the join token stays until it expires: " + e.getMessage());
+            context.progress()
+                    .line("could not delete the join token, which remains valid until it expires: " + e.getMessage());
         }
     }
 
-    /** From the first control plane that has what is asked for. */
+    /** Returns the script's output from the first control plane that provides any. */
     private String read(String script) {
         OperatorException last = null;
         for (var host : context.input().controlPlanes()) {
@@ -153,8 +153,8 @@ public final class Join {
                 FailureKind.RUNTIME,
                 "read the cluster's CA",
                 "",
-                "no control plane has it",
-                "check that the first control plane was initialised");
+                "not found on any control plane",
+                "check that the first control plane was initialized");
     }
 
     private static String name(String placeholder) {

@@ -11,7 +11,7 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.Set;
 
-/** One more control plane with its etcd member; one at a time. */
+/** Joins a control plane and its etcd member. Control planes join one at a time. */
 public final class JoinControlPlane implements HostStep<Join.Inputs>, ScriptStep {
     @Override
     public String title() {

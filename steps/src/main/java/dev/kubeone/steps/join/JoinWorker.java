@@ -11,7 +11,7 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.Set;
 
-/** One more worker node. */
+/** Joins a worker node. */
 public final class JoinWorker implements HostStep<Join.Inputs>, ScriptStep {
     @Override
     public String title() {

@@ -16,7 +16,7 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.Set;
 
-/** The first control plane. */
+/** Initializes the first control plane. */
 public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptStep {
     public record Inputs(
             String kubeadmConfig,
@@ -36,7 +36,7 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
             return Optional.empty();
         }
         var reason = host.facts().cluster().any()
-                ? "an earlier initialisation did not end"
+                ? "an earlier initialization did not finish"
                 : "there is no control plane yet";
         return Need.of(this, host, reason)
                 .inputs(new Inputs(
@@ -45,7 +45,7 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
                         Encryption.inputs(view.manifest()),
                         Optional.of(view.manifest().apiEndpoint().host()),
                         Optional.of(view.manifest().apiEndpoint().port())))
-                // kubeadm has four minutes for the API server, a load balancer eight to see it.
+                // Allows four minutes for kubeadm to start the API server and eight for the load balancer to detect it.
                 .policy(900, 3, false)
                 .interruptible()
                 .planned();

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Purpose: take off a host that is no node, or is none any more, what an earlier node has left and the next one would take up:
-#          interfaces of the known pod networks, which keep their address, so that pods get no network, as they do where one is
-#          made before flannel has read the next node's range; and what a kubelet has written for itself.
+# Purpose: remove leftovers of a previous node that the next node would inherit: kubelet state files and the interfaces of
+#          known CNI plugins. A stale interface keeps its address and breaks pod networking, as does one that is created
+#          before flannel has read the new node's range.
 # Inputs:  none
 # Effect:  none by itself
 
@@ -10,7 +10,7 @@ remove_interface() {
   if ip link delete "$1" 2>/dev/null; then changed "interface $1 removed"; fi
 }
 
-# pod_interfaces: those that the known pod networks make for a host
+# pod_interfaces: prints the host interfaces created by known CNI plugins
 pod_interfaces() {
   local path known='^(cni0|cbr0|flannel\.[0-9]+|flannel-v6\.[0-9]+|flannel-wg|cilium_.*|lxc_health|lxc[0-9a-f]{10,}|cali[0-9a-f]{8,}|vxlan\.calico|vxlan-v6\.calico|wireguard\.cali|weave|kube-bridge|kube-ipvs0|kube-dummy-if|nodelocaldns|antrea-.*|genev_sys_.*)$'
   for path in /sys/class/net/*; do
@@ -29,8 +29,8 @@ remove_pod_interfaces() {
   rm -rf /run/flannel
 }
 
-# kubelet_files: a certificate that the next cluster does not know, which the kubelet prefers to what kubeadm gives it, and notes of
-# managers, with which it does not start under another policy
+# kubelet_files: prints old certificates, which the kubelet prefers to the credentials from kubeadm although the new cluster does
+# not trust them, and manager state files, which prevent it from starting with a different policy
 kubelet_files() {
   local path folder=/var/lib/kubelet
   for path in "$folder"/pki/kubelet-{client,server}-* "$folder"/{cpu,memory}_manager_state; do

@@ -16,13 +16,14 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The kubelet's settings of one host, before it becomes a node and whenever the manifest changes them. */
+/** Writes the per-host kubelet settings before the host becomes a node and whenever they change in the manifest. */
 public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>, ScriptStep {
     private static final String EXTERNAL = "external";
 
     /**
-     * @param cloudProvider flag that the kubelet of a node lacks; kubeadm gives it to those that are none yet
-     * @param node that is to wait for a cloud controller manager then, as those do that register with the flag
+     * @param cloudProvider the flag value to add to the kubelet of an existing node; kubeadm sets it on new nodes
+     * @param node the node to taint until a cloud controller manager initializes it, as if it had registered with the
+     *     flag
      */
     public record Inputs(String kubeletSettings, Optional<String> cloudProvider, Optional<String> node) {}
 
@@ -62,7 +63,7 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
 
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
-        // The taint first: a controller takes it away, and knows only nodes that had it.
+        // Set the taint first. The controller initializes only tainted nodes, and then removes the taint.
         inputs.node().ifPresent(node -> CloudTaint.set(context, node));
         return context.runJob(script(""), inputs);
     }

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Purpose: give the kubelet the settings of this host alone, on top of those of the whole cluster.
-# Inputs:  KUBELET_SETTINGS   content of the file that has them
-#          CLOUD_PROVIDER     flag that a node's kubelet gets if it has none; may be missing
-# Effect:  the file is there; on a node the kubelet has read it
+# Purpose: apply this host's kubelet settings on top of the cluster-wide configuration.
+# Inputs:  KUBELET_SETTINGS   content of the drop-in file
+#          CLOUD_PROVIDER     optional: value of --cloud-provider for a node whose kubelet lacks the flag
+# Effect:  writes the file; on a node, the kubelet has loaded it
 
 folder=/etc/kubernetes/kubelet.conf.d
 flags=/var/lib/kubelet/kubeadm-flags.env
@@ -11,7 +11,7 @@ healthy() { [[ $(curl -s --noproxy '*' --max-time 2 http://127.0.0.1:10248/healt
 write_file "$folder/10-kubeone.conf" 0644 "$KUBELET_SETTINGS" as-it-is || true
 if [[ ! -s $flags ]]; then exit 0; fi
 
-# Nodes that were made without the file have its settings as flags, which would win.
+# Nodes that were created without the file have these settings as flags, which would take precedence.
 arguments=$(sed -E 's/ ?--(system-reserved|kube-reserved|eviction-hard|max-pods|pod-max-pids|image-gc-high-threshold|image-gc-low-threshold|minimum-image-ttl-duration)=[^ "]*//g' "$flags")
 if [[ $arguments != *--config-dir=* ]]; then arguments=${arguments%\"}" --config-dir=$folder\""; fi
 if [[ -n ${CLOUD_PROVIDER:-} && $arguments != *--cloud-provider=* ]]; then
@@ -23,6 +23,6 @@ since=$(systemctl show --property ActiveEnterTimestamp --value kubelet)
 if [[ -z $since || -n $(find "$folder" "$flags" -newermt "$since" -print -quit) ]]; then
   systemctl restart kubelet
   wait_until 120 "the kubelet" healthy ||
-    fail "the kubelet does not become healthy with this host's settings" "look at its log: journalctl -u kubelet"
+    fail "the kubelet did not become healthy with this host's settings" "check its log: journalctl -u kubelet"
   changed "kubelet restarted"
 fi

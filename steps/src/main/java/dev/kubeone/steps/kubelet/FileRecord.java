@@ -6,10 +6,10 @@ import dev.kubeone.steps.feature.OnHost;
 import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
-/** What drift of files is told by. */
+/** The baseline against which file drift is detected. */
 public final class FileRecord extends Feature {
     public FileRecord() {
-        super("file-record", DriftKind.files, "a record of the files that are found and put back when they change");
+        super("file-record", DriftKind.files, "a baseline of Kubernetes files, used to detect and revert changes");
     }
 
     @Override

@@ -10,10 +10,10 @@ import dev.kubeone.steps.kubeadm.KubeletSettings;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What each kubelet has of its own. */
+/** Per-host kubelet settings. */
 public final class HostKubelet extends Feature {
     public HostKubelet() {
-        super("kubelets", DriftKind.files, "each kubelet's own settings");
+        super("kubelets", DriftKind.files, "per-host kubelet settings");
     }
 
     @Override

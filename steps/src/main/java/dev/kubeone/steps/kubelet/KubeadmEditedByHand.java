@@ -6,7 +6,7 @@ import dev.kubeone.steps.plan.Guard;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An upgrade writes kubeadm's configuration anew from the manifest: what people added to it is gone then. */
+/** Warns that an upgrade regenerates the kubeadm configuration from the manifest, which discards manual changes. */
 public final class KubeadmEditedByHand implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
@@ -18,10 +18,10 @@ public final class KubeadmEditedByHand implements Guard {
         return lost.isEmpty()
                 ? List.of()
                 : List.of(
-                        "kubeadm's configuration in the cluster has what the manifest does not ask for, and the upgrade"
-                                + " takes it out: " + String.join(", ", lost)
-                                + "; to keep names write them under apiEndpoint.alternativeNames, flags under"
-                                + " controlPlaneComponents, settings of kubelets under "
+                        "the upgrade removes settings from the cluster's kubeadm configuration that are not in the manifest: "
+                                + String.join(", ", lost)
+                                + "; to keep them, set names under apiEndpoint.alternativeNames, flags under"
+                                + " controlPlaneComponents, and kubelet settings under "
                                 + FilesEditedByHand.KUBELET_CURE);
     }
 }

@@ -60,7 +60,7 @@ public final class KubeletCheck extends HostCheck<KubeletCheck.Facts> {
                 .map(copy -> new Problem(
                         copy.path() + " describes the same static pod as " + copy.original()
                                 + ", and the kubelet reads both",
-                        "move it out of that folder"));
+                        "move it out of that directory"));
     }
 
     @Override
@@ -70,26 +70,28 @@ public final class KubeletCheck extends HostCheck<KubeletCheck.Facts> {
                         pod -> report.accept(
                                 "stopped/" + pod.name(),
                                 new Problem(
-                                        pod.name() + " does not run"
+                                        pod.name() + " is not running"
                                                 + (pod.lastError().isEmpty()
                                                         ? ""
                                                         : "; its log ends with: " + pod.lastError()),
-                                        "correct that on the host; see its log under /var/log/pods, and journalctl -u kubelet")));
+                                        "fix the error on the host; check its log under /var/log/pods and journalctl -u kubelet")));
     }
 
     @Override
     public Stream<String> takeover(KubeOneCluster manifest, HostView host) {
         var facts = of(host);
         var lines = Stream.<String>builder();
-        facts.flags().forEach(flag -> lines.add(flag.file() + " gives the kubelet " + flag.text() + ": it stays"));
+        facts.flags()
+                .forEach(flag ->
+                        lines.add(flag.file() + " passes " + flag.text() + " to the kubelet; it is left unchanged"));
         facts.staleFiles()
-                .forEach(path -> lines.add(path + " is of an earlier node: it is removed before the host joins"));
+                .forEach(path -> lines.add(path + " was left by a previous node; it is removed before the host joins"));
         facts.otherPods()
-                .forEach(path -> lines.add(path
-                        + " is a static pod of somebody's own: the kubelet will run it, and it stays after a reset"));
+                .forEach(path -> lines.add(
+                        path + " is a user-managed static pod; the kubelet will run it, and it is kept after a reset"));
         facts.dropIns()
                 .forEach(file -> lines.add(file.path() + " sets " + file.settings()
-                        + ": it stays and takes effect; remove it if it is of an earlier installation"));
+                        + " and remains in effect; remove it if it was left by a previous installation"));
         return lines.build();
     }
 }

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The host's own file of flags outlives releases and scripts: a kubelet does not start with a flag that it does not know, and
- * another address or name makes another node.
+ * Checks the user-managed kubelet flags file, which is kept across upgrades. The kubelet does not start with an unknown
+ * flag, and a different address or name changes the node's identity.
  */
 public final class KubeletFlags extends HostGuard {
-    /** Minor releases of Kubernetes 1 in which flags went that were in use for years. */
+    /** Long-standing flags, with the Kubernetes minor version that removed each. */
     private static final Map<String, Integer> GONE = Map.of(
             "--docker-endpoint", 24,
             "--network-plugin", 24,
@@ -32,27 +32,27 @@ public final class KubeletFlags extends HostGuard {
         return KUBELET.of(host).flags().stream()
                 .flatMap(flag -> why(host, flag.text().split("=", 2), minor).stream()
                         .map(why -> new Problem(
-                                flag.file() + " gives the kubelet " + flag.text() + ", " + why,
-                                "take the flag out of that file")))
+                                flag.file() + " sets the kubelet flag " + flag.text() + ", " + why,
+                                "remove the flag from that file")))
                 .findFirst();
     }
 
-    /** The file's flags come after ours, and win. */
+    /** The file's flags are passed last and take precedence. */
     private static Optional<String> why(HostView host, String[] flag, int minor) {
         var value = flag.length == 2 ? flag[1] : "";
         if (GONE.getOrDefault(flag[0], Integer.MAX_VALUE) <= minor) {
-            return Optional.of("which no kubelet of 1." + minor + " knows: it would not start");
+            return Optional.of("which kubelet 1." + minor + " does not support, so it would not start");
         }
         if (host.member()) {
             return Optional.empty();
         }
         if (flag[0].equals("--node-ip")
                 && !List.of(value.split(",")).contains(host.config().privateAddress())) {
-            return Optional.of("and the host's address is " + host.config().privateAddress()
-                    + ": nobody would reach the node and its pods");
+            return Optional.of("but the host's address is " + host.config().privateAddress()
+                    + ", so the node and its pods would be unreachable");
         }
         return flag[0].equals("--hostname-override") && !value.equalsIgnoreCase(host.nodeName())
-                ? Optional.of("and the node is called " + host.nodeName() + ": it would not be found")
+                ? Optional.of("but the node name is " + host.nodeName() + ", so the node would not be found")
                 : Optional.empty();
     }
 }

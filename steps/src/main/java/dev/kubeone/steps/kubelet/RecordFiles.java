@@ -14,32 +14,32 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /**
- * Keeps the files that kubeadm and packages made on record, at the moment when they are known to be right: what drifts
- * later is found and can be put back. Whatever changes them on purpose takes the record away first.
+ * Records the files created by kubeadm and packages while they are known to be correct, so that later drift can be
+ * detected and reverted. A step that changes them intentionally removes the record first.
  */
 public final class RecordFiles implements HostStep<RecordFiles.Inputs>, ScriptStep {
     public record Inputs(String kubernetesVersion) {}
 
     @Override
     public String title() {
-        return "keep Kubernetes' files on record";
+        return "record Kubernetes files";
     }
 
-    /** On a host that becomes a node or is moved to another version: its files are right then. */
+    /** Needed on a host that joins or is upgraded, because its files are known to be correct at that point. */
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         return host.member() && NodeVersion.upgraded(view, host) ? Optional.empty() : missing(view, host);
     }
 
-    /** Wherever the files are not on record. */
+    /** Plans the step on any host whose files are not recorded. */
     public Optional<PlannedStep> missing(ClusterView view, HostView host) {
         var recorded = host.facts().record().version();
         if (host.member() && recorded.equals(view.version())) {
             return Optional.empty();
         }
         var found = recorded.isEmpty() || !host.member()
-                ? Difference.because("nothing is on record yet")
-                : Difference.of("what is on record", "of " + recorded, "of " + view.version());
+                ? Difference.because("no files are recorded yet")
+                : Difference.of("version of the recorded files", recorded, view.version());
         return Need.of(this, host, found)
                 .inputs(new Inputs(view.version()))
                 .policy(120, 4, true)

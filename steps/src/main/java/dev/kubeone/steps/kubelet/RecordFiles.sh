@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Purpose: keep the files of Kubernetes on this host on record, so that a later look finds what somebody changed.
-# Inputs:  KUBERNETES_VERSION   what runs here, without a leading v
+# Purpose: record the Kubernetes files on this host so that later changes can be detected.
+# Inputs:  KUBERNETES_VERSION   the running version, without a leading v
 # Effect:  copies and file modes under /var/lib/kubeone/record
 
 if [[ $(recorded_version) == "$KUBERNETES_VERSION" ]]; then exit 0; fi
 record_files "$KUBERNETES_VERSION" ||
-  fail "the files of Kubernetes cannot be kept on record" "see that /var/lib/kubeone has room, then retry"
-changed "$(kubernetes_files | wc -l) files on record"
+  fail "could not record the Kubernetes files" "check that /var/lib/kubeone has free space, then retry"
+changed "$(kubernetes_files | wc -l) files recorded"

@@ -13,13 +13,13 @@ import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
-/** Puts files of Kubernetes back that somebody changed; what runs from them restarts. */
+/** Restores modified Kubernetes files and restarts the components that use them. */
 public final class RestoreFiles implements HostStep<RestoreFiles.Inputs>, ScriptStep {
     public record Inputs(String kubernetesVersion, String node) {}
 
     @Override
     public String title() {
-        return "put Kubernetes' files back";
+        return "restore Kubernetes files";
     }
 
     @Override

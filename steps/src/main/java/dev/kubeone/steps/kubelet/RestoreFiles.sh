@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Purpose: put files of Kubernetes back to what is on record, and let what runs from them run again.
-# Inputs:  KUBERNETES_VERSION   what the record must be of, without a leading v
-# Effect:  files, drop-ins and file modes as recorded; kubelet, containerd and static pods restarted where theirs changed
+# Purpose: restore Kubernetes files from the record and restart the components that use them.
+# Inputs:  KUBERNETES_VERSION   the expected version of the record, without a leading v
+# Effect:  files, drop-ins and file modes as recorded; kubelet, containerd and static pods restarted if their files changed
 
 if [[ $(recorded_version) != "$KUBERNETES_VERSION" ]]; then
-  fail "the record of this host is not of $KUBERNETES_VERSION" "look again: kubeone-client drift"
+  fail "the recorded files on this host are not for version $KUBERNETES_VERSION" "check the host again: kubeone-client drift"
 fi
 restart=()
 components=()
@@ -28,7 +28,7 @@ while IFS='|' read -r kind path _ was; do
     missing | changed)
       put_back "$path"
       serves
-      changed "$path put back"
+      changed "$path restored"
       ;;
     extra)
       install -d -m 700 "$KUBEONE_STATE/removed"
@@ -53,15 +53,15 @@ if ((${#restart[@]})); then
 fi
 healthy() { [[ $(curl -s --noproxy '*' --max-time 2 http://127.0.0.1:10248/healthz) == ok ]]; }
 wait_until 120 "the kubelet" healthy ||
-  fail "the kubelet does not become healthy" "look at its log: journalctl -u kubelet"
+  fail "the kubelet did not become healthy" "check its log: journalctl -u kubelet"
 
-# The kernel cuts a process's name at 15 characters.
+# The kernel truncates process names to 15 characters.
 restarted() { local now; now=$(process_of "${1:0:15}") && [[ -n $now && $now != "${before[${1:0:15}]:-}" ]]; }
 for component in "${components[@]}"; do
-  # Where only a comment changed the pod is the same, and nothing restarts.
+  # If only a comment changed, the pod is the same and does not restart.
   wait_until 60 "$component to restart" restarted "$component" || true
 done
 if ((${#components[@]})); then
   wait_until 180 "this host's API server" own_api ||
-    fail "the API server on this host does not answer after its files were put back" "look at its log under /var/log/pods"
+    fail "the API server on this host does not respond after its files were restored" "check its log under /var/log/pods"
 fi

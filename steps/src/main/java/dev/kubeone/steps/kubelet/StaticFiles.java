@@ -6,13 +6,13 @@ import dev.kubeone.steps.feature.OnHost;
 import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
-/** The files of a node that nobody is to edit. */
+/** The node files that must not be edited manually. */
 public final class StaticFiles extends Feature {
     public StaticFiles() {
         super(
                 "static-files",
                 DriftKind.files,
-                "static pods, kubelet configuration, units and modes as kubeadm and the packages made them");
+                "static pods, kubelet configuration, units and file modes as created by kubeadm and the packages");
     }
 
     @Override

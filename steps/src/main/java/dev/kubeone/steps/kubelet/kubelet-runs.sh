@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Purpose: functions that tell whether a node's kubelet runs, and see that it does.
-# Inputs:  ENDS_STATIC_PODS   set where an upgrade has stopped the kubelet and starts it itself
+# Purpose: functions that check whether a node's kubelet is running, and start it.
+# Inputs:  ENDS_STATIC_PODS   set if an upgrade has stopped the kubelet and will start it again
 # Effect:  none by itself
 
-# kubelet_runs: one that ends again and again is active in between, and keeps its node Ready with every start. What counts is
-# whether systemd started it again by itself a moment ago; before its host is a node that is usual. Returns 2 if systemd does not respond.
+# kubelet_runs: a crash-looping kubelet is active between crashes and keeps its node Ready, so this also checks whether systemd
+# restarted it recently. Such restarts are normal before the host joins. Returns 2 if systemd does not respond.
 kubelet_runs() {
   local name value state='' restarts=0 since=0 up
   while IFS='=' read -r name value; do
@@ -21,7 +21,7 @@ kubelet_runs() {
     [[ $(journalctl UNIT=kubelet.service -n 3 -o cat 2>/dev/null || true) != *'Scheduled restart job'* ]]
 }
 
-# kubelet_why: the last that the kubelet complained of before it ended; nothing where it has not
+# kubelet_why: prints the last error that the kubelet logged before it exited, if any
 kubelet_why() {
   local said
   said=$(journalctl -u kubelet -n 500 -o cat 2>/dev/null |
@@ -34,24 +34,24 @@ kubelet_why() {
 
 kubelet_starts() { systemctl show kubelet -p ActiveState -p NRestarts | sort | paste -sd ' '; }
 
-# kubelet_stays: fails where it ends again. It may take a quarter of a minute to give up.
+# kubelet_stays: fails if the kubelet exits again, which can take 15 seconds.
 kubelet_stays() {
   local deadline=$((SECONDS + 25)) first why
   first=$(kubelet_starts)
   while ((SECONDS < deadline)); do
     if [[ $first != ActiveState=active* || $(kubelet_starts) != "$first" ]]; then
       why=$(kubelet_why)
-      fail --decision "the kubelet ends again and again${why:+: $why}" "correct on the host what it names (journalctl -u kubelet), then retry"
+      fail --decision "the kubelet keeps exiting${why:+: $why}" "fix the error on the host (journalctl -u kubelet), then retry"
     fi
     read -rt 0.5 <> <(:) || true
   done
 }
 
-# kubelet_on: it starts with the host. On a node it also runs, but where an upgrade has stopped it and starts it itself.
+# kubelet_on: enables the kubelet. On a node, also starts it, unless an upgrade has stopped it and will start it again.
 kubelet_on() {
   if [[ $(systemctl is-enabled kubelet 2>/dev/null || true) == masked* ]]; then
     systemctl unmask --quiet kubelet
-    changed "kubelet no longer masked"
+    changed "kubelet unmasked"
   fi
   if ! systemctl is-enabled --quiet kubelet; then
     systemctl enable --quiet kubelet

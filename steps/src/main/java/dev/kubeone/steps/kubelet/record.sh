@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Purpose: functions about the files of Kubernetes on this host that only an upgrade changes: kept on record as they
-#          were when the host was right, and compared with that later.
+# Purpose: functions for the Kubernetes files on this host that only an upgrade changes. They are recorded while the
+#          host is up to date, and compared with the record later.
 # Inputs:  none
 # Effect:  none by itself
 
 record=/var/lib/kubeone/record
 
-# What we write ourselves on other occasions is not among them.
+# Excludes files that other steps write.
 kubernetes_files() {
   local path
   for path in /etc/kubernetes/manifests/{etcd,kube-apiserver,kube-controller-manager,kube-scheduler}.yaml \
@@ -17,7 +17,7 @@ kubernetes_files() {
   done
 }
 
-# Those that only root may read; their content is nobody's business.
+# Files that only root may read. Their content is never recorded.
 kubernetes_secrets() {
   local path
   for path in /etc/kubernetes/*.conf /etc/kubernetes/pki/*.key /etc/kubernetes/pki/etcd/*.key /etc/kubernetes/pki/kubeone/*; do
@@ -25,7 +25,7 @@ kubernetes_secrets() {
   done
 }
 
-# asked_version <program>: what it says of itself, without a leading v
+# asked_version <binary>: the version that it reports, without a leading v
 asked_version() {
   case $1 in
     containerd) containerd --version | awk '{sub(/^v/, "", $3); print $3}' ;;
@@ -35,8 +35,8 @@ asked_version() {
   esac
 }
 
-# program_versions [program]: a line for each program that is installed: name, which file it is, version. Only a file that is not on
-# record is started to ask it: that takes a tenth of a second each.
+# program_versions [binary]: prints the name, file identity and version of each installed binary. Only binaries that are not
+# recorded are executed, because each takes 0.1 s.
 # shellcheck disable=SC2120 # the argument is optional
 program_versions() {
   local program path file known
@@ -54,7 +54,7 @@ program_versions() {
 
 kubelet_version() { program_versions kubelet | cut -d' ' -f3; }
 
-# record_files <version>: everything that counts, as it is now.
+# record_files <version>: records the current state of all tracked files.
 record_files() {
   local path
   rm -rf "$record.new" || return 1
@@ -68,14 +68,14 @@ record_files() {
   mv "$record.new" "$record"
 }
 
-# record_anew <path>: of a file that was changed on purpose, where anything is on record.
+# record_anew <path>: updates the record, if there is one, after an intentional change.
 record_anew() {
   if [[ -d $record/files ]]; then cp -p --parents "$1" "$record/files"; fi
 }
 
 recorded_version() { cat "$record/version" 2>/dev/null || true; }
 
-# put_back <path>: as recorded. Written beside its folder where others read everything in it.
+# put_back <path>: restores the recorded file. The temporary file is outside any directory in which every file is read.
 put_back() {
   local path=$1 fresh=/etc/kubernetes/kubeone-new
   if [[ $path != /etc/kubernetes/* ]]; then fresh=$path.kubeone-new; fi
@@ -84,10 +84,10 @@ put_back() {
   mv -f "$fresh" "$path"
 }
 
-# first_line <sign> <difference>: of a difference, the first line that only one side has.
+# first_line <sign> <diff>: prints the first line that only one side of the diff has.
 first_line() { sed -nE "s/^$1 +(.*[^ ]) *$/\1/p" <<<"$2" | head -1 | cut -c 1-120; }
 
-# compare_files: a line for each difference, its parts separated by "|": kind, path, what is, what was.
+# compare_files: prints one line per difference: kind|path|current|recorded.
 compare_files() {
   local path difference mode is was modes=() paths=()
   if [[ ! -d $record ]]; then return; fi
@@ -96,7 +96,7 @@ compare_files() {
       echo "missing|$path||"
     elif ! cmp -s "$record/files$path" "$path"; then
       is='' was=''
-      # Drop-ins may hold a proxy's password.
+      # Drop-ins may contain a proxy password.
       if [[ $path == /etc/kubernetes/manifests/* || $path == /var/lib/kubelet/* ]]; then
         difference=$(diff "$record/files$path" "$path" || true)
         is=$(first_line '>' "$difference") was=$(first_line '<' "$difference")

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Purpose: functions about static pods: those of the control plane, and those of others, such as kube-vip or haproxy.
+# Purpose: functions for control plane static pods and user-managed static pods, such as kube-vip or haproxy.
 # Inputs:  none
 # Effect:  none by itself
 
 control_plane=(etcd kube-apiserver kube-controller-manager kube-scheduler)
 
-# has_control_plane: whether the manifest of any part of it is here
+# has_control_plane: whether this host has the manifest of any control plane component
 has_control_plane() {
   local name
   for name in "${control_plane[@]}"; do
@@ -14,7 +14,7 @@ has_control_plane() {
   return 1
 }
 
-# other_static_pods: their files, one a line. Copies of the control plane's are none.
+# other_static_pods: prints the user-managed manifests, one per line, excluding copies of control plane manifests
 other_static_pods() {
   local path name
   for path in /etc/kubernetes/manifests/*; do
@@ -24,7 +24,7 @@ other_static_pods() {
   done
 }
 
-# keep_static_pods <folder>: copies those of others there, before kubeadm empties their own
+# keep_static_pods <directory>: backs up the user-managed manifests before kubeadm empties the manifests directory
 keep_static_pods() {
   local path
   while read -r path; do
@@ -33,10 +33,10 @@ keep_static_pods() {
   done < <(other_static_pods)
 }
 
-# clear_attempt: what a kubeadm init or join of ours that did not end has left
+# clear_attempt: cleans up after an unfinished kubeadm init or join that kubeone started
 clear_attempt() {
   local kept=$KUBEONE_STATE/others/manifests
-  echo "kubeone: clearing what an attempt that did not end left behind"
+  echo "kubeone: cleaning up after an unfinished attempt"
   spare_others_in_etcd
   keep_static_pods "$kept"
   timeout 120 kubeadm reset --force --cleanup-tmp-dir --cri-socket unix:///run/containerd/containerd.sock >/dev/null 2>&1 || true
@@ -47,13 +47,13 @@ clear_attempt() {
   fi
 }
 
-# last_error <part of the control plane>: what is wrong, as its newest log ends with it; nothing where it says nothing of that
+# last_error <control plane component>: prints the last error in its newest log, if any
 last_error() {
   local log said
   log=$(find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -1 | cut -d' ' -f2- || true)
   if [[ -z $log ]]; then return 0; fi
   said=$(tail -n 100 "$log" | cut -d' ' -f4- | grep -E '^([EF][0-9]{4} |Error|panic|fatal|\{"level":"(fatal|panic))' | tail -1 || true)
-  # What could not even start says it in the words of the runtime.
+  # If the process could not start, the error comes from the runtime and has a different format.
   if [[ -z $said ]]; then said=$(tail -n 100 "$log" | cut -d' ' -f4- | grep -vE '^([IW][0-9]{4} |\{"level":"info|$)' | tail -1 || true); fi
   said=${said#\{*\"msg\":}
   said=${said%%,\"stacktrace\"*}

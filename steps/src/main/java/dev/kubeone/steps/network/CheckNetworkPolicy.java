@@ -35,14 +35,14 @@ public final class CheckNetworkPolicy implements HostStep<CheckNetworkPolicy.Inp
             Script.file("network/policy-probe.sh").with("network/in-pod.sh").text();
 
     /**
-     * What the step needs.
-     *
-     * @param image of the probe pod
-     * @param component the pod network that claims to enforce policies
+     * @param image the image of the probe pod
+     * @param component the pod network that is expected to enforce policies
      */
     public record Inputs(String node, String image, String dnsName, String component) {}
 
-    /** The built-in pod network, if it enforces policies. What a user's own does is not known. */
+    /**
+     * Returns the built-in pod network if it enforces policies. The capabilities of a user-managed network are unknown.
+     */
     public static Optional<ObjectSet> enforcer(ClusterView view) {
         return view.components().stream()
                 .filter(set -> !set.own()
@@ -117,7 +117,7 @@ public final class CheckNetworkPolicy implements HostStep<CheckNetworkPolicy.Inp
                 "CoreDNS",
                 STARTS,
                 () -> server(api, inputs.node()).isPresent() ? Optional.empty() : Optional.of("no pod is ready"));
-        var server = server(api, inputs.node()).orElseThrow(() -> failure(inputs, "CoreDNS has no ready pod any more"));
+        var server = server(api, inputs.node()).orElseThrow(() -> failure(inputs, "CoreDNS no longer has a ready pod"));
         var query = new Query(context, probe.uid(), server, inputs.dnsName());
         progress.await("a response without a policy", TAKES_EFFECT, query::whySilent);
         probe.deny();

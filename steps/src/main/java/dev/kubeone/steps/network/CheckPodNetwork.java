@@ -14,19 +14,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A pod on the node reaches the API server's service and the cluster's DNS. */
+/** Checks that a pod on the node can reach the API server's Service and the cluster DNS. */
 public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, ScriptStep {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    /**
-     * @param image of the pod that tries it
-     */
+    /** @param image the image of the probe pod */
     public record Inputs(String node, String image, String dnsName) {}
 
     /**
-     * What its script must know besides, once the pod runs.
+     * The script's inputs, which are available once the pod is running.
      *
-     * @param dnsElsewhere pods of DNS on other nodes: what answers on the same node says nothing of the way between hosts
+     * @param dnsElsewhere DNS pods on other nodes; a response from the same node does not prove connectivity between
+     *     hosts
      */
     public record Environment(
             String podUid, String dnsName, String apiAddress, String dnsAddress, List<String> dnsElsewhere) {}
@@ -44,7 +43,7 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var manifest = view.manifest();
-        return Need.of(this, host, "a run ends with a cluster that works")
+        return Need.of(this, host, "verify cluster health at the end of the run")
                 .inputs(new Inputs(
                         host.nodeName(),
                         manifest.containerRuntime().containerd().sandboxImage(),
@@ -74,7 +73,7 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
         try {
             return check(context, inputs);
         } catch (RuntimeException e) {
-            // A cancel interrupts the check, and the pod would stay.
+            // A cancellation interrupts the check, which would leave the pod behind.
             if (Thread.interrupted()) {
                 try (var api = context.api()) {
                     api.probes().delete(inputs.node());
@@ -93,12 +92,12 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
             context.progress().await("a pod to run on " + node, LIMIT, () -> {
                 var why = api.probes().whyNotRunning(node);
                 if (why.isPresent()) {
-                    // In place of one that was evicted in the meantime.
+                    // Replace the pod if it was evicted in the meantime.
                     api.probes().start(node, inputs.image());
                 }
                 return why;
             });
-            // Only then it is known which of its pods are on other nodes.
+            // Wait for CoreDNS to find out which of its pods are on other nodes.
             context.progress()
                     .await(
                             "CoreDNS",
@@ -112,7 +111,7 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
                     api.services().podsElsewhere("kube-system", "kube-dns", node));
             context.runJob(script(""), environment);
             api.probes().delete(node);
-            return new StepResult(false, "services, DNS and pods of other nodes answer", 0);
+            return new StepResult(false, "Services, DNS and pods on other nodes are reachable", 0);
         }
     }
 }

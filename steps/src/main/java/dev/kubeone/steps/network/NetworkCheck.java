@@ -19,13 +19,13 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The pod network on a node; on other hosts, what would conflict with it. */
+/** The state of the pod network on a node, and conflicts with it on other hosts. */
 public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
     public static final NetworkCheck NETWORK = new NetworkCheck();
 
     /**
      * @param configs pre-existing CNI configuration files
-     * @param interfaces those of a previous pod network
+     * @param interfaces the interfaces of a previous pod network
      * @param missingAddress the manifest's address, if no interface has it
      * @param missingRoutes the pod network, if it has no routes to other nodes; there may be no other node
      * @param apiUnreachable the kubelet's API endpoint, if it does not respond
@@ -102,11 +102,11 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
         return of(host).routes().stream().map(route -> {
             var subnet = overlapping(view, route.destination());
             return new Problem(
-                    "the host reaches " + route.destination() + " over " + route.device() + ", and the "
-                            + subnet.map(ClusterSubnet::name).orElse("pod network") + " takes these addresses over",
+                    "the host's route to " + route.destination() + " via " + route.device() + " overlaps the "
+                            + subnet.map(ClusterSubnet::name).orElse("pod network"),
                     "choose another clusterNetwork."
                             + subnet.map(ClusterSubnet::field).orElse("podSubnet")
-                            + ", or remove the route where nobody needs it");
+                            + ", or remove the route if it is not needed");
         });
     }
 
@@ -114,8 +114,8 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
         return of(host).neighbours().stream()
                 .flatMap(neighbour -> overlapping(view, neighbour.address()).stream()
                         .map(subnet -> new Problem(
-                                "the host's " + neighbour.role() + " is " + neighbour.address() + ", and the "
-                                        + subnet.name() + " takes this address over",
+                                "the host's " + neighbour.role() + " " + neighbour.address() + " is inside the "
+                                        + subnet.name(),
                                 "choose another clusterNetwork." + subnet.field())));
     }
 
@@ -132,8 +132,8 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
         return of(host).ipv6Disabled()
                 ? Stream.of(
                         new Problem(
-                                "the cluster has IPv6 networks, and IPv6 is off on the host",
-                                "set net.ipv6.conf.all.disable_ipv6 to 0 there, or take the IPv6 networks out of clusterNetwork"))
+                                "the cluster has IPv6 networks, but IPv6 is disabled on the host",
+                                "set net.ipv6.conf.all.disable_ipv6 to 0 on the host, or remove the IPv6 networks from clusterNetwork"))
                 : Stream.of();
     }
 
@@ -144,10 +144,10 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
             report.accept(
                     "apart/" + pod.namespacedName(),
                     new Problem(
-                            "pod " + pod.namespacedName() + " has the network " + pod.network()
-                                    + " instead of the cluster's, and no other node reaches it",
+                            "pod " + pod.namespacedName() + " is attached to the network " + pod.network()
+                                    + " instead of the cluster's, so other nodes cannot reach it",
                             "kubectl -n " + pod.namespacedName().replace("/", " delete pod ")
-                                    + ", and create it again where no Deployment or other controller does"));
+                                    + ", then recreate it unless a Deployment or other controller does"));
         }
         facts.missingPlugin()
                 .filter(plugin -> !plugin.ofFlannel())
@@ -155,10 +155,10 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
                         plugin -> report.accept(
                                 "plugin",
                                 new Problem(
-                                        plugin.path() + " is missing, which " + plugin.config()
-                                                + " names, and no pod gets a network",
-                                        "install the package kubernetes-cni again, or have the pod network's own pod on this node replaced, whichever brought it")));
-        // For a node that is not Ready, that finding names this cause.
+                                        plugin.path() + " is missing but required by " + plugin.config()
+                                                + ", so pods get no network",
+                                        "reinstall the package kubernetes-cni or recreate the CNI pod on this node, whichever installed the plugin")));
+        // If the node is not Ready, the finding for that already reports this cause.
         facts.apiUnreachable()
                 .filter(api -> host.ready() || host.node() == null)
                 .ifPresent(api -> report.accept(
@@ -170,8 +170,9 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
     public Stream<String> takeover(KubeOneCluster manifest, HostView host) {
         return Stream.concat(
                 of(host).configs().stream()
-                        .map(path -> path + " configures a pod network already: it is moved aside until a reset"),
+                        .map(path -> path + " already configures a pod network; it is moved aside until a reset"),
                 of(host).interfaces().stream()
-                        .map(names -> "interfaces of an earlier pod network are removed before it joins: " + names));
+                        .map(names ->
+                                "interfaces of a previous pod network are removed before the host joins: " + names));
     }
 }

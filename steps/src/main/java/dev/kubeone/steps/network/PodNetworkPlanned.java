@@ -5,7 +5,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** Somebody brings a pod network: without one no node becomes Ready, and the run waits at its end. */
+/** Warns if nothing deploys a pod network. Without one, no node becomes Ready and the run waits in its final checks. */
 public final class PodNetworkPlanned implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {

@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tries what a cluster is for: a new pod starts on each node, and reaches the API, DNS, pods of other nodes and a new Service.
- * That finds a node that is Ready and useless whatever the cause; see decision 27.
+ * Tests the cluster end to end: a new pod starts on each node and reaches the API, DNS, pods on other nodes and a new
+ * Service. This detects a node that is Ready but unusable, whatever the cause. See decision 27.
  */
 public final class PodObserver {
     private static final String SYSTEM = "kube-system";
@@ -41,7 +41,7 @@ public final class PodObserver {
             .text();
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int MOST_AT_ONCE = 100;
-    /** Facts travel through histories: of a cluster that is broken all over, a part tells enough. */
+    /** Limits the size of the facts, which are stored in histories. */
     private static final int MOST = 20;
 
     private final Hosts hosts;
@@ -50,14 +50,14 @@ public final class PodObserver {
         this.hosts = hosts;
     }
 
-    /** What a pod on a node cannot do. */
+    /** A failure of the probe pod on a node. */
     private record Fault(String node, String why, String next) {}
 
     /**
-     * Nodes that are cordoned or not Ready are left out. Of nodes without a host in the manifest only the pod's start is seen.
+     * Skips nodes that are cordoned or not Ready. On nodes without a host in the manifest, only pod startup is checked.
      */
     public List<Symptom> observe(ClusterApi api, List<NodeFacts> nodes, ApiRequest request) {
-        // A node stays Ready for a while after its kubelet has ended; the look at its host has told that.
+        // A node stays Ready for a while after its kubelet exits. The host observation already reports that.
         var stopped = request.hosts().stream()
                 .filter(host -> KUBELET.of(host).failure().isPresent())
                 .map(host -> host.cluster().nodeName())
@@ -66,7 +66,7 @@ public final class PodObserver {
                 .filter(node -> node.ready() && node.schedulable() && !stopped.contains(node.name()))
                 .map(NodeFacts::name)
                 .toList();
-        // With an alarm etcd takes no writes, and a guard says so.
+        // With an alarm etcd is read-only, which a guard reports.
         var alarm =
                 request.hosts().stream().anyMatch(host -> ETCD.of(host).alarm().isPresent());
         if (usable.isEmpty() || alarm) {
@@ -79,22 +79,23 @@ public final class PodObserver {
             if (!probes.refusal().isEmpty()) {
                 return List.of(new Symptom(
                         "probe",
-                        "the API refuses a new pod or Service in kube-system: " + probes.refusal(),
-                        "correct what it names; exempt kube-system from such a quota, policy or webhook"));
+                        "the API server rejects a new pod or Service in kube-system: " + probes.refusal(),
+                        "fix the reported error; exempt kube-system from the quota, policy or webhook"));
             }
             var notStarted = probes.failed().entrySet().stream()
                     .map(pod -> new Fault(
                             pod.getKey(),
                             "a new pod does not start: " + pod.getValue(),
-                            "correct on the host what it names; journalctl -u containerd -u kubelet says more"));
+                            "fix the error on the host; for details, run journalctl -u containerd -u kubelet"));
             return together(Stream.concat(notStarted, network(api, probes, request).stream()));
         } catch (OperatorException e) {
-            // An API that takes no writes still answers reads, and guards need those to name the cause.
+            // A read-only API still serves reads, which guards need to report the cause.
             return List.of(
                     new Symptom(
                             "probe",
-                            "new pods could not be tried: " + e.failure().why(),
-                            "see that the API servers and etcd take writes; their logs are under /var/log/pods on the control planes"));
+                            "could not check that new pods start: "
+                                    + e.failure().why(),
+                            "check that the API servers and etcd accept writes; their logs are under /var/log/pods on the control planes"));
         }
     }
 
@@ -127,7 +128,7 @@ public final class PodObserver {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new HostException(
-                    HostException.Kind.UNREACHABLE, "", "trying the pod network was interrupted", "retry", e);
+                    HostException.Kind.UNREACHABLE, "", "the pod network check was interrupted", "retry", e);
         }
     }
 
@@ -151,14 +152,14 @@ public final class PodObserver {
             var result = hosts.session(HostAddresses.of(host)).run(new Command("try-pod", SCRIPT, environment, LIMIT));
             return result.succeeded()
                     ? Optional.empty()
-                    : Optional.of(ScriptReport.failure("try the pod network", node, result))
+                    : Optional.of(ScriptReport.failure("check the pod network", node, result))
                             .map(failure -> new Fault(node, failure.why(), failure.next()));
         } catch (HostException e) {
-            return Optional.of(new Fault(node, "its pod network could not be tried: " + e.getMessage(), e.next()));
+            return Optional.of(new Fault(node, "the pod network could not be checked: " + e.getMessage(), e.next()));
         }
     }
 
-    /** What fails alike on several nodes is one symptom. */
+    /** Groups identical failures on several nodes into one symptom. */
     private static List<Symptom> together(Stream<Fault> faults) {
         return faults
                 .sorted(Comparator.comparing(Fault::node))

@@ -18,44 +18,44 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pod network of a node: addresses, where its Node was deleted, registered once more, and got another range; routes and
- * rules, where a restart of the host's network or a firewall has taken them; flannel's program, which no package owns.
+ * Repairs a node's pod network: its addresses, if the Node was deleted and registered again with a different range; its
+ * routes and rules, if a network or firewall restart removed them; and the flannel plugin binary, which no package
+ * owns.
  */
 public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, ScriptStep {
     /**
      * @param alone whether the cluster has no other node
-     * @param services their network; older histories have none
+     * @param services the Service subnet; absent in histories of older versions
      */
     public record Inputs(
             String node, boolean alone, @Nullable String services) {}
 
     @Override
     public String title() {
-        return "renew the node's pod network";
+        return "repair the node's pod network";
     }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var found = NETWORK.of(host).wrongRange().stream()
                 .filter(range -> host.member())
-                .map(range -> Difference.of("address of the pods' bridge", range.bridge(), "in " + range.podCidr()));
+                .map(range -> Difference.of("pod bridge address", range.bridge(), "in " + range.podCidr()));
         var registers = host.nodeMissing(view)
                         && !host.renamed()
                         && "10-flannel.conflist".equals(host.facts().cluster().networkFile())
-                ? Stream.of(Difference.because("the node is registered again, and may get another range"))
+                ? Stream.of(Difference.because("the node is registered again and may get a different pod range"))
                 : Stream.<Difference>empty();
         var alone = view.facts().api().nodes().size() < 2;
         var routes = NETWORK.of(host).missingRoutes().stream()
                 .filter(network -> host.member() && !alone)
-                .map(network ->
-                        Difference.because(network + " has lost the routes between its pods and those of other nodes"));
+                .map(network -> Difference.because(network + " has lost its routes to pods on other nodes"));
         var plugin = NETWORK.of(host).missingPlugin().stream()
                 .filter(program -> host.member() && program.ofFlannel())
-                .map(program -> Difference.because(program.path() + " is missing, and no pod gets a network"));
+                .map(program -> Difference.because(program.path() + " is missing, so pods get no network"));
         var services = SERVICES.of(host).rulesMissing().stream()
                 .filter(service -> host.ready())
                 .map(service -> Difference.because(
-                        "kube-proxy's rules are gone: " + service.url() + " is not reached: " + service.reason()));
+                        "kube-proxy rules are missing and " + service.url() + " is unreachable: " + service.reason()));
         return Stream.of(plugin, found, routes, registers, services)
                 .flatMap(each -> each)
                 .findFirst()

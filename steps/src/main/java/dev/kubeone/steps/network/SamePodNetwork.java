@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Pods get the network that the manifest wants: no other one is at work on a node, and nothing is left of another tool that
- * containerd would take first.
+ * Checks that pods get the network in the manifest: no other CNI plugin is active on a node, and no leftover CNI
+ * configuration takes precedence in containerd.
  */
 public final class SamePodNetwork extends HostGuard {
-    /** What the networks' own programs write into /etc/cni/net.d. */
+    /** The file that each CNI plugin writes to /etc/cni/net.d. */
     private static final Map<String, String> FILES = Map.of(
             "canal", "10-canal.conflist",
             "cilium", "05-cilium.conflist",
@@ -34,23 +34,23 @@ public final class SamePodNetwork extends HostGuard {
         return file.compareTo(FILES.get(network)) > 0
                 ? Optional.empty()
                 : Problem.of(
-                        "/etc/cni/net.d/" + file + " is not " + network
-                                + "'s, and containerd takes it first: other nodes do not reach pods made since",
-                        "remove the file; kubeone-client drift then names the pods to make again");
+                        "/etc/cni/net.d/" + file + " takes precedence over the " + network
+                                + " configuration, so other nodes cannot reach pods created since it was added",
+                        "remove the file, then run kubeone-client drift to list the pods to recreate");
     }
 
     private static Optional<Problem> other(HostView host, String file, String wanted) {
         if (host.node() != null && host.node().ready()) {
             return Problem.of(
-                    "its pods have the network of /etc/cni/net.d/" + file + ", and the manifest wants " + wanted,
-                    "name the network that runs under clusterNetwork.cni, or write external: {}; to change it, install a"
+                    "its pods use the network in /etc/cni/net.d/" + file + ", but the manifest specifies " + wanted,
+                    "set clusterNetwork.cni to the running network or to external: {}; to change the network, install a"
                             + " new cluster and move the workloads");
         }
         return file.compareTo(FILES.get(wanted)) > 0
                 ? Optional.empty()
                 : Problem.of(
-                        "/etc/cni/net.d/" + file + " of another tool is there, and containerd would take it instead of "
-                                + wanted + "'s",
-                        "remove the file, or reset the host, then start again");
+                        "/etc/cni/net.d/" + file + " was left by another tool and would take precedence over the "
+                                + wanted + " configuration",
+                        "remove the file or reset the host, then start a new run");
     }
 }

@@ -8,7 +8,9 @@ import dev.kubeone.steps.plan.Problem;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Nodes and Services have their addresses, which another network would not contain. */
+/**
+ * Blocks a change of the pod or Service subnet, because existing nodes and Services have addresses in the current ones.
+ */
 public final class SameSubnets extends HostGuard {
     @Override
     protected Optional<Problem> check(ClusterView view, HostView host) {
@@ -22,7 +24,7 @@ public final class SameSubnets extends HostGuard {
                         .findFirst();
     }
 
-    /** @param is as the controller manager has it: one network, or one of each family with a comma */
+    /** @param is the controller manager's value: one subnet, or a comma-separated subnet per IP family */
     private static Optional<Problem> changed(ClusterView view, String field, String is) {
         var wanted = ClusterSubnet.of(view.manifest().clusterNetwork()).stream()
                 .filter(subnet -> subnet.field().startsWith(field))
@@ -32,9 +34,9 @@ public final class SameSubnets extends HostGuard {
         return is.isEmpty() || Stream.of(is.split(",")).sorted().toList().equals(wanted)
                 ? Optional.empty()
                 : Problem.of(
-                        "the cluster's " + field + " is " + is + ", the manifest wants " + String.join(",", wanted)
-                                + ", and that of a running cluster cannot be changed",
-                        "set clusterNetwork." + field + " back; for another one install a new cluster and move the"
+                        "the cluster's " + field + " is " + is + ", but the manifest specifies "
+                                + String.join(",", wanted) + "; it cannot be changed in a running cluster",
+                        "revert clusterNetwork." + field + "; to use another subnet, install a new cluster and move the"
                                 + " workloads");
     }
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: collects the state of the pod network on a node; on other hosts, what would conflict with it.
+# Purpose: collects the state of the pod network on a node, and conflicts with it on other hosts.
 # Inputs:  ADDRESS    the address of the host's node
 #          NETWORKS   the pod and Service subnets, separated by spaces
 # Effect:  none
@@ -16,7 +16,7 @@ addresses() {
   )
 }
 
-# routes: into the cluster's subnets. Those of a previous pod network are replaced and do not count.
+# routes: reports routes into the cluster's subnets. Routes of a previous pod network are ignored because they are replaced.
 routes() {
   local network family destination route device
   for network in $NETWORKS; do

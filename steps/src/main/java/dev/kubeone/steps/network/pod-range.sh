@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Purpose: functions about the addresses of the pods on this node, where a bridge connects them, and the routes to others.
+# Purpose: functions for the pod addresses on a node that uses a bridge, and for the routes to other nodes.
 # Inputs:  none
 # Effect:  none by itself
 
-# bridge: its address, nothing where there is none
+# bridge: prints the bridge address, if any
 bridge() { ip -4 -o address show cni0 2>/dev/null | awk '{print $4; exit}' || true; }
 
-# routed: whether pods of other nodes are reached, where flannel makes the routes to them. It does so when it starts and when a
-# node comes, and never finds out that a restart of the host's network has taken them away. Returns 2 if the routes cannot be read.
+# routed: whether the flannel routes to pods on other nodes exist. flannel creates them when it starts and when a node joins, and
+# does not notice if a network restart removes them. Returns 2 if the routes cannot be read.
 routed() {
   local name network family routes
   while IFS='=' read -r name network; do
@@ -22,28 +22,29 @@ routed() {
   done < <(cat /run/flannel/subnet.env 2>/dev/null || true)
 }
 
-# announced <annotations>: whether the Node has what other nodes make their routes to this one of, as it is. flannel writes it when it
-# starts; with a Node that is deleted it goes, and the next one has none. Packets to another hardware address are thrown away.
+# announced <annotations>: whether the Node has current annotations from which other nodes build their routes to it. flannel
+# writes them when it starts, so a recreated Node lacks them. Packets sent to a stale MAC address are dropped.
 announced() {
   local address=/sys/class/net/flannel.1/address
   [[ $1 == *flannel.alpha.coreos.com/public-ip* ]] &&
     { [[ ! -r $address || $1 != *VtepMAC* ]] || [[ $1 == *"$(<$address)"* ]]; }
 }
 
-# bridge_in <range>: the address that it has in a node's range
+# bridge_in <range>: prints the expected bridge address for a node's range
 bridge_in() {
   local a b c d
   IFS=. read -r a b c d <<<"${1%/*}"
   echo "$a.$b.$c.$((d + 1))/${1#*/}"
 }
 
-# plugins <file>: those that a pod network's configuration names. Calico and Canal give their policy a type as well.
+# plugins <file>: prints the plugins that a CNI configuration references. Calico and Canal also have a type in their policy
+# section.
 plugins() {
   tr -d '\n' <"$1" | sed -E 's/"policy": *\{[^}]*\}//g' | { grep -oE '"type": *"[a-z0-9_-]+"' || true; } | sed 's/.*"\([^"]*\)"$/\1/'
 }
 
-# missing_plugin <name of a pod network's configuration>: of the programs that it names, the first one that is not there; where flannel runs
-# and there is no configuration, that itself
+# missing_plugin <CNI configuration name>: prints the first referenced plugin that is not installed, or the path of the
+# configuration if flannel is running without one
 missing_plugin() {
   local type file=/etc/cni/net.d/$1
   if [[ -z $1 ]]; then

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Purpose: find out whether a pod of this node gets any response from a DNS server.
+# Purpose: check whether a pod on this node gets any response from a DNS server.
 # Inputs:  POD_UID, DNS_NAME   see network/in-pod.sh
-#          SERVER              address of a pod of DNS
+#          SERVER              address of a DNS pod
 # Effect:  none; prints "responds" or "silent". Fails if the pod cannot be entered, which is not silence.
 
 enter_pod

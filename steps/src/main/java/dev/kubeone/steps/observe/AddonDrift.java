@@ -23,14 +23,14 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Compares the objects of the addons folder, of components and of credentials with what the cluster has. */
+/** Compares addon, component and credential objects with the objects in the cluster. */
 public final class AddonDrift {
-    /** Facts travel through histories, and nobody reads a hundred. */
+    /** Limits the size of the facts, which are stored in histories. */
     private static final int MOST = 20;
 
     private AddonDrift() {}
 
-    /** Adds the differences of objects, and what pruning would do, to the facts. */
+    /** Adds the object differences and the objects to prune to the facts. */
     public static ApiFacts observe(
             ClusterApi api, ApiFacts facts, ApiRequest request, Components components, Secrets secrets) {
         var most = request.allDifferences() ? Integer.MAX_VALUE : MOST;
@@ -60,7 +60,7 @@ public final class AddonDrift {
                 .build();
     }
 
-    /** A pod network that we did not deploy may do kube-proxy's work, and nobody misses it then. */
+    /** A user-managed pod network may replace kube-proxy, in which case a missing kube-proxy is not drift. */
     private static List<Difference> missing(ClusterApi api, KubeOneCluster manifest) {
         var network = manifest.clusterNetwork();
         var proxied = !network.kubeProxy().skipInstallation()
@@ -84,7 +84,7 @@ public final class AddonDrift {
                         .toList();
     }
 
-    /** Compared here, so that nothing of them has to be remembered anywhere. */
+    /** Credentials are compared here so that nothing about them has to be stored. */
     private static List<Difference> credentials(ClusterApi api, ApiRequest request, Secrets secrets) {
         var references = CloudCredentials.references(request.manifest(), request.files());
         if (references.isEmpty()) {
@@ -104,9 +104,9 @@ public final class AddonDrift {
             return CloudCredentials.without(api.objects().differences(objects.get()));
         } catch (OperatorException e) {
             if (e.failure().kind() == FailureKind.CREDENTIALS) {
-                // The step says the same when it is run; a look goes on.
+                // The step reports the same error when it runs, so the observation continues.
                 return List.of(Difference.because(
-                        "the secrets cannot be compared: " + e.failure().why()));
+                        "could not compare the secrets: " + e.failure().why()));
             }
             throw CloudCredentials.withoutValues(e);
         }

@@ -42,7 +42,7 @@ final class ControlPlaneState {
         });
     }
 
-    /** Those that a release is named for that no longer has them. */
+    /** Returns the deprecated APIs in use that have a removal release. */
     List<ApiUse> deprecatedApis() {
         return List.copyOf(deprecated);
     }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the {@code key=value} lines of the observing script; a key may come more than once. */
+/** Parses the {@code key=value} lines of the observation script. A key can occur more than once. */
 public final class HostFactsParser {
     private static final String CHECK = "check.";
 
@@ -30,7 +30,7 @@ public final class HostFactsParser {
                         pair -> pair[0], TreeMap::new, Collectors.mapping(pair -> pair[1], Collectors.toList())));
     }
 
-    /** @param askedMs, answeredMs this machine's clock before and after; the host's is compared with the middle */
+    /** @param askedMs, answeredMs the local time before and after the command, for comparison with the host's clock */
     public static HostFacts parse(String host, String output, long askedMs, long answeredMs) {
         var parser = new HostFactsParser(output);
         return new HostFacts(
@@ -53,7 +53,7 @@ public final class HostFactsParser {
 
     private Machine machine(long askedMs, long answeredMs) {
         var clock = number("clock.ms");
-        // The script reads the clock first thing, so the time it takes itself does not count as skew.
+        // The script reads the clock first, so its run time does not count as skew.
         var skew = clock < askedMs ? clock - askedMs : Math.max(0, clock - answeredMs);
         return Machine.UNKNOWN.toBuilder()
                 .architecture(text("machine.architecture"))
@@ -123,7 +123,7 @@ public final class HostFactsParser {
                 flags());
     }
 
-    /** A controller manager always has some: where none is named nobody looked. */
+    /** The controller manager always has flags, so an empty result means that flags were not collected. */
     private Map<String, Map<String, String>> flags() {
         return withPrefix("flag.kube-controller-manager.").isEmpty()
                 ? Map.of()

@@ -51,7 +51,7 @@ public final class HostObserver {
         this(hosts, catalog, Clock.systemUTC());
     }
 
-    /** @param clock what the clocks of hosts are compared with */
+    /** @param clock the reference for measuring the clock skew of hosts */
     public HostObserver(Hosts hosts, OsCatalog catalog, Clock clock) {
         this.clock = clock;
         this.hosts = hosts;
@@ -65,7 +65,7 @@ public final class HostObserver {
                 + "for pid in \"${started[@]}\"; do wait \"$pid\"; done\n";
     }
 
-    /** An unreachable host is a result too. */
+    /** Reports an unreachable host as a result and does not throw. */
     public HostFacts observe(KubeOneCluster manifest, HostConfig host) {
         var name = host.displayName();
         try {
@@ -86,28 +86,29 @@ public final class HostObserver {
                     .map(fact -> failed(name, fact.value(1)))
                     .orElse(facts);
         } catch (HostException e) {
-            return HostFacts.unreachable(name, HostFailures.of("look at the host", e));
+            return HostFacts.unreachable(name, HostFailures.of("observe the host", e));
         }
     }
 
-    /** As a line of the script's. Tried, since sshd_config, authorized_keys and certificates can each forbid it. */
+    /**
+     * Tests TCP forwarding, which sshd_config, authorized_keys and certificates can each forbid. Returns a line in the
+     * script's format.
+     */
     private static String tunnel(KubeOneCluster manifest, HostConfig host, HostSession session) {
         return !manifest.controlPlane().hosts().contains(host) || session.forwards("127.0.0.1", 6443)
                 ? ""
                 : "check.endpoint=forwardingRefused\t127.0.0.1:6443\n";
     }
 
-    /** Looks at control planes through the same connections. */
+    /** Returns an observer for control planes that uses the same connections. */
     public SafetyObserver safety() {
         return new SafetyObserver(hosts);
     }
 
-    /** Tries new pods. */
     public PodObserver pods() {
         return new PodObserver(hosts);
     }
 
-    /** Tries connections between hosts. */
     public ConnectionObserver connections() {
         return new ConnectionObserver(hosts);
     }
@@ -115,7 +116,7 @@ public final class HostObserver {
     private static HostFacts failed(String host, String why) {
         var next = "check that the host is not overloaded and has bash, coreutils and a readable /etc/os-release";
         return HostFacts.unreachable(
-                host, new Failure(FailureKind.COMMAND_FAILED, "look at the host", host, why, next));
+                host, new Failure(FailureKind.COMMAND_FAILED, "observe the host", host, why, next));
     }
 
     /** The inputs of all collectors. Those that depend on several subjects are computed here. */
@@ -134,7 +135,7 @@ public final class HostObserver {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** What all features want looked at, each thing once. */
+    /** Returns the distinct items that the features need observed, one per line. */
     private static String lines(Function<Feature, Stream<String>> wanted) {
         return Features.ALL.stream().flatMap(wanted).distinct().collect(Collectors.joining("\n"));
     }

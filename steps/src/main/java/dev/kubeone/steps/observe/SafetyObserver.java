@@ -26,12 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Looks at what decides whether a running cluster can be worked on safely. */
+/** Collects the facts that determine whether a running cluster can be changed safely. */
 public final class SafetyObserver {
     /** More than the sum of the limits of the script's probes. */
     private static final Duration LIMIT = Duration.ofSeconds(50);
 
-    /** Facts travel through histories: of a cluster that is broken all over, a part tells enough. */
+    /** Limits the size of the facts, which are stored in histories. */
     private static final int MOST = 500;
 
     private final Hosts hosts;
@@ -40,11 +40,7 @@ public final class SafetyObserver {
         this.hosts = hosts;
     }
 
-    /**
-     * @param nodes of the cluster
-     * @param controlPlanes those that hold the cluster's credentials
-     * @param drain how nodes will be emptied
-     */
+    /** @param controlPlanes the control planes that have the cluster's credentials */
     public SafetyFacts observe(
             ClusterApi api, List<NodeFacts> nodes, List<HostConfig> controlPlanes, DrainPolicy drain) {
         var etcd = new ArrayList<EtcdFacts>();
@@ -114,7 +110,7 @@ public final class SafetyObserver {
         }
     }
 
-    /** What kubeadm itself could not read is none of ours to explain: it refuses the upgrade with its own words. */
+    /** Ignores a configuration that cannot be parsed, because kubeadm rejects the upgrade with its own error. */
     private static List<String> kubeadmSettings(ClusterApi api) {
         try {
             return KubeadmSettings.of(

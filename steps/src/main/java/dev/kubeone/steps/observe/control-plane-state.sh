@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: what decides whether this control plane may be worked on: its etcd member, and deprecated APIs in use.
+# Purpose: check whether this control plane can be changed safely: its etcd member, and deprecated APIs in use.
 # Inputs:  none
 # Effect:  none; prints health=, members=, status=, alarms= with a line of JSON each, and stored= and deprecated= lines.
 #          A probe that fails prints unknown.<PROBE>=<reason>, or refused= if nothing listens on etcd's port.
@@ -27,7 +27,7 @@ if query health /health && query members /v3/cluster/member/list -d '{}' &&
   fi
 fi
 
-# Of this host's own API server: a load balancer would ask any.
+# Query the local API server, because a load balancer could choose any backend.
 if metrics=$(timeout 15 kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://127.0.0.1:6443 --tls-server-name kubernetes \
   --request-timeout 10s get --raw /metrics 2>&1 | sed -n 's/^apiserver_requested_deprecated_apis{/deprecated=/p; t; $p'); then
   echo "$metrics"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: the facts that no plan can do without: identity, installed software, cluster membership and managed files.
+# Purpose: collect the facts that every plan needs: identity, installed software, cluster membership and managed files.
 #          A host on which this script fails counts as unreachable, so it probes no service.
 # Inputs:  FILES     paths whose SHA-256 is needed, one per line
 #          FLAGS     one line for each control plane component: its name, and names of flags as a regular expression
@@ -15,8 +15,7 @@
   say os.name "${PRETTY_NAME:-}"
 )
 
-# ---- machine
-# A program that is started takes milliseconds, and a small host has other work: what bash can read is read by bash.
+# Use bash builtins where possible. Starting a process takes milliseconds, which adds up on a small, busy host.
 read -r kernel architecture < <(uname -rm)
 case $architecture in
   x86_64) say machine.architecture amd64 ;;
@@ -27,7 +26,7 @@ say machine.cpus "$(getconf _NPROCESSORS_ONLN)"
 while read -r name value _; do
   if [[ $name == MemTotal: ]]; then say machine.memoryMb $((value / 1024)); fi
 done </proc/meminfo
-# Its first line is a heading.
+# The first line is a header.
 if [[ -r /proc/swaps ]] && { read -r _ && read -r _; } </proc/swaps; then say machine.swap true; fi
 hostname=$(</proc/sys/kernel/hostname)
 say machine.hostname "$hostname"
@@ -53,7 +52,7 @@ if [[ -z $units && -d /run/systemd/system ]]; then
 fi
 while read -r unit state file; do
   if [[ $state == active || $state == reloading ]]; then say software.active "$unit"; fi
-  # Those that "systemctl is-enabled" takes for enabled.
+  # The states that "systemctl is-enabled" treats as enabled.
   case $file in enabled | enabled-runtime | static | alias | indirect | generated | transient) say software.enabled "$unit" ;; esac
 done <<<"$units"
 
@@ -77,7 +76,7 @@ if [[ -e $kubernetes/manifests/kube-controller-manager.yaml ]]; then
 fi
 if [[ -d /var/lib/etcd/member ]]; then say cluster.etcdData true; fi
 if [[ -s $kubernetes/pki/ca.crt ]]; then
-  # People write notes beside a certificate, and kubeadm does not hand them on.
+  # Ignore text around the certificate. Users add comments there, and kubeadm does not copy them.
   read -r digest _ < <(sed -n '/^-----BEGIN/,/^-----END/p' $kubernetes/pki/ca.crt | sha256sum)
   say cluster.caHash "$digest"
 fi
@@ -103,7 +102,7 @@ say cluster.networkFile "$(cni_config)"
 if [[ -s /var/lib/kubeone/cluster ]]; then say cluster.owner "$(cat /var/lib/kubeone/cluster)"; fi
 if [[ -e /var/lib/kubeone/initialized || -e /var/lib/kubeone/joined ]]; then say cluster.complete true; fi
 
-# Flags that a manifest sets, or has set: see kubeadm/program-flags.sh.
+# Flags that the manifest sets or previously set. See kubeadm/program-flags.sh.
 while read -r program names; do
   if [[ ! -e $kubernetes/manifests/$program.yaml ]]; then continue; fi
   names+=$(sed -n "s/^$program /|/p" /var/lib/kubeone/program-flags 2>/dev/null | tr -d '\n' || true)
@@ -125,14 +124,14 @@ fi
 if [[ -s /var/lib/kubeone/upgrade-started ]]; then say upgrade.unfinished "$(cat /var/lib/kubeone/upgrade-started)"; fi
 if [[ -s /var/lib/kubeone/upgraded ]]; then say upgrade.done "$(cat /var/lib/kubeone/upgraded)"; fi
 
-# ---- files of Kubernetes, beside what is on record of them
+# ---- Kubernetes files, compared with the record
 recorded=$(recorded_version)
 if [[ -n $recorded ]]; then
   say record.version "$recorded"
   while read -r line; do say record.drift "$line"; done < <(compare_files)
 fi
 
-# ---- files: their own digest, or that of the template for files that hold secrets and are unchanged since
+# ---- files: the content digest, or the template digest for unmodified files that contain secrets
 present=()
 while read -r file; do
   if [[ -n $file && -f $file ]]; then present+=("$file"); fi

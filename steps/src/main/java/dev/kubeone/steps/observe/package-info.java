@@ -1,4 +1,4 @@
-/** What is: facts of hosts and clusters, read only. */
+/** Read-only observation of hosts and clusters. */
 @NullMarked
 package dev.kubeone.steps.observe;
 

@@ -5,7 +5,7 @@ import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** cgroup v1 works, but Kubernetes is about to leave it. */
+/** Warns about cgroup v1, which works but is deprecated in Kubernetes. */
 public final class CgroupVersion implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
@@ -17,6 +17,6 @@ public final class CgroupVersion implements Guard {
                 ? List.of()
                 : List.of(
                         hosts
-                                + ": cgroup v1; deprecated in Kubernetes 1.35, from which on kubeadm's SystemVerification is skipped there; plan for a newer operating system");
+                                + ": cgroup v1 is deprecated in Kubernetes 1.35, and from that version kubeadm's SystemVerification is skipped on such hosts; plan an operating system upgrade");
     }
 }

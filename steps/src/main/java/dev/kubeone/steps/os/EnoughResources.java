@@ -6,7 +6,7 @@ import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import java.util.Optional;
 
-/** Processors and memory as kubeadm's preflight wants them for a control plane: two CPUs and 1700 MB. */
+/** Checks kubeadm's preflight requirements for a control plane: two CPUs and 1700 MB of memory. */
 public final class EnoughResources extends HostGuard {
     private static final int CPUS = 2;
     private static final long MEMORY_MB = 1700;
@@ -19,12 +19,14 @@ public final class EnoughResources extends HostGuard {
         }
         if (machine.cpus() < CPUS) {
             return Problem.of(
-                    "a control plane needs " + CPUS + " CPUs, the host has " + machine.cpus(), "use a bigger machine");
+                    "a control plane needs " + CPUS + " CPUs, but the host has " + machine.cpus(),
+                    "use a larger machine");
         }
         if (machine.memoryMb() < MEMORY_MB) {
             return Problem.of(
-                    "a control plane needs " + MEMORY_MB + " MB of memory, the host has " + machine.memoryMb() + " MB",
-                    "use a bigger machine");
+                    "a control plane needs " + MEMORY_MB + " MB of memory, but the host has " + machine.memoryMb()
+                            + " MB",
+                    "use a larger machine");
         }
         return Optional.empty();
     }

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Small configuration files that every host gets. */
+/** Small configuration files that are installed on every host. */
 public final class HostFiles {
     public static final String MODULES = "/etc/modules-load.d/kubeone.conf";
-    /** Sorts behind the files of others: the last one counts when a host starts. */
+    /** The name sorts after other files, because the last value wins at boot. */
     public static final String SYSCTL = "/etc/sysctl.d/zzz-kubeone.conf";
 
     public static final String JOURNALD = "/etc/systemd/journald.conf.d/kubeone.conf";
-    /** What jobs leave behind on every host they ran on; a reset takes it away last. */
+    /** The journal that jobs write on every host. A reset removes it last. */
     public static final String LEDGER = "/var/lib/kubeone/journal";
 
     public static final String PROXY_ENV = "/etc/kubeone/proxy-env";
@@ -38,7 +38,7 @@ public final class HostFiles {
             "net.ipv4.ip_forward", "1",
             "vm.overcommit_memory", "1")));
 
-    /** Settings of which more is as good. */
+    /** The prefix of settings for which a larger value is also acceptable. */
     private static final String LIMITS = "fs.inotify.";
 
     private static final String HEADER = "# Written by kubeone; changes are undone.\n";
@@ -53,7 +53,9 @@ public final class HostFiles {
         return sysctl(WANTED_SYSCTL);
     }
 
-    /** What must be on this host: of limits the larger one, ours or the host's. */
+    /**
+     * Returns the desired settings for this host. For limits, the larger of the default and the host's value is used.
+     */
     public static Map<String, String> settings(HostView host) {
         var settings = new TreeMap<>(WANTED_SYSCTL);
         var seen = host.facts().machine().sysctl();
@@ -61,7 +63,7 @@ public final class HostFiles {
         return settings;
     }
 
-    /** Whether more of it is as good. */
+    /** Whether a larger value is also acceptable. */
     public static boolean isLimit(String setting) {
         return setting.startsWith(LIMITS);
     }
@@ -72,7 +74,7 @@ public final class HostFiles {
                 : wanted;
     }
 
-    /** With IPv6 hosts forward its packets too. */
+    /** Also enables IPv6 forwarding if the cluster uses IPv6. */
     public static String sysctl(KubeOneCluster manifest, HostView host) {
         var settings = new TreeMap<>(settings(host));
         if (manifest.clusterNetwork().hasIpv6()) {
@@ -94,8 +96,8 @@ public final class HostFiles {
     }
 
     /**
-     * Proxy variables in the form of an environment file, or "" for none. Where all services of the host use a proxy of its own,
-     * these say what they reach without it.
+     * Returns the proxy variables as an environment file, or "" for none. If the host has a system-wide proxy, the file
+     * lists the addresses that bypass it.
      */
     public static String proxyEnv(KubeOneCluster manifest, HostView host) {
         var proxy = manifest.proxy();
@@ -111,7 +113,7 @@ public final class HostFiles {
         return text.toString();
     }
 
-    /** The manifest's, and all that is in the cluster: no proxy knows the way there. */
+    /** Returns the manifest's noProxy entries and all cluster-internal addresses, which a proxy cannot reach. */
     public static String noProxy(KubeOneCluster manifest) {
         return noProxy(manifest, "");
     }
@@ -138,7 +140,7 @@ public final class HostFiles {
                 .collect(Collectors.joining(","));
     }
 
-    /** What tells the family's package manager of the proxy, where there is one and it has to be told. */
+    /** Returns the package manager's proxy configuration, if there is a proxy and the OS family needs one. */
     public static Optional<String> packageProxy(KubeOneCluster manifest, OsFamily family) {
         var proxy = manifest.proxy();
         return family.packages()

@@ -6,7 +6,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
-/** Every host can be reached and lets us in. */
+/** Checks that every host is reachable and accepts the SSH credentials. */
 public final class HostReachable implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {

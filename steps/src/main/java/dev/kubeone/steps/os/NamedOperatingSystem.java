@@ -5,15 +5,18 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 
-/** What a host really runs decides; a manifest that says otherwise may mean another host. */
+/**
+ * Warns if the manifest specifies a different operating system than the detected one, which may indicate the wrong
+ * host.
+ */
 public final class NamedOperatingSystem implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
         return view.hosts().stream()
                 .filter(NamedOperatingSystem::another)
-                .map(host ->
-                        host.name() + ": the manifest says " + host.config().operatingSystem() + ", the host runs "
-                                + host.facts().os().id() + ", which decides")
+                .map(host -> host.name() + ": the manifest specifies "
+                        + host.config().operatingSystem() + ", but the host runs "
+                        + host.facts().os().id() + ", which takes precedence")
                 .toList();
     }
 

@@ -10,13 +10,13 @@ import dev.kubeone.steps.firewall.FirewallRules;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What Kubernetes expects of an operating system. */
+/** The operating system configuration that Kubernetes requires. */
 public final class OperatingSystem extends Feature {
     public OperatingSystem() {
         super(
                 "operating-system",
                 DriftKind.os,
-                "swap off, kernel modules and settings, the journal's limit, proxies, firewalls that let the cluster in");
+                "swap disabled, kernel modules and settings, journal size limit, proxies, firewall rules for cluster traffic");
     }
 
     @Override

@@ -33,7 +33,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
             Optional<Proxy> proxy,
             List<Job> otherJobs) {}
 
-    /** @param services those that set up swap at boot */
+    /** @param services the units that set up swap at boot */
     public record Swap(String device, String services) {}
 
     /** @param remedy "" if all modules of the running kernel are gone */
@@ -87,8 +87,8 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
         return of(host).otherJobs().stream()
                 .findFirst()
                 .map(job -> new Problem(
-                        "another run works on the host: " + job.name() + ", since " + job.since(),
-                        "wait until it ends; kubeone-client status shows it on the Temporal server that runs it"));
+                        "another run is active on the host: " + job.name() + ", since " + job.since(),
+                        "wait for it to finish; kubeone-client status shows it on the Temporal server that runs it"));
     }
 
     private Optional<Problem> unsupported(ClusterView view, HostView host) {
@@ -106,7 +106,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
                 ? Optional.empty()
                 : Problem.of(
                         "the clock is " + Math.abs(skew) / 1000 + " s " + (skew > 0 ? "ahead" : "behind"),
-                        "set the clock and keep it right with NTP: timedatectl set-ntp true");
+                        "set the clock and enable NTP: timedatectl set-ntp true");
     }
 
     private Stream<Problem> modules(ClusterView view, HostView host) {
@@ -115,7 +115,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
                         "the kernel " + host.facts().machine().kernel() + " has no module " + module.name()
                                 + ", which a node needs",
                         module.remedy().isEmpty()
-                                ? "reboot the host: the modules of the kernel that runs are gone, as after an update of it"
+                                ? "reboot the host; the running kernel's modules are missing, which is typical after a kernel update"
                                 : module.remedy()));
     }
 
@@ -124,23 +124,23 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
         var facts = of(host);
         var lines = Stream.<String>builder();
         facts.proxy()
-                .ifPresent(proxy -> lines.add("all services of the host use the proxy " + proxy.url()
-                        + ": what belongs to the cluster is reached without it"));
+                .ifPresent(proxy -> lines.add(
+                        "all services on the host use the proxy " + proxy.url() + "; cluster traffic will bypass it"));
         if (facts.selinuxEnforcing()) {
-            lines.add("SELinux is enforcing: "
+            lines.add("SELinux is enforcing; "
                     + (manifest.hostPolicy().selinux() == HostPolicy.Selinux.keep
-                            ? "it stays so"
-                            : "it is permissive until a reset"));
+                            ? "it is left unchanged"
+                            : "it is set to permissive until a reset"));
         }
         facts.swap()
-                .forEach(swap -> lines.add("swap on " + swap.device() + " is switched off until a reset"
-                        + (swap.services().isEmpty() ? "" : ", and " + swap.services() + " with it")));
+                .forEach(swap -> lines.add("swap on " + swap.device() + " is disabled until a reset"
+                        + (swap.services().isEmpty() ? "" : ", along with " + swap.services())));
         for (var sysctl : facts.sysctls()) {
             var pair = sysctl.assignment().split("=", 2);
             var wanted = HostFiles.settings(host).get(pair[0]);
             if (wanted != null && !wanted.equals(pair[1]) && !HostFiles.isLimit(pair[0])) {
-                lines.add(sysctl.file() + " sets " + pair[0] + " to " + pair[1] + ": a node needs " + wanted
-                        + ", which " + HostFiles.SYSCTL + " sets behind it");
+                lines.add(sysctl.file() + " sets " + pair[0] + " to " + pair[1] + ", but a node needs " + wanted + "; "
+                        + HostFiles.SYSCTL + " overrides it");
             }
         }
         return lines.build();

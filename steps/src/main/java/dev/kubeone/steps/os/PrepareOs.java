@@ -22,13 +22,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Swap, kernel modules, kernel settings, the journal's limit and proxies. */
+/** Configures swap, kernel modules, kernel settings, the journal size limit and proxies. */
 public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
     /**
-     * @param firewall, selinux as the manifest's host policy says
+     * @param firewall, selinux from the manifest's host policy
      * @param firewallRules see {@link FirewallRules}
-     * @param podNetworks files of others that configure a pod network
-     * @param hiding files of others that come before those of packages
+     * @param podNetworks pre-existing CNI configuration files
+     * @param hiding pre-existing files that shadow files from packages
      */
     public record Inputs(
             String family,
@@ -70,7 +70,7 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                                 Optional.of(manifest.hostPolicy().selinux().name()),
                                 Optional.of(NETWORK.movedAside(host)),
                                 Optional.of(PACKAGES.movedAside(manifest, host))))
-                        // A host may be in its first start, which is waited for.
+                        // Allows time for the host's first boot to finish.
                         .policy(900, 4, false)
                         .planned();
     }
@@ -85,10 +85,10 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
         return context.runJob(script(inputs.family()), inputs);
     }
 
-    /** A host of no cluster lacks all of it: that is said instead of everything one by one. */
+    /** For a host that does not belong to a cluster, returns a single reason instead of listing every difference. */
     private static List<Difference> differences(KubeOneCluster manifest, HostView host, String proxy) {
         if (host.facts().cluster().owner().isEmpty()) {
-            return List.of(Difference.because("the host belongs to no cluster yet"));
+            return List.of(Difference.because("the host does not belong to a cluster yet"));
         }
         var files = Stream.of(
                         ManagedFiles.differing(host, HostFiles.MODULES, HostFiles.modules()),
@@ -110,8 +110,8 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                 active.filter(found -> ManagedFiles.differing(
                                         host, FirewallRules.PATH, FirewallRules.of(manifest, host))
                                 .isPresent())
-                        .map(found ->
-                                Difference.because(found + " does not let all of the cluster's hosts and pods in"));
+                        .map(found -> Difference.because(
+                                found + " does not allow traffic from all of the cluster's hosts and pods"));
         };
     }
 

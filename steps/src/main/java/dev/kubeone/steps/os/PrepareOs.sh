@@ -1,23 +1,23 @@
 #!/usr/bin/env bash
-# Purpose: bring kernel, swap, journal and proxy settings to what a node needs.
-# Inputs:  MODULES_CONF, SYSCTL_CONF, JOURNALD_CONF   contents of the files of ours
+# Purpose: configure the kernel, swap, journal and proxy settings that a node needs.
+# Inputs:  MODULES_CONF, SYSCTL_CONF, JOURNALD_CONF   contents of the managed files
 #          PROXY_ENV                                  content of the proxy file, or empty for none
 #          PACKAGE_PROXY_CONF                         content of the package manager's proxy file
-#          CLUSTER                                    the cluster this host belongs to from now on
+#          CLUSTER                                    the cluster that this host is assigned to
 #          FIREWALL         open, keep or disable
 #          FIREWALL_RULES   see firewall/firewall.sh
-#          POD_NETWORKS     files of others that configure a pod network, separated by spaces
-#          HIDING           files of others that come before those of packages, separated by spaces
+#          POD_NETWORKS     pre-existing CNI configuration files, separated by spaces
+#          HIDING           pre-existing files that shadow files from packages, separated by spaces
 # Family:  PACKAGE_PROXY_FILE, UNITS_OFF
-# Effect:  swap off now and after a reboot; modules loaded; settings active; firewalls let the cluster in; files of
-#          others that are in the way moved aside; host marked as the cluster's. What was the operator's is remembered for a reset.
+# Effect:  swap disabled permanently; modules loaded; settings applied; cluster traffic allowed in firewalls; conflicting
+#          files moved aside; host marked as part of the cluster. The original state is saved for a reset.
 
 if command -v cloud-init >/dev/null && [[ $(cloud-init status 2>/dev/null || true) == *@(running|not started)* ]]; then
-  echo "kubeone: waiting for cloud-init, which sets the host up, for ten minutes at most"
+  echo "kubeone: waiting for cloud-init to finish (up to 10 minutes)"
   code=0
   timeout 600 cloud-init status --wait >/dev/null 2>&1 || code=$?
   if ((code == 124)); then
-    fail "cloud-init has not ended within ten minutes" "see cloud-init status --long on the host, then retry"
+    fail "cloud-init did not finish within 10 minutes" "run cloud-init status --long on the host, then retry"
   fi
 fi
 
@@ -27,7 +27,7 @@ if [[ ! -s $KUBEONE_STATE/cluster ]]; then
   changed "host belongs to cluster $CLUSTER"
 fi
 
-# Before modules are loaded: a firewall may unload them when it ends.
+# Do this before loading modules, because a firewall may unload them when it stops.
 for unit in "${UNITS_OFF[@]}"; do
   unit_off "$unit"
 done
@@ -40,7 +40,7 @@ for path in ${POD_NETWORKS:-} ${HIDING:-}; do
   fi
 done
 
-# What makes swap at the next start, too.
+# Also disable the services that set up swap at boot.
 while read -r unit; do unit_off "$unit"; done < <(swap_services)
 if [[ $(wc -l </proc/swaps) -gt 1 ]]; then
   swapoff -a
@@ -63,9 +63,9 @@ while read -r module; do
   if [[ $module =~ ^[a-z] && ! -d /sys/module/$module ]]; then modprobe "$module"; fi
 done <<<"$MODULES_CONF"
 
-# Settings are also applied where the file was right but somebody changed them by hand.
+# Apply the settings even if the file is up to date, because they may have been changed at runtime.
 write_file /etc/sysctl.d/zzz-kubeone.conf 0644 "$SYSCTL_CONF" || true
-remove_file /etc/sysctl.d/99-kubeone.conf || true # of earlier versions
+remove_file /etc/sysctl.d/99-kubeone.conf || true # written by older versions
 while IFS=' =' read -r name value; do
   if [[ $name == [a-z]* && $(sysctl -n "$name" 2>/dev/null) != "$value" ]]; then changed "$name=$value"; fi
 done <<<"$SYSCTL_CONF"

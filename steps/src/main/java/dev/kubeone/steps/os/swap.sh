@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: a function that finds what enables swap.
+# Purpose: a function that finds the services that enable swap.
 # Inputs:  none
 # Effect:  none
 

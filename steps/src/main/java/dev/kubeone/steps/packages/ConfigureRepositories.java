@@ -15,11 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Package repositories of Kubernetes and containerd. */
+/** Configures the package repositories for Kubernetes and containerd. */
 public final class ConfigureRepositories implements HostStep<ConfigureRepositories.Inputs>, ScriptStep {
-    /**
-     * @param presentLists files of the host's own that have one of the repositories already
-     */
+    /** @param presentLists pre-existing files that already define one of the repositories */
     public record Inputs(
             String family,
             String osId,
@@ -63,12 +61,12 @@ public final class ConfigureRepositories implements HostStep<ConfigureRepositori
                         .planned();
     }
 
-    /** Its lists may never have been fetched. */
+    /** Plans the step for a pre-existing source too, because its package index may never have been fetched. */
     private static Optional<Difference> presentIsUsed(HostView host, Repositories repositories) {
         return host.facts().software().kubelet().isEmpty()
                         && !repositories.present().isEmpty()
-                ? Optional.of(Difference.because("the host's own " + String.join(", ", repositories.present())
-                        + " is used, no second source of the same address is written"))
+                ? Optional.of(Difference.because("using the pre-existing " + String.join(", ", repositories.present())
+                        + " instead of adding a duplicate source"))
                 : Optional.empty();
     }
 

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Purpose: install kubelet, kubeadm, kubectl and the CNI plugins as release binaries, each checked against its digest.
 # Inputs:  KUBERNETES_VERSION   without a leading v
-#          PACKAGES             which of the three programs this run may move, separated by spaces
+#          PACKAGES             which of the three binaries this run may change, separated by spaces
 #          BINARIES_URL         base of the releases      CNI_URL, CNI_VERSION   base and version of the plugins
-#          ARCHITECTURE         amd64 or arm64            BIN_DIR                where the programs go
+#          ARCHITECTURE         amd64 or arm64            BIN_DIR                installation directory
 #          KUBELET_UNIT, KUBELET_DROPIN   contents of the systemd files
-# Effect:  programs in BIN_DIR, plugins in /opt/cni/bin, kubelet's unit; kubelet enabled
+# Effect:  binaries in BIN_DIR, plugins in /opt/cni/bin, the kubelet unit installed and enabled
 
 install -d -m 755 "$BIN_DIR" /opt/cni/bin
 work=$(mktemp -d /var/lib/kubeone/download.XXXXXX)
@@ -15,10 +15,10 @@ trap 'rm -rf "$work"' EXIT
 download() {
   local digest
   curl -fsSL --retry 3 --retry-connrefused -o "$3" "$1" ||
-    fail "$1 cannot be fetched" "check that the host reaches it, or set packageSources in the manifest"
+    fail "could not download $1" "check that the host can reach it, or set packageSources in the manifest"
   digest=$(curl -fsSL --retry 3 "$2" | cut -d' ' -f1)
   if [[ $(sha256sum "$3" | cut -d' ' -f1) != "$digest" ]]; then
-    fail "$1 does not match its published digest" "the mirror is damaged or was tampered with; do not go on before you know why"
+    fail "$1 does not match its published digest" "the mirror is damaged or was tampered with; find the cause before you continue"
   fi
 }
 

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * kubelet, kubeadm, kubectl and the CNI plugins. On a member of a cluster the programs are never moved by an install:
- * that is an upgrade's job.
+ * Installs kubelet, kubeadm, kubectl and the CNI plugins. Never changes their version on a cluster member; only an
+ * upgrade does that.
  */
 public final class InstallKubernetes implements HostStep<InstallKubernetes.Inputs>, ScriptStep {
     private static final List<String> HELD = List.of("kubelet", "kubeadm", "kubectl", "kubernetes-cni");
@@ -45,7 +45,7 @@ public final class InstallKubernetes implements HostStep<InstallKubernetes.Input
                         .planned();
     }
 
-    /** The script that installs programs, for all steps that do. */
+    /** The installation script, shared by all steps that install these binaries. */
     static Script installing(String variant) {
         return Script.of(InstallKubernetes.class, variant).with("kubelet/kubelet-runs.sh");
     }
@@ -73,12 +73,12 @@ public final class InstallKubernetes implements HostStep<InstallKubernetes.Input
             return found;
         }
         if (!software.enabledUnits().contains("kubelet")) {
-            found.add(Difference.because("the kubelet does not start with the host"));
+            found.add(Difference.because("the kubelet is not enabled at boot"));
         } else if (host.member() && !host.facts().cluster().expired()) {
-            // With a certificate that has ended it does not start; the step that renews that starts it.
+            // The kubelet cannot start with an expired certificate. The step that renews the certificate starts it.
             KUBELET.of(host).failure().stream()
                     .map(error -> error.isEmpty() ? "" : ": " + error)
-                    .forEach(why -> found.add(Difference.because("the kubelet does not run" + why)));
+                    .forEach(why -> found.add(Difference.because("the kubelet is not running" + why)));
         }
         var loose =
                 HELD.stream().filter(name -> !software.held().contains(name)).toList();

@@ -9,13 +9,13 @@ import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The programs of Kubernetes on a host. */
+/** The Kubernetes binaries on a host. */
 public final class KubernetesPackages extends Feature {
     public KubernetesPackages() {
         super(
                 "kubernetes-programs",
                 DriftKind.packages,
-                "kubelet, kubeadm and kubectl at their version, and the images that a node starts with");
+                "kubelet, kubeadm and kubectl at the desired version, and the images that a node needs to start");
     }
 
     @Override
@@ -39,7 +39,7 @@ public final class KubernetesPackages extends Feature {
                 : Stream.of(image("https://", KubernetesReleases.REGISTRY, manifest));
     }
 
-    /** The API server's: where it is there, the version is one that somebody published. */
+    /** Returns the URL of the API server image. If the image exists, the version has been published. */
     private static String image(String scheme, String registry, KubeOneCluster manifest) {
         var parts = registry.split("/", 2);
         return scheme + parts[0] + "/v2/" + (parts.length == 1 ? "" : parts[1] + "/") + "kube-apiserver/manifests/v"

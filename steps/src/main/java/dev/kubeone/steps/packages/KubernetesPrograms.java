@@ -7,11 +7,11 @@ import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.ScriptFiles;
 
 /**
- * How kubelet, kubeadm and kubectl come to a host: inputs of the scripts that install them.
+ * The inputs of the scripts that install kubelet, kubeadm and kubectl.
  *
- * @param variant the host's OS family where packages are installed, or binaries
- * @param packages which of the three, separated by spaces
- * @param binariesUrl this and what follows for binaries, else ""
+ * @param variant the host's OS family if packages are used, otherwise "binaries"
+ * @param packages the binaries to install, separated by spaces
+ * @param binariesUrl this and the remaining components are "" unless the variant is "binaries"
  */
 public record KubernetesPrograms(
         String variant,
@@ -24,10 +24,10 @@ public record KubernetesPrograms(
         String binDir,
         String kubeletUnit,
         String kubeletDropin) {
-    /** What packages bring. */
+    /** The value of inputs that packages do not need. */
     private static final String BY_PACKAGE = "";
 
-    /** @param programs which of the three, separated by spaces */
+    /** @param programs the binaries to install, separated by spaces */
     public static KubernetesPrograms of(ClusterView view, HostView host, String version, String programs) {
         var sources = view.manifest().packageSources();
         if (host.method(sources) != PackageSources.Method.binaries) {

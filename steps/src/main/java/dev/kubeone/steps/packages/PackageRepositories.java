@@ -9,10 +9,10 @@ import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Where a host's package manager finds Kubernetes and containerd. */
+/** The package repositories for Kubernetes and containerd. */
 public final class PackageRepositories extends Feature {
     public PackageRepositories() {
-        super("package-repositories", DriftKind.repositories, "package repositories of Kubernetes and containerd");
+        super("package-repositories", DriftKind.repositories, "package repositories for Kubernetes and containerd");
     }
 
     @Override

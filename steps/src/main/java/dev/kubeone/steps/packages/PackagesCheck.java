@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What affects the installation of packages. Most facts come from the OS family's {@code observe.sh}. */
+/** Host state that affects package installation. Most facts come from the OS family's {@code observe.sh}. */
 public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
     public static final PackagesCheck PACKAGES = new PackagesCheck();
 
@@ -77,37 +77,37 @@ public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
                 : Problem.of(
                         "the host cannot reach " + String.join(", ", missing),
                         missing.stream().anyMatch(source -> source.contains("certificate"))
-                                ? "check the host's clock and its package ca-certificates; where a proxy or a mirror has an authority of its own, name that in certificateAuthority.file"
-                                : "check versions.kubernetes, DNS and firewall; name a proxy in the manifest (proxy), or mirrors in packageSources and containerRuntime");
+                                ? "check the host's clock and its ca-certificates package; if a proxy or mirror uses a private CA, set certificateAuthority.file"
+                                : "check versions.kubernetes, DNS and the firewall; set proxy in the manifest, or configure mirrors in packageSources and containerRuntime");
     }
 
     private Optional<Problem> unreadable(ClusterView view, HostView host) {
         return of(host).sourcesError()
                 .map(error -> new Problem(
                         "apt cannot read its package sources: " + error,
-                        "correct or remove that entry, until apt-get update on the host no longer names it"));
+                        "fix or remove that entry, then verify with apt-get update on the host"));
     }
 
     private Optional<Problem> conflicts(ClusterView view, HostView host) {
         return of(host).conflicts().isEmpty() || replaces(view.manifest())
                 ? Optional.empty()
                 : Problem.of(
-                        "the package of containerd would remove " + String.join(", ", of(host).conflicts())
-                                + ", and with it what runs there",
+                        "installing the containerd package would remove " + String.join(", ", of(host).conflicts())
+                                + " and stop the containers running there",
                         "remove them from the host, or set hostPolicy.containerRuntimes: replace in the manifest");
     }
 
     private Stream<Problem> pins(ClusterView view, HostView host) {
         return of(host).pins().stream()
                 .map(pin -> new Problem(
-                        pin.file() + " tells the package manager never to install " + pin.packages(),
-                        "take that pin out, or raise its priority"));
+                        pin.file() + " prevents the package manager from installing " + pin.packages(),
+                        "remove the pin or raise its priority"));
     }
 
     private Stream<Problem> unmet(ClusterView view, HostView host) {
         return of(host).unmetDependency().stream()
                 .map(dependency -> new Problem(
-                        "the package manager installs nothing while dependencies are unmet: " + dependency,
+                        "the package manager cannot install packages while dependencies are unmet: " + dependency,
                         "run apt-get --fix-broken install on the host, or remove that package"));
     }
 
@@ -116,18 +116,17 @@ public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
         var lines = Stream.<String>builder();
         of(host).conflicts().stream()
                 .filter(name -> !name.startsWith("/") && replaces(manifest))
-                .forEach(name -> lines.add(name + " is removed: containerd's package conflicts with it"));
+                .forEach(name -> lines.add(name + " will be removed because the containerd package conflicts with it"));
         if (host.supported()) {
             movedAside(manifest, host)
-                    .forEach(path ->
-                            lines.add(path + " comes before the package's own: it is moved aside until a reset"));
+                    .forEach(path -> lines.add(path + " shadows the packaged file; it is moved aside until a reset"));
         }
         var held = host.facts().software().held().stream()
                 .filter(MANAGED::contains)
                 .toList();
         // On a host with an owner, a previous run has set the holds.
         if (!held.isEmpty() && host.facts().cluster().owner().isEmpty()) {
-            lines.add("held packages are brought to the versions of the manifest, and held there: "
+            lines.add("held packages will be changed to the versions in the manifest and held again: "
                     + String.join(", ", held));
         }
         return lines.build();

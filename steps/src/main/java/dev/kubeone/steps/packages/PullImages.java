@@ -12,17 +12,15 @@ import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
-/** The images that a node starts with, fetched before anything waits for them. */
+/** Pre-pulls the images that a node needs to start. */
 public final class PullImages implements HostStep<PullImages.Inputs>, ScriptStep {
-    /**
-     * @param addonImages one a line
-     */
+    /** @param addonImages one per line */
     public record Inputs(Images images, String addonImages) {}
 
     /**
-     * Which images a node starts with.
+     * The images that a node needs to start.
      *
-     * @param imageRepository where those of Kubernetes come from, "" for where they are published
+     * @param imageRepository the registry for Kubernetes images, or "" for the default
      */
     public record Images(
             String kubernetesVersion,
@@ -58,7 +56,7 @@ public final class PullImages implements HostStep<PullImages.Inputs>, ScriptStep
                 dev.kubeone.catalog.objects.Images.of(pods).stream().sorted().toList());
     }
 
-    /** What the script must know of the images that a node of this role starts with. */
+    /** Returns the script inputs that determine the images for the host's role. */
     public static Images images(ClusterView view, HostView host) {
         return new Images(
                 view.version(),
@@ -68,7 +66,7 @@ public final class PullImages implements HostStep<PullImages.Inputs>, ScriptStep
                 host.controlPlane() ? ProgramFlags.of(view.manifest()) : ProgramFlags.Inputs.NONE);
     }
 
-    /** Also for others who need the images. */
+    /** The script, shared with other steps that need the images. */
     public static Script script() {
         return Script.of(PullImages.class).with("packages/pull.sh", "kubeadm/program-flags.sh");
     }

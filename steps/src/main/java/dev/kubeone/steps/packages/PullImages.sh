@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Purpose: fetch the images a node starts with, before anything waits for them.
+# Purpose: pre-pull the images that a node needs to start.
 # Inputs:  KUBERNETES_VERSION   without a leading v
-#          IMAGE_REPOSITORY     a registry that all images come from, or "" for each image's own
+#          IMAGE_REPOSITORY     the registry for all images, or "" for each image's default
 #          ROLE                 control-plane or worker
 #          SANDBOX_IMAGE        the pause image that containerd is configured with
-#          ADDON_IMAGES         images of the addons that run on every node, one a line; missing ones are no failure
+#          ADDON_IMAGES         images of the addons that run on every node, one per line; pull failures are not fatal
 #          API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS   on control planes: see kubeadm/program-flags.sh
-#          AT_ONCE              how many are pulled side by side; 10 if it is not said
-# Effect:  images in containerd; those that are there are left alone
+#          AT_ONCE              the number of parallel pulls; defaults to 10
+# Effect:  images in containerd; existing images are not pulled again
 
-# kubeadm alone knows which etcd and CoreDNS go with a patch release.
+# Only kubeadm knows the etcd and CoreDNS versions of a patch release.
 wanted=$(kubeadm config images list --kubernetes-version "v$KUBERNETES_VERSION" ${IMAGE_REPOSITORY:+--image-repository "$IMAGE_REPOSITORY"})
 if [[ $ROLE == worker ]]; then wanted=$(grep -E '/(kube-proxy|coredns)[:/]' <<<"$wanted"); fi
 wanted+=$'\n'$SANDBOX_IMAGE
@@ -18,7 +18,7 @@ present=$(ctr --namespace k8s.io images list -q)
 logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
 
-# fetch <number> <image>: what it said and its exit code in files
+# fetch <number> <image>: writes the output and the exit code to files
 fetch() {
   local code=0
   pull "$2" "$logs/$1" || code=$?
@@ -26,7 +26,7 @@ fetch() {
 }
 fetched() { [[ $(<"$logs/$1.code") == 0 ]]; }
 
-# pull_all: what of the images on standard input is not here, so many at once
+# pull_all: pulls the missing images listed on standard input, AT_ONCE at a time
 images=()
 pull_all() {
   local image
@@ -51,5 +51,5 @@ done
 if [[ $ROLE != worker ]]; then try_program_flags; fi
 pull_all < <(sort -u <<<"$ADDON_IMAGES")
 for n in "${!images[@]}"; do
-  if fetched "$n"; then changed "${images[n]}"; else echo "kubeone: ${images[n]} of an addon was not pulled"; fi
+  if fetched "$n"; then changed "${images[n]}"; else echo "kubeone: could not pull addon image ${images[n]}"; fi
 done

@@ -20,7 +20,7 @@ public final class Repositories {
         this.host = host;
     }
 
-    /** The flat repository of the wanted minor release, or "" where no packages are used. */
+    /** Returns the flat repository of the desired minor version, or "" if packages are not used. */
     public String kubernetes() {
         if (host.method(manifest.packageSources()) == PackageSources.Method.binaries) {
             return "";
@@ -31,12 +31,12 @@ public final class Repositories {
                 .orElse("");
     }
 
-    /** Base of containerd's repositories. */
+    /** Returns the base URL of the containerd repositories. */
     public String containerd() {
         return stripped(manifest.packageSources().containerd().repositoryURL());
     }
 
-    /** "" where the host has a source of its own for it. */
+    /** Returns "" if the host has a pre-existing source for the repository. */
     public String kubernetesList() {
         if (kubernetes().isEmpty() || present(kubernetes() + "/", "").isPresent()) {
             return "";
@@ -46,7 +46,7 @@ public final class Repositories {
                 .orElse("");
     }
 
-    /** "" where the host has a source of its own for it. */
+    /** Returns "" if the host has a pre-existing source for the repository. */
     public String containerdList() {
         if (presentContainerd().isPresent()) {
             return "";
@@ -57,8 +57,8 @@ public final class Repositories {
     }
 
     /**
-     * Files of the host's own that name the same repositories. They are used: two sources of the same address under
-     * different keys would stop apt.
+     * Returns the pre-existing files that define the same repositories. They are reused because apt fails on two
+     * sources with the same URL and different keys.
      */
     public List<String> present() {
         return Stream.of(present(kubernetes() + "/", ""), presentContainerd())
@@ -79,7 +79,7 @@ public final class Repositories {
                 .findFirst();
     }
 
-    /** "1.34" of "1.34.4". */
+    /** Returns "1.34" for "1.34.4". */
     public String minor() {
         var parts = manifest.versions().kubernetes().split("\\.");
         return parts[0] + "." + parts[1];

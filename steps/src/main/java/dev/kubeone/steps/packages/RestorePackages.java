@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings kubelet, kubeadm and kubectl of a node back to the cluster's version, where somebody moved them. Pods go on: a
- * kubelet that is restarted takes them over.
+ * Restores a node's kubelet, kubeadm and kubectl to the cluster's version if they were changed. Pods keep running while
+ * the kubelet restarts.
  */
 public final class RestorePackages implements HostStep<RestorePackages.Inputs>, ScriptStep {
     private static final String KUBELET = "kubelet";
@@ -26,7 +26,7 @@ public final class RestorePackages implements HostStep<RestorePackages.Inputs>, 
 
     @Override
     public String title() {
-        return "bring Kubernetes' programs back to their version";
+        return "restore Kubernetes binaries to the cluster version";
     }
 
     @Override
@@ -44,7 +44,7 @@ public final class RestorePackages implements HostStep<RestorePackages.Inputs>, 
                 .planned();
     }
 
-    /** With what moves a kubelet that runs. */
+    /** Includes the script that restarts a running kubelet. */
     @Override
     public Script script(String variant) {
         return InstallKubernetes.installing(variant).then(Script.of(UpgradeKubelet.class));

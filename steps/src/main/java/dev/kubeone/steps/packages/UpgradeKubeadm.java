@@ -12,7 +12,10 @@ import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
-/** kubeadm of the new version, which alone knows what belongs to it. Nothing that runs is touched. */
+/**
+ * Installs the new kubeadm version, which determines the versions of the other components. Running components are not
+ * affected.
+ */
 public final class UpgradeKubeadm implements HostStep<UpgradeKubeadm.Inputs>, ScriptStep {
     public record Inputs(KubernetesPrograms programs) {}
 

@@ -15,7 +15,7 @@ import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.Optional;
 
-/** kubelet and kubectl of the new version, until the node itself says that it is Ready with it. */
+/** Upgrades kubelet and kubectl, and waits until the node reports Ready with the new version. */
 public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, ScriptStep {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
@@ -45,9 +45,9 @@ public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, Sc
     }
 
     /**
-     * Whether kubelets of the two versions see different pods in the same manifests: the identity of a static pod is a
-     * hash over the type of pod that the kubelet was built with (applyDefaults in Kubernetes' pkg/kubelet/config), and
-     * that gains fields with every minor release.
+     * Whether the new kubelet treats the same manifests as different pods. A static pod's identity is a hash of the Pod
+     * type that the kubelet was built with (applyDefaults in Kubernetes' pkg/kubelet/config), and that type gains
+     * fields in every minor release.
      */
     private static boolean endsStaticPods(ClusterView view, HostView host) {
         var runs = host.node() == null
@@ -85,6 +85,6 @@ public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, Sc
                 .map(node -> !node.kubeletVersion().equals(version)
                         ? Optional.of("it reports " + node.kubeletVersion())
                         : node.ready() ? Optional.<String>empty() : Optional.of("it is not Ready"))
-                .orElse(Optional.of("there is no such node"));
+                .orElse(Optional.of("the node does not exist"));
     }
 }

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Purpose: let the kubelet that was installed run; appended to the script that installs it.
-# Inputs:  those of the installing script
-#          ENDS_STATIC_PODS   "true" where the new kubelet takes this host's static pods for other ones
-# Effect:  kubelet restarted, unless it runs this program with this configuration already; pods that it does not take for other ones go on
+# Purpose: start the newly installed kubelet. Appended to the installation script.
+# Inputs:  see the installation script
+#          ENDS_STATIC_PODS   "true" if the new kubelet will recreate this host's static pods
+# Effect:  restarts the kubelet unless it already runs this binary with this configuration; other pods keep running
 
 # task <container>: the running task of a static pod's container, if there is one.
 task() {
@@ -13,11 +13,11 @@ task() {
 }
 ended() { [[ -z $(task "$1") ]]; }
 
-# end <container> <seconds>: asks it to end, as its own kubelet would, and gives it time to.
+# end <container> <seconds>: sends SIGTERM, as the kubelet would, and waits for the container to exit.
 end() {
   local id
   for id in $(task "$1"); do ctr -n k8s.io tasks kill --signal SIGTERM "$id" || true; done
-  wait_until "$2" "$1 to end" ended "$1" || echo "kubeone: $1 did not end in time; the new kubelet ends it"
+  wait_until "$2" "$1 to exit" ended "$1" || echo "kubeone: $1 did not exit in time; the new kubelet will stop it"
 }
 
 runs_new_program() {
@@ -26,7 +26,7 @@ runs_new_program() {
   [[ $process -gt 0 && $(readlink "/proc/$process/exe") != *"(deleted)" ]]
 }
 
-# What the kubelet reads when it starts, and when it did.
+# The files that the kubelet reads at startup. read_all checks that none has changed since then.
 reads=(/etc/kubernetes/kubelet.conf.d /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet /etc/sysconfig/kubelet
   /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d /usr/lib/systemd/system/kubelet.service.d)
 read_all() {
@@ -42,13 +42,13 @@ settled() { healthy || ends_again; }
 
 systemctl daemon-reload
 if runs_new_program && read_all && healthy; then
-  echo "the kubelet runs $KUBERNETES_VERSION with this configuration already"
+  echo "the kubelet is already running $KUBERNETES_VERSION with this configuration"
   exit 0
 fi
-# A kubelet of another minor release computes other identities for the same static pods: it kills what it does not know
-# after one second and starts its own. So they end before: the API server says that it is not ready, and goes on answering
-# until balancers have seen it. It needs an etcd until then. One that knows no other member has its own end last; else
-# they end side by side, for etcd takes seven seconds as well.
+# A kubelet of a different minor version computes different identities for the same static pods. It kills the unknown pods after
+# one second and starts new ones. Stop them gracefully first: the API server reports not ready and keeps serving until load
+# balancers notice, and it needs etcd until then. If it uses only the local member, stop etcd last. Otherwise stop them in
+# parallel, because etcd also takes seven seconds.
 if [[ ${ENDS_STATIC_PODS:-false} == true ]] && ! runs_new_program; then
   systemctl stop kubelet
   if depends_on_own_member; then end kube-apiserver 30; fi
@@ -60,9 +60,9 @@ before=$(restarts)
 if ! wait_until 120 "the kubelet" settled || ! healthy; then
   why=$(kubelet_why)
   if ends_again; then
-    fail --decision "the kubelet $KUBERNETES_VERSION ends again and again${why:+: $why}" \
-      "correct on the host what it names (journalctl -u kubelet; its flags are in /etc/default/kubelet), then retry"
+    fail --decision "the kubelet $KUBERNETES_VERSION keeps exiting${why:+: $why}" \
+      "fix the error on the host (journalctl -u kubelet; its flags are in /etc/default/kubelet), then retry"
   fi
-  fail "the kubelet $KUBERNETES_VERSION does not become healthy${why:+: $why}" "look at its log: journalctl -u kubelet"
+  fail "the kubelet $KUBERNETES_VERSION did not become healthy${why:+: $why}" "check its log: journalctl -u kubelet"
 fi
 changed "kubelet restarted"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: collects what affects package installation, and probes the sources of software that is not installed yet.
+# Purpose: collects the state that affects package installation, and probes the sources of software that is not installed yet.
 # Inputs:  SOURCES    URLs that the host needs, one per line
 #          WANTED     the Kubernetes version, without a leading v
 #          BRINGS_CA  true if the manifest has CAs that the host may not trust yet
@@ -8,7 +8,7 @@
 #          package_facts   optional: reports sources, sourcesError, conflicts, pins and unmetDependency, see PackagesCheck
 # Effect:  none
 
-# ask_sources: by the way that jobs will take. They have the manifest's proxy or systemd's, not that of a login.
+# ask_sources: uses the same proxy as jobs, which is the manifest's or systemd's, not that of the login shell.
 ask_sources() {
   local url variable
   unset http_proxy https_proxy no_proxy all_proxy ALL_PROXY
@@ -24,8 +24,8 @@ ask_sources() {
   wait
 }
 
-# ask_source <url>: any HTTP answer counts, but for images: one that is not there is a version that nobody published. Whom
-# containerd trusts is for its own configuration to say.
+# ask_source <url>: any HTTP response counts, except that a 404 for an image means that the version is not published. Registry
+# certificates are not verified here because containerd has separate trust settings.
 ask_source() {
   local said trust=--no-insecure kinds=application/vnd.oci.image.index.v1+json,application/vnd.oci.image.manifest.v1+json
   kinds+=,application/vnd.docker.distribution.manifest.list.v2+json,application/vnd.docker.distribution.manifest.v2+json
@@ -33,7 +33,7 @@ ask_source() {
   if ! said=$(curl "$trust" -sSL -o /dev/null -w '%{http_code}' --max-time 8 -H "Accept: $kinds" "$1" 2>&1); then
     say unreachable "$1 ($(sed -nE 's/ after [0-9]+ m[a-z]*//; s,//[^/]*@,//,; s/.*curl: \([0-9]+\) //p' <<<"$said"))"
   elif [[ $said == 404 && $1 == */manifests/* ]]; then
-    say unreachable "$1 (there is no such version)"
+    say unreachable "$1 (version not found)"
   fi
 }
 

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Purpose: functions that pull an image, and tell why it does not come.
-# Inputs:  none of its own
+# Purpose: functions that pull an image and report why a pull failed.
+# Inputs:  none
 # Effect:  an image in containerd
 
 # pull <image> <log>
 pull() { timeout 540 ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d "$1" >"$2" 2>&1; }
 
-# not_pulled <image> <log> <what next>: ends the step, with what containerd said
+# not_pulled <image> <log> <next action>: fails the step with containerd's error
 not_pulled() {
   local why next=$3
   tail -3 "$2" >&2
@@ -14,5 +14,5 @@ not_pulled() {
   if [[ $why == *'no space left on device'* ]]; then
     next="free space or inodes on the disk of /var/lib/containerd (df -h, df -i), then retry"
   fi
-  fail "image $1 cannot be pulled: ${why:-no answer within nine minutes}" "$next"
+  fail "could not pull image $1: ${why:-timed out after 9 minutes}" "$next"
 }

@@ -33,14 +33,14 @@ key_expired() {
   grep -q '^pub:e:' <<<"$records" && ! grep -q '^pub:[^e]' <<<"$records"
 }
 
-# signing_key <url>: prints the armored key, or ends the calling shell with an error. Kubernetes extends its key before it expires,
+# signing_key <url>: prints the armored key, or exits the calling shell with an error. Kubernetes extends its key before it expires,
 # but repositories of unsupported releases keep serving the expired copy (kubernetes/release issue 3818). The copy of a later
 # release verifies them too.
 signing_key() {
   local armored minor later
   armored=$(download_key "$1") ||
-    fail "the signing key $1 cannot be fetched: $armored" \
-      "check that the host reaches it and that no proxy answers in its place, or set proxy or packageSources in the manifest"
+    fail "could not download the signing key $1: $armored" \
+      "check that the host can reach it and that no proxy intercepts the request, or set proxy or packageSources in the manifest"
   if ! key_expired "$armored"; then
     echo "$armored"
     return 0

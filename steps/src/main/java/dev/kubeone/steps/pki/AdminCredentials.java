@@ -6,20 +6,23 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 
-/** The API is asked with admin.conf of a control plane. People move it away where they mean to copy it. */
+/**
+ * Checks that a control plane has admin.conf, which is used to access the API. Users sometimes move the file instead of
+ * copying it.
+ */
 public final class AdminCredentials implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         return missing(view)
                 ? List.of(blocker(
                         "",
-                        "/etc/kubernetes/admin.conf is on no control plane any more, and the API cannot be asked without it",
-                        "copy it back, or create it on the first control plane: kubeadm init phase kubeconfig admin"
+                        "/etc/kubernetes/admin.conf is missing on all control planes and is required to access the API",
+                        "restore it, or create it on the first control plane: kubeadm init phase kubeconfig admin"
                                 + " --config /etc/kubernetes/kubeone/kubeadm.yaml"))
                 : List.of();
     }
 
-    /** Whether there are finished control planes, and none that has it. */
+    /** Whether there are fully installed control planes and none of them has admin.conf. */
     public static boolean missing(ClusterView view) {
         var servers = view.controlPlanes().stream()
                 .filter(host -> host.facts().cluster().complete()

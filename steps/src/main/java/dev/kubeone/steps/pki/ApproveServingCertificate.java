@@ -24,23 +24,23 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The certificate that a kubelet serves logs, shells and metrics with. Kubernetes lets nobody sign it by itself: whoever
- * may act as a node could ask for any name.
+ * Approves the kubelet's serving certificate, which is used for logs, exec and metrics. Kubernetes does not approve it
+ * automatically, because a client with node credentials could request any name.
  */
 public final class ApproveServingCertificate implements HostStep<ApproveServingCertificate.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration LOOK = Duration.ofSeconds(20);
 
     /**
-     * @param names and addresses that the certificate may be for
-     * @param reserved which of those that a cloud controller manager gives the node it may not be for; empty where no such
-     *     manager is
+     * @param names the names and addresses that the certificate may contain
+     * @param reserved the addresses that it must not contain even if a cloud controller manager assigns them to the
+     *     node; empty if there is no cloud controller manager
      */
     public record Inputs(String node, List<String> names, Optional<List<String>> reserved) {}
 
     @Override
     public String title() {
-        return "approve the kubelet's certificate";
+        return "approve kubelet serving certificate";
     }
 
     @Override
@@ -48,7 +48,7 @@ public final class ApproveServingCertificate implements HostStep<ApproveServingC
         if (host.member() && !host.facts().cluster().awaitsCertificate()) {
             return Optional.empty();
         }
-        return Need.of(this, host, "the kubelet has no certificate of the cluster that it can go on serving with")
+        return Need.of(this, host, "no valid serving certificate")
                 .inputs(new Inputs(
                         host.nodeName(),
                         names(host),
@@ -73,7 +73,7 @@ public final class ApproveServingCertificate implements HostStep<ApproveServingC
             var answer = context.session().run(new Command("serves-on", script, Map.of(), LOOK));
             return answer.stdout().strip().equals("yes");
         } catch (HostException e) {
-            throw new OperatorException(HostFailures.of("look at the kubelet's certificate", e));
+            throw new OperatorException(HostFailures.of("check the kubelet serving certificate", e));
         }
     }
 
@@ -87,14 +87,14 @@ public final class ApproveServingCertificate implements HostStep<ApproveServingC
     }
 
     /**
-     * Waits until the kubelet has its certificate. A kubelet that is restarted before that, as by kubeadm at the end of
-     * "init", makes another key and another request.
+     * Waits until the kubelet has its certificate. A kubelet that is restarted earlier, as it is at the end of "kubeadm
+     * init", generates a new key and a new request.
      */
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
         var changed = new AtomicBoolean();
-        // A connection of its own for each look: one to the API of an earlier cluster on the same host never trusts
-        // this one.
+        // Open a new connection for each check. A client for a previous cluster on the same host never trusts this
+        // cluster's CA.
         context.progress().await("the kubelet on " + inputs.node() + " to get its certificate", LIMIT, () -> {
             try (var api = context.api()) {
                 var answer = api.nodes().approveServing(inputs.node(), names(api, inputs));
@@ -106,10 +106,11 @@ public final class ApproveServingCertificate implements HostStep<ApproveServingC
                 }
                 return Optional.of(
                         answer == ServingCertificate.NOT_ASKED
-                                ? "it has not asked yet"
-                                : "it is approved, and not there yet");
+                                ? "the kubelet has not requested one yet"
+                                : "the request is approved, but the kubelet has not received it yet");
             }
         });
-        return new StepResult(changed.get(), changed.get() ? "its names are those of the host" : "was approved", 0);
+        return new StepResult(
+                changed.get(), changed.get() ? "the requested names match the host" : "already approved", 0);
     }
 }

@@ -6,13 +6,13 @@ import dev.kubeone.steps.feature.OnHost;
 import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
-/** The control plane's own certificates, from their first day to their last. */
+/** The lifecycle of the control plane certificates. */
 public final class Certificates extends Feature {
     public Certificates() {
         super(
                 "certificates",
                 DriftKind.certificates,
-                "certificates of the control plane that are renewed before they end, for all names of the API endpoint");
+                "control plane certificates, renewed before they expire and valid for all API endpoint names");
     }
 
     @Override

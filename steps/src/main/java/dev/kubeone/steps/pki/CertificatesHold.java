@@ -9,7 +9,7 @@ import dev.kubeone.steps.plan.Problem;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** No certificate ends while the upgrade runs, and each is of the cluster's authority; the upgrade itself renews them. */
+/** Checks that all certificates are signed by the cluster CA and stay valid during the upgrade, which renews them. */
 public final class CertificatesHold extends HostGuard {
     private static final String NEXT = "renew it first: kubeone-client reconcile --fix certificates -m FILE";
     private static final long NEEDED_SECONDS = 6 * 3600;
@@ -26,8 +26,8 @@ public final class CertificatesHold extends HostGuard {
         }
         return Problem.of(
                 seconds <= 0
-                        ? "a certificate of the control plane has expired"
-                        : "a certificate of the control plane expires in " + seconds / 60 + " min",
+                        ? "a control plane certificate has expired"
+                        : "a control plane certificate expires in " + seconds / 60 + " min",
                 NEXT);
     }
 }

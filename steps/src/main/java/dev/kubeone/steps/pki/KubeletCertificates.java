@@ -6,16 +6,16 @@ import dev.kubeone.steps.feature.OnHost;
 import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
-/** What each kubelet shows the API, and what it serves with. */
+/** The client and serving certificates of each kubelet. */
 public final class KubeletCertificates extends Feature {
     public KubeletCertificates() {
         super(
                 "kubelet-certificates",
                 DriftKind.certificates,
-                "certificates of the cluster that each kubelet asks and serves with");
+                "kubelet client and serving certificates signed by the cluster CA");
     }
 
-    /** A kubelet that the API does not know asks for no other certificate. */
+    /** The client certificate is first, because the kubelet needs it to request a serving certificate. */
     @Override
     public List<OnHost> onHosts() {
         return List.of(

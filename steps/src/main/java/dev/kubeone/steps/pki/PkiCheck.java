@@ -45,20 +45,20 @@ public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
         return of(host).missingKeys().stream()
                 .findFirst()
                 .map(key -> new Problem(
-                        key.path() + " is missing, and " + key.pod() + " cannot start again without it",
+                        key.path() + " is missing, and " + key.pod() + " cannot restart without it",
                         view.controlPlanes().size() == 1
-                                ? "put it back from where it is kept"
-                                : "put it back, from another control plane or from where it is kept"));
+                                ? "restore it from a backup"
+                                : "restore it from another control plane or from a backup"));
     }
 
     Stream<String> untrusted(HostView host) {
-        return of(host).untrusted().stream().map(path -> path + " is not of the cluster's authority");
+        return of(host).untrusted().stream().map(path -> path + " is not signed by the cluster CA");
     }
 
     Stream<String> otherUser(HostView host) {
         return of(host).kubeletUser().stream()
-                .map(user -> "/etc/kubernetes/kubelet.conf is of " + user
-                        + " and not the node's own, and an upgrade would not find its node");
+                .map(user -> "/etc/kubernetes/kubelet.conf authenticates as " + user
+                        + " instead of the node, so an upgrade would not find its node");
     }
 
     @Override
@@ -67,11 +67,11 @@ public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
                 .ifPresent(key -> report.accept(
                         "tokens",
                         new Problem(
-                                "the API server refuses the tokens of pods: they were signed with another key than "
+                                "the API server rejects service account tokens because they were not signed with "
                                         + key,
-                                "put the earlier sa.key and sa.pub back on every control plane and restart its kube-apiserver and"
-                                        + " kube-controller-manager; if they are lost, delete all pods that ask the API, those of"
-                                        + " kube-system first")));
+                                "restore the previous sa.key and sa.pub on every control plane and restart its kube-apiserver and"
+                                        + " kube-controller-manager; if they are lost, delete all pods that use the API, starting with"
+                                        + " kube-system")));
         var ca = host.facts().cluster().caHash();
         if (host.member()
                 && view.firstControlPlane()
@@ -80,9 +80,9 @@ public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
             report.accept(
                     "authority",
                     new Problem(
-                            "its /etc/kubernetes/pki/ca.crt is not the cluster's: the kubelet refuses the API servers, and logs,"
-                                    + " exec and metrics of its pods fail",
-                            "copy that file from a control plane, then systemctl restart kubelet"));
+                            "its /etc/kubernetes/pki/ca.crt is not the cluster CA, so the kubelet rejects the API servers, and logs,"
+                                    + " exec and metrics for its pods fail",
+                            "copy that file from a control plane, then run systemctl restart kubelet"));
         }
     }
 }

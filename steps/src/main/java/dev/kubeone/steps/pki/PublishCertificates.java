@@ -13,9 +13,9 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
-/** The same certificates for pods, which mount them from a config map of kube-system. */
+/** Publishes the CA bundle as a ConfigMap in kube-system for pods to mount. */
 public final class PublishCertificates implements ClusterStep<PublishCertificates.Inputs> {
-    /** Its name in the record of what was applied, and that of the config map. */
+    /** The name of the ConfigMap and of its entry in the record of applied objects. */
     private static final String NAME = "ca-bundle";
 
     private static final String KEY = "ca-bundle.pem";
@@ -24,14 +24,14 @@ public final class PublishCertificates implements ClusterStep<PublishCertificate
 
     @Override
     public String title() {
-        return "publish the manifest's certificates";
+        return "publish the CA bundle";
     }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {
         var certificates = TrustedCertificates.of(view.manifest(), view.files());
         var applied = view.facts().api().applied().getOrDefault(NAME, "");
-        // Once they are published an empty text takes them back: those who mount it go on.
+        // A bundle that is removed from the manifest is emptied, not deleted, so that pods that mount it keep working.
         var digest = certificates.none() && !applied.isEmpty() ? "none" : certificates.digest();
         if (digest.equals(applied)) {
             return Optional.empty();

@@ -23,20 +23,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Certificates of a running control plane that do not end, and that are good for all names of the manifest; {@link
- * RenewExpiredCertificates} brings back one that has none.
+ * Renews the certificates of a running control plane before they expire, and adds missing API endpoint names. {@link
+ * RenewExpiredCertificates} repairs a control plane without valid certificates.
  */
 public final class RenewCertificates implements HostStep<RenewCertificates.Inputs>, ScriptStep {
     private static final long SOON_SECONDS = Duration.ofDays(30).toSeconds();
 
-    /** Of short certificates this part of their life is left when they are renewed. */
+    /** Short-lived certificates are renewed when 1/PART of their lifetime remains. */
     private static final int PART = 3;
 
     public record Inputs(String kubeadmConfig, long soonSeconds, String names) {}
 
     @Override
     public String title() {
-        return "renew the control plane's certificates";
+        return "renew control plane certificates";
     }
 
     @Override
@@ -49,7 +49,7 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
         }
         var names = names(view.manifest().apiEndpoint());
         var differences = new ArrayList<Difference>();
-        // An upgrade that is still to come renews them by itself, with the names that they have.
+        // A pending upgrade renews them anyway, with their current names.
         if (soon(components)
                 && components.certificatesHoldSeconds() > 0
                 && !NodeVersion.controlPlaneDiffers(view, host)) {
@@ -60,7 +60,7 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
                 .toList();
         if (!missing.isEmpty() && !components.apiServerNames().isEmpty()) {
             differences.add(
-                    Difference.because("the API server's certificate is not good for " + String.join(", ", missing)));
+                    Difference.because("the API server certificate is not valid for " + String.join(", ", missing)));
         }
         return differences.isEmpty()
                 ? Optional.empty()
@@ -81,7 +81,7 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
                 .toList();
     }
 
-    /** Addresses are written in more than one way. */
+    /** An IP address can have several text forms. */
     private static boolean same(String wanted, String held) {
         var address = IpAddress.parse(wanted);
         return address.isPresent() ? address.equals(IpAddress.parse(held)) : wanted.equalsIgnoreCase(held);
@@ -98,7 +98,7 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
 
     private static String ending(long seconds) {
         var left = Duration.ofSeconds(seconds);
-        return "certificates end in " + (left.toDays() > 1 ? left.toDays() + " days" : left.toHours() + " hours");
+        return "certificates expire in " + (left.toDays() > 1 ? left.toDays() + " days" : left.toHours() + " hours");
     }
 
     @Override

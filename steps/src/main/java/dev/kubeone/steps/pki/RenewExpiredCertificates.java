@@ -17,16 +17,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Certificates of a control plane that nobody trusts. They have ended, that of its kubelet included, which does not start
- * without; or another authority has signed them. Its etcd may trust no other member and none may trust it, so there is no API
- * to wait for until enough control planes have theirs.
+ * Renews control plane certificates that have expired or are signed by another CA. This includes the kubelet's
+ * certificate, without which the kubelet does not start. The etcd members may not trust each other, so the step does
+ * not wait for the API, which is unavailable until enough control planes are repaired.
  */
 public final class RenewExpiredCertificates implements HostStep<RenewExpiredCertificates.Inputs>, ScriptStep {
     public record Inputs(String kubeadmConfig, String node) {}
 
     @Override
     public String title() {
-        return "renew certificates that nobody trusts";
+        return "renew expired or untrusted certificates";
     }
 
     @Override

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Purpose: renew the certificates of a control plane that nobody trusts: they have ended, or are of another authority.
-# Inputs:  KUBEADM_CONFIG   what the cluster should be like, at the version that runs
-#          NODE             name of its Node
-# Effect:  new certificates and kubeconfig files, and one that the kubelet starts with; what reads its own only at its start is
-#          restarted, and not waited for: it needs an etcd that has its quorum again
+# Purpose: renew control plane certificates that have expired or are signed by another CA.
+# Inputs:  KUBEADM_CONFIG   the desired configuration, at the running version
+#          NODE             the Node name
+# Effect:  new certificates and kubeconfig files, including the kubelet's client certificate. Components that read them only
+#          at startup are restarted but not waited for, because they need etcd to regain quorum.
 
 config=/etc/kubernetes/kubeone/kubeadm.yaml
 pki=/etc/kubernetes/pki
@@ -13,24 +13,24 @@ write_file "$config" 0600 "$KUBEADM_CONFIG" || true
 
 give_back_kubelet_conf
 if ! openssl x509 -noout -checkend 0 -in "$kubelet-current.pem" >/dev/null; then
-  # A kubelet asks the API for its next certificate with the last one. Here is the authority, and maybe no API.
+  # The kubelet needs a valid certificate and the API to rotate it. The API may be unavailable, but this host has the CA key.
   new=$kubelet-$(date +%Y-%m-%d-%H-%M-%S).pem
   (
     umask 077
     user=$(kubeadm kubeconfig user --org system:nodes --client-name "system:node:$NODE" --config "$config" 2>/dev/null)
     for part in certificate key; do sed -n "s/^ *client-$part-data: //p" <<<"$user" | base64 -d; done >"$new"
   )
-  openssl x509 -noout -checkend 0 -in "$new" >/dev/null || fail "kubeadm makes no certificate for the kubelet" \
-    "try it on this host: kubeadm kubeconfig user --org system:nodes --client-name system:node:$NODE --config $config"
+  openssl x509 -noout -checkend 0 -in "$new" >/dev/null || fail "kubeadm did not generate a certificate for the kubelet" \
+    "run this on the host to see the error: kubeadm kubeconfig user --org system:nodes --client-name system:node:$NODE --config $config"
   ln -sfn "$new" "$kubelet-current.pem"
   systemctl restart kubelet
-  changed "certificate of the kubelet"
+  changed "kubelet client certificate"
 fi
 
 others=$(other_authorities)
 if [[ -n $others ]]; then
-  # "kubeadm certs renew" keeps the names that a certificate has, and those may be wrong, too. Made beside the old one: what starts
-  # just now must find a whole pair.
+  # "kubeadm certs renew" keeps a certificate's names, which may also be wrong. Generate each pair in another directory, so that
+  # a starting component always finds a complete pair.
   touch "$restart_due"
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
@@ -40,7 +40,7 @@ if [[ -n $others ]]; then
     name=${certificate#"$pki/"}
     name=${name%.crt}
     kubeadm init phase certs "${name/\//-}" --config "$work/kubeadm.yaml" >/dev/null ||
-      fail "kubeadm makes no new $certificate" "have the cluster's authority sign one, or put the authority's key into $pki; then retry"
+      fail "kubeadm could not generate a new $certificate" "sign one with the cluster CA or copy the CA key to $pki, then retry"
     mv "$work/$name.key" "$pki/$name.key"
     mv "$work/$name.crt" "$pki/$name.crt"
   done <<<"$others"
@@ -51,7 +51,7 @@ touch "$restart_due"
 kubeadm certs renew all --config "$config" >/dev/null
 old=$(api_server)
 if [[ -n $old ]]; then stop_api_server "$old"; fi
-# The kernel cuts a process's name at 15 characters.
+# The kernel truncates process names to 15 characters.
 for process in kube-controller kube-scheduler; do pkill -x "$process" || true; done
 rm -f "$restart_due"
-changed "certificates of the control plane"
+changed "control plane certificates"

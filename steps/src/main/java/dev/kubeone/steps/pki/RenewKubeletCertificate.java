@@ -19,15 +19,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The certificate that a worker's kubelet shows the API. It renews that itself, but not with one that has ended or that a power
- * cut has emptied: such a host is let in with a token, as on its first day.
+ * Renews the client certificate of a worker's kubelet. The kubelet cannot rotate a certificate that has expired or was
+ * truncated by a power failure, so it is bootstrapped again with a token.
  */
 public final class RenewKubeletCertificate implements HostStep<RenewKubeletCertificate.Inputs>, ScriptStep {
     public record Inputs(String discovery) {}
 
     @Override
     public String title() {
-        return "renew the kubelet's certificate";
+        return "renew kubelet client certificate";
     }
 
     @Override
@@ -41,7 +41,7 @@ public final class RenewKubeletCertificate implements HostStep<RenewKubeletCerti
             return Optional.empty();
         }
         var ended = host.facts().cluster().expired()
-                ? Stream.of("the certificate that the kubelet shows the API has expired or is lost")
+                ? Stream.of("the kubelet client certificate has expired or is missing")
                 : Stream.<String>empty();
         var why = Stream.concat(ended, PKI.otherUser(host))
                 .map(Difference::because)

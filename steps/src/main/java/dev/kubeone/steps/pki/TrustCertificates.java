@@ -12,13 +12,13 @@ import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
-/** Certificates of authorities that every host trusts beside those of its own system. */
+/** Adds the CA certificates from the manifest to each host's system trust store. */
 public final class TrustCertificates implements HostStep<TrustCertificates.Inputs>, ScriptStep {
     public record Inputs(String family, String caBundle) {}
 
     @Override
     public String title() {
-        return "trust the manifest's certificates";
+        return "trust the CA bundle";
     }
 
     @Override

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Purpose: let the host trust the manifest's certificates, and no longer those of an earlier one.
+# Purpose: add the manifest's CA certificates to the host's trust store, and remove those of a previous manifest.
 # Inputs:  CA_BUNDLE   PEM text, or empty for none
 # Family:  CERTIFICATE_FOLDER, CERTIFICATE_SUFFIX, CERTIFICATE_UPDATE
-# Effect:  the host's own list of authorities has them; containerd and kubelet, which read it at their start, restarted
+# Effect:  updates the trust store and restarts containerd and the kubelet, which read it only at startup
 
 bundle=/etc/kubeone/ca-bundle.pem
 if ! command -v "${CERTIFICATE_UPDATE[0]}" >/dev/null; then
   fail "${CERTIFICATE_UPDATE[0]} is not installed" "install the package ca-certificates on the host, then retry"
 fi
 
-# One certificate a file: the tools of some systems read no more of it.
+# Write one certificate per file, because the tools of some distributions read only the first.
 rm -f "$CERTIFICATE_FOLDER"/kubeone-*."$CERTIFICATE_SUFFIX"
 if [[ -n $CA_BUNDLE ]]; then
   install -d -m 755 "$CERTIFICATE_FOLDER"
@@ -19,12 +19,12 @@ if [[ -n $CA_BUNDLE ]]; then
     /-----END CERTIFICATE-----/ {inside = 0}' <<<"$CA_BUNDLE"
   chmod 644 "$CERTIFICATE_FOLDER"/kubeone-*."$CERTIFICATE_SUFFIX"
 fi
-"${CERTIFICATE_UPDATE[@]}" >/dev/null 2>&1 || fail "${CERTIFICATE_UPDATE[*]} failed" "run it on the host and see what it says"
+"${CERTIFICATE_UPDATE[@]}" >/dev/null 2>&1 || fail "${CERTIFICATE_UPDATE[*]} failed" "run it on the host to see the error"
 for unit in containerd kubelet; do
   if systemctl is-active --quiet "$unit"; then
     systemctl restart "$unit"
     changed "$unit restarted"
   fi
 done
-# Last: whoever finds it as it should be has nothing more to do.
+# Write the bundle last, because an up-to-date file marks the step as complete.
 if [[ -n $CA_BUNDLE ]]; then write_file "$bundle" 0644 "$CA_BUNDLE" as-it-is || true; else remove_file "$bundle" || true; fi

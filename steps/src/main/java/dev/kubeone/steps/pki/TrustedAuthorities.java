@@ -10,13 +10,10 @@ import dev.kubeone.steps.step.ClusterStep;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The certificate authorities of a manifest. */
+/** The additional CAs in the manifest. */
 public final class TrustedAuthorities extends Feature {
     public TrustedAuthorities() {
-        super(
-                "trusted-authorities",
-                DriftKind.os,
-                "certificate authorities that hosts and pods trust besides their own");
+        super("trusted-authorities", DriftKind.os, "additional CAs that hosts and pods trust");
     }
 
     @Override

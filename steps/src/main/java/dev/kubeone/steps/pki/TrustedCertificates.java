@@ -5,13 +5,14 @@ import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.NamedFiles;
 
 /**
- * Certificates of authorities that hosts and pods are to trust: those of a file beside the manifest, else those in it.
+ * The additional CA certificates that hosts and pods trust, from a file next to the manifest or else from the manifest
+ * itself.
  *
- * @param content PEM text or what stands for it in a step's inputs, "" for none
- * @param digest SHA-256 of the text in hex, "" for none
+ * @param content the PEM text or a reference to it in a step's inputs; "" for none
+ * @param digest the SHA-256 of the text in hex; "" for none
  */
 public record TrustedCertificates(String content, String digest) {
-    /** Where every host has them. */
+    /** The path of the bundle on every host. */
     public static final String PATH = "/etc/kubeone/ca-bundle.pem";
 
     public static TrustedCertificates of(KubeOneCluster manifest, NamedFiles files) {
@@ -19,12 +20,12 @@ public record TrustedCertificates(String content, String digest) {
         if (!files.digestOf(field).isEmpty()) {
             return new TrustedCertificates(files.reference(field), files.digestOf(field));
         }
-        // A client of an older version sent none along.
+        // Clients of older versions do not send the file.
         var text = manifest.certificateAuthority().bundle();
         return new TrustedCertificates(text, text.isEmpty() ? "" : NamedFiles.digest(text));
     }
 
-    /** Whether the manifest names any. */
+    /** Whether the manifest specifies any. */
     public static boolean wanted(KubeOneCluster manifest) {
         var authority = manifest.certificateAuthority();
         return !authority.file().isEmpty() || !authority.bundle().isEmpty();

@@ -3,7 +3,7 @@
 # Inputs:  none
 # Effect:  none by itself
 
-# certificates FILE…: what they say. "openssl x509" takes several times as long: it first looks for what kind of file it has.
+# certificates FILE…: prints them as text. "openssl x509" is several times slower because it first detects the file type.
 certificates() {
   local file named=()
   for file in "$@"; do named+=(-certfile "$file"); done
@@ -17,8 +17,8 @@ node_name() {
     sed -nE 's/^ *Subject:.*CN ?= ?system:node:([^ ,]+).*/\1/p' || true
 }
 
-# serves_on: whether the kubelet has a certificate to serve with that it can keep. It asks for its next one when 36 days of a
-# year are left at the latest.
+# serves_on: whether the kubelet has a serving certificate that is not due for rotation. The kubelet rotates a one-year
+# certificate at the latest 36 days before it expires.
 serves_on() {
   local serving=/var/lib/kubelet/pki/kubelet-server-current.pem until
   if ! command -v openssl >/dev/null; then
@@ -29,9 +29,9 @@ serves_on() {
   ((until - $(date +%s) > 36 * 86400))
 }
 
-# other_authorities: certificates of the control plane that another authority than the cluster's has signed, one a line. One that has
-# ended is none of them. Where an authority has signed not even one, it was itself replaced, and no new certificate would be trusted;
-# front-proxy-ca signs only one. Authorities that the host trusts for other purposes do not count.
+# other_authorities: prints the control plane certificates that are not signed by the cluster's CAs, one per line. Expiry is
+# ignored, as is the system trust store. A CA that has signed none of its certificates is skipped, because it was itself replaced
+# and new certificates would not be trusted. The exception is front-proxy-ca, which signs only one.
 other_authorities() {
   local pki=/etc/kubernetes/pki authority names name files options said
   while read -r authority names; do
@@ -40,14 +40,14 @@ other_authorities() {
       if [[ $name != /* ]]; then name=$pki/$name; fi
       if [[ -s $name ]]; then
         files+=("$name")
-        options+=(-untrusted "$name") # it may bring an authority between
+        options+=(-untrusted "$name") # the file may contain an intermediate CA
       fi
     done
     if [[ ${#files[@]} == 0 || ! -s $pki/$authority ]]; then continue; fi
     said=$(SSL_CERT_DIR=/nonexistent openssl verify -no_check_time -partial_chain "${options[@]}" \
       -CAfile "$pki/$authority" "${files[@]}" 2>&1 || true)
     if [[ $said != *': OK'* && $authority != front-proxy-ca.crt ]]; then continue; fi
-    # Numbers of X509_verify_cert for "nobody known has signed it" and "the signature is wrong".
+    # The X509_verify_cert error codes for an unknown issuer and an invalid signature.
     awk '/^error [0-9]+ at / {other = $2 ~ /^(2|7|18|19|20|21)$/}
       /^error .*[.]crt: verification failed$/ && other {sub(/^error /, ""); sub(/: verification failed$/, ""); print}' <<<"$said"
   done <<'END'
@@ -57,8 +57,8 @@ front-proxy-ca.crt front-proxy-client.crt
 END
 }
 
-# kubelet_user: who the kubelet is to the API, where that is not its node; nothing otherwise. People copy admin.conf over the file when its
-# certificate has ended: the node is Ready again, and no upgrade finds it.
+# kubelet_user: prints the user in kubelet.conf if it is not the node. Users sometimes overwrite the file with admin.conf when
+# its certificate expires. The node becomes Ready again, but an upgrade cannot find it.
 kubelet_user() {
   local file=/etc/kubernetes/kubelet.conf subject
   if [[ ! -s $file ]] || grep -qs 'client-certificate: ' "$file"; then return 0; fi
@@ -66,7 +66,7 @@ kubelet_user() {
   if [[ $subject =~ CN\ ?=\ ?([^,/]+) && ${BASH_REMATCH[1]} != system:node:* ]]; then echo "${BASH_REMATCH[1]}"; fi
 }
 
-# give_back_kubelet_conf: with the kubelet's own certificate, as kubeadm leaves it
+# give_back_kubelet_conf: restores the file that kubeadm writes, which uses the kubelet's client certificate
 give_back_kubelet_conf() {
   local file=/etc/kubernetes/kubelet.conf own=/var/lib/kubelet/pki/kubelet-client-current.pem server
   if [[ -z $(kubelet_user) ]]; then return 0; fi

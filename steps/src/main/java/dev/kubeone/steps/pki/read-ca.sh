@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: hand out the cluster's CA certificate.
+# Purpose: print the cluster's CA certificate.
 # Inputs:  none
 # Effect:  none; prints the certificate
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Purpose: hand out what a joining control plane shares with the others.
+# Purpose: print the files that a joining control plane shares with the others.
 # Inputs:  none
-# Effect:  none; prints a base64 tar of the shared keys and certificates, and of what secrets are encrypted with
+# Effect:  none; prints a base64 tar of the shared keys and certificates, and the encryption configuration
 
 cd /etc/kubernetes/pki || exit 1
 more=()

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 public final class ContainerdConfig {
     public static final String PATH = "/etc/containerd/config.toml";
 
-    /** Where operators and their tools, NVIDIA's for one, have files of their own. */
+    /** The directory for configuration from operators and their tools, such as NVIDIA's. */
     public static final String FOLDER = "/etc/containerd/conf.d";
 
     private final KubeOneCluster manifest;
     private final String version;
 
-    /** @param version containerd's version, as far as it is known: "2.2" */
+    /** @param version the containerd version, which may be partial, such as "2.2" */
     public ContainerdConfig(KubeOneCluster manifest, String version) {
         this.manifest = manifest;
         this.version = version;
@@ -52,7 +52,9 @@ public final class ContainerdConfig {
                 """.formatted(old ? 2 : 3, FOLDER, sandbox, images, runtime, runtime);
     }
 
-    /** {@code hosts.toml} by the name of its folder; credentials stand as {@code @@REGISTRY_AUTH_n@@}. */
+    /**
+     * Returns each {@code hosts.toml} by directory name, with {@code @@REGISTRY_AUTH_n@@} placeholders for credentials.
+     */
     public Map<String, String> registries() {
         var files = new TreeMap<String, String>();
         var n = 0;
@@ -68,7 +70,7 @@ public final class ContainerdConfig {
         return files;
     }
 
-    /** References to the credentials of registries, by the name they have in {@link #registries()}. */
+    /** Returns references to the registry credentials, by their placeholder name in {@link #registries()}. */
     public Map<String, ContainerdRegistry.Auth> credentials() {
         var credentials = new TreeMap<String, ContainerdRegistry.Auth>();
         var n = 0;
@@ -116,7 +118,7 @@ public final class ContainerdConfig {
                 """.formatted(host, host);
     }
 
-    /** Where docker.io really answers. */
+    /** Returns the registry's URL. docker.io is served from a different host name. */
     private static String upstream(String name) {
         return name.equals("docker.io") ? "https://registry-1.docker.io" : url(name);
     }
@@ -129,7 +131,7 @@ public final class ContainerdConfig {
         return registry.auth() != null;
     }
 
-    /** A basic string of TOML: its escapes are those of JSON (toml.io/en/v1.0.0#string). */
+    /** Returns a TOML basic string, which uses the same escapes as JSON (toml.io/en/v1.0.0#string). */
     private static String quoted(String text) {
         return "\"" + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + "\"";
     }

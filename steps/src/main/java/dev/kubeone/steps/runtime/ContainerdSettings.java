@@ -7,8 +7,8 @@ import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 
 /**
- * Runtimes and folders that somebody has set in containerd's own file are lost when it is written, and pods with them. On a
- * node the file stays as it is.
+ * Detects custom runtimes and data directories in config.toml. Overwriting the file would lose them and the pods that
+ * use them. On an existing node, the file is left unchanged.
  */
 public final class ContainerdSettings implements Guard {
     @Override
@@ -17,9 +17,10 @@ public final class ContainerdSettings implements Guard {
                 .filter(host -> !host.member() && !found(host).isEmpty())
                 .map(host -> blocker(
                         host.name(),
-                        ContainerdConfig.PATH + " sets " + found(host) + ", which would be lost: the file is kubeone's",
+                        ContainerdConfig.PATH + " sets " + found(host)
+                                + ", which would be lost because kubeone manages this file",
                         "move these settings to a file in " + ContainerdConfig.FOLDER
-                                + ", which containerd reads as well"))
+                                + ", which containerd also reads"))
                 .toList();
     }
 
@@ -28,7 +29,7 @@ public final class ContainerdSettings implements Guard {
         return view.hosts().stream()
                 .filter(host -> host.member() && !found(host).isEmpty())
                 .map(host -> host.name() + ": " + ContainerdConfig.PATH + " sets " + found(host)
-                        + ": it stays as it is, whatever the manifest says of containerd, until these settings are in a"
+                        + "; the manifest's containerd settings are not applied to it until these settings are moved to a"
                         + " file in " + ContainerdConfig.FOLDER)
                 .toList();
     }

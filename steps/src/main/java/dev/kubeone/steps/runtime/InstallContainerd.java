@@ -19,11 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** containerd and its configuration, the registries' included. */
+/** Installs and configures containerd, including its registries. */
 public final class InstallContainerd implements HostStep<InstallContainerd.Inputs>, ScriptStep {
     /**
-     * @param registries their names
-     * @param registry what each is configured with, in the order of their names
+     * @param registries the registry names
+     * @param registry the configuration of each registry, in the same order
      * @param registryAuth references to their credentials
      */
     public record Inputs(
@@ -90,10 +90,10 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
             found.add(Difference.of("containerd", software.containerd(), version));
         }
         if (!software.activeUnits().contains("containerd")) {
-            found.add(Difference.because("containerd does not run"));
+            found.add(Difference.because("containerd is not running"));
         }
         if (!software.enabledUnits().contains("containerd")) {
-            found.add(Difference.because("containerd does not start with the host"));
+            found.add(Difference.because("containerd is not enabled at boot"));
         }
         if (mustBeHeld(host) && !software.held().contains("containerd.io")) {
             found.add(Difference.because("containerd.io is not held at its version"));
@@ -108,7 +108,7 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
         return found;
     }
 
-    /** On a node, a file with runtimes of somebody else's: pods use them. */
+    /** On a node, a config.toml with user-managed runtimes is not overwritten, because pods use them. */
     private static boolean leftAlone(HostView host) {
         return host.member() && !RuntimeCheck.RUNTIME.of(host).customSettings().isEmpty();
     }
@@ -117,7 +117,7 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
         return host.family().packages().filter(PackageManager::holdsContainerd).isPresent();
     }
 
-    /** Where a registry's configuration lies on the host. */
+    /** Returns the path of a registry's configuration on the host. */
     public static String registryFile(String registry) {
         return "/etc/containerd/certs.d/" + registry + "/hosts.toml";
     }

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Purpose: containerd's configuration, the registries' included.
-# Inputs:  CONTAINERD_CONFIG   content of config.toml; empty to leave it alone
-#          REGISTRIES          hosts of the registries configured, separated by spaces; "_default" for every other
-#          REGISTRY_<n>        content of hosts.toml of the n-th of them; may hold @@SECRET@@ names
-# Effect:  files under /etc/containerd, a copy of somebody's own kept for a reset; containerd restarted if config.toml changed,
-#          and running at the end
+# Purpose: configure containerd, including its registries.
+# Inputs:  CONTAINERD_CONFIG   content of config.toml; empty to leave it unchanged
+#          REGISTRIES          hosts of the configured registries, separated by spaces; "_default" for all others
+#          REGISTRY_<n>        content of hosts.toml for the n-th registry; may contain @@SECRET@@ placeholders
+# Effect:  writes files under /etc/containerd and backs up user-managed ones for a reset. containerd is running, and is
+#          restarted if config.toml changed.
 
-# keep_theirs <path>: a copy for a reset, unless we wrote it
+# keep_theirs <path>: backs up a user-managed file for a reset
 keep_theirs() {
   if [[ ! -s $1 ]] || grep -q '^# Written by kubeone' "$1"; then return 0; fi
   install -d -m 700 "$KUBEONE_STATE/aside${1%/*}"
@@ -17,11 +17,11 @@ keep_theirs() {
 restart=false
 config=/etc/containerd/config.toml
 if [[ -n $CONTAINERD_CONFIG ]] && grep -qsvE '^ *(#|$)|^version|^disabled_plugins = \["cri"\]$' "$config"; then keep_theirs "$config"; fi
-# Docker keeps the package after a reset, and with it the package's own file.
+# If Docker is installed, a reset keeps the package, so its default file must be restored too.
 if [[ -n $CONTAINERD_CONFIG ]] && command -v dockerd >/dev/null; then keep_theirs "$config"; fi
 if [[ -n $CONTAINERD_CONFIG ]] && write_file /etc/containerd/config.toml 0600 "$CONTAINERD_CONFIG"; then restart=true; fi
 
-# The registry folder is read at each pull: no restart. What we once wrote and no longer want goes.
+# containerd reads the registry directory on each pull, so no restart is needed. Obsolete managed files are removed.
 n=0
 for registry in $REGISTRIES; do
   content=REGISTRY_$n
@@ -33,7 +33,7 @@ for folder in /etc/containerd/certs.d/*/; do
   name=$(basename "$folder")
   if [[ -d $folder && " $REGISTRIES " != *" $name "* ]] && grep -qs '^# Written by kubeone' "$folder/hosts.toml"; then
     rm "$folder/hosts.toml"
-    rmdir --ignore-fail-on-non-empty "$folder" # certificates of others may lie there
+    rmdir --ignore-fail-on-non-empty "$folder" # it may contain user-managed certificates
     changed "registry $name no longer configured"
   fi
 done

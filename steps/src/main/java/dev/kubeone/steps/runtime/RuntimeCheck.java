@@ -37,17 +37,19 @@ public final class RuntimeCheck extends HostCheck<RuntimeCheck.Facts> {
         var lines = Stream.<String>builder();
         facts.customConfig()
                 .ifPresent(path -> lines.add(
-                        path + " is somebody's own: it is replaced until a reset; what nodes need of it belongs into "
+                        path + " is user-managed and is replaced until a reset; move the settings that nodes need to "
                                 + ContainerdConfig.FOLDER + " or containerRuntime.containerd"));
         facts.registryFiles()
                 .forEach(path -> lines.add(path
                         + (host.facts().files().containsKey(path)
-                                ? " is somebody's own: the manifest's settings of that registry replace it until a reset"
-                                : " is somebody's own: it stays and takes effect")));
+                                ? " is user-managed and is replaced by the manifest's settings for that registry until a reset"
+                                : " is user-managed and remains in effect")));
         if (PACKAGES.of(host).conflicts().isEmpty()) {
             facts.sharedWith()
-                    .ifPresent(name -> lines.add(name
-                            + " stays, and shares containerd with the node: containerd is configured and restarted"));
+                    .ifPresent(
+                            name -> lines.add(
+                                    name
+                                            + " remains installed and shares containerd with the node; containerd will be reconfigured and restarted"));
         }
         return lines.build();
     }

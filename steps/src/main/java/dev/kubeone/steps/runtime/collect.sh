@@ -23,6 +23,6 @@ for line in ${lines[@]+"${lines[@]}"}; do
   if [[ $line =~ ^\ *\[.*\.runtimes\.[\"\']?([A-Za-z0-9_-]+)[\"\']?\] && ${BASH_REMATCH[1]} != runc ]]; then
     fact customSettings "the runtime ${BASH_REMATCH[1]}"
   elif [[ $top == true && $line =~ ^root\ *=\ *[\"\']([^\"\']+) && ${BASH_REMATCH[1]} != /var/lib/containerd ]]; then
-    fact customSettings "the folder ${BASH_REMATCH[1]}"
+    fact customSettings "the data directory ${BASH_REMATCH[1]}"
   fi
 done

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an OS family puts in front of the script for any host: its data as variables, its functions, and its own script
- * for a step. Each has a name like that of a file: {@code family/debian/InstallContainerd.sh}.
+ * The parts that an OS family prepends to a generic script: its data as variables, its functions, and its script for
+ * the step. Each part has a path-like name, such as {@code family/debian/InstallContainerd.sh}.
  */
 final class FamilyScripts {
     private static final String FAMILIES = "family/";
@@ -23,12 +23,12 @@ final class FamilyScripts {
 
     private FamilyScripts() {}
 
-    /** The name of the family's own script. */
+    /** Returns the name of the family's script for a step. */
     static String own(String family, String step) {
         return FAMILIES + family + "/" + step + ".sh";
     }
 
-    /** The names of what comes before all scripts of the family; none where there is no such family. */
+    /** Returns the names of the parts that precede every script of the family, or none for an unknown family. */
     static List<String> before(String family) {
         var packages = OsCatalog.shipped().families().stream()
                 .anyMatch(each -> each.name().equals(family) && each.packages().isPresent());
@@ -38,12 +38,15 @@ final class FamilyScripts {
                 .toList();
     }
 
-    /** The name of what all families say of a step: the host finds its own by ID of /etc/os-release. */
+    /**
+     * Returns the name of a script that contains the step for all families. The host selects one by the ID in
+     * /etc/os-release.
+     */
     static String chosenOnHost(String step) {
         return CHOSEN + step + ".sh";
     }
 
-    /** Whether it is a name of one of these. */
+    /** Whether the name refers to a family script. */
     static boolean has(String name) {
         return name.startsWith(FAMILIES);
     }
@@ -78,7 +81,7 @@ final class FamilyScripts {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** All of them empty where there is no family. */
+    /** All variables are empty if there is no family. */
     private static String variables(Optional<OsFamily> family) {
         var packages = family.flatMap(OsFamily::packages);
         var repositories = packages.map(PackageManager::repositories);

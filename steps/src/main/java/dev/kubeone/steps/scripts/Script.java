@@ -5,11 +5,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The script of a job, put together from files of the product: the prelude, files of functions, then what is run, in this
- * order. {@code Script.of(KubeadmInit.class).with("encryption/encryption.sh")}.
+ * The script of a job, assembled from bundled files in this order: the prelude, function files, and the files to run.
+ * For example, {@code Script.of(KubeadmInit.class).with("encryption/encryption.sh")}.
  *
- * @param functions files whose functions the others use
- * @param files what is run
+ * @param functions files that define functions for the other files
+ * @param files the files to run
  */
 public record Script(List<String> functions, List<String> files) {
     private static final String PRELUDE = "scripts/prelude.sh";
@@ -24,7 +24,7 @@ public record Script(List<String> functions, List<String> files) {
         return file(directory(step) + step.getSimpleName() + ".sh");
     }
 
-    /** The same, preceded by the script of whichever OS family the host detects. */
+    /** The step's script, preceded by the script of the OS family that the host detects. */
     public static Script onAnyFamily(Class<?> step) {
         return of(step).knowing(step.getSimpleName());
     }
@@ -49,27 +49,26 @@ public record Script(List<String> functions, List<String> files) {
         return (type.getPackageName().replace('.', '/') + "/").substring(ScriptFiles.ROOT.length());
     }
 
-    /** One file. */
     public static Script file(String path) {
         return new Script(List.of(), List.of(path));
     }
 
-    /** The same with what the host's family says of a step, or of the look at a host ("observe"). */
+    /** Adds the host's OS family script for a step, or for the host observation ("observe"). */
     public Script knowing(String step) {
         return with(FamilyScripts.chosenOnHost(step));
     }
 
-    /** The same with functions that it uses. */
+    /** Adds files of functions. */
     public Script with(String... more) {
         return new Script(joined(functions, List.of(more)), files);
     }
 
-    /** The same, and then another. */
+    /** Appends another script. */
     public Script then(Script other) {
         return new Script(joined(functions, other.functions), joined(files, other.files));
     }
 
-    /** Whether all files are there: not every step has a script for every variant. */
+    /** Whether all files exist. Not every step has a script for every variant. */
     public boolean exists() {
         return Stream.concat(functions.stream(), files.stream()).allMatch(ScriptFiles::exists);
     }
@@ -79,7 +78,7 @@ public record Script(List<String> functions, List<String> files) {
         return ScriptFiles.text(PRELUDE) + "\n" + withoutPrelude();
     }
 
-    /** For what only looks, and says nothing of changes and failures. */
+    /** For read-only scripts, which do not report changes or failures. */
     public String withoutPrelude() {
         return Stream.concat(functions.stream(), files.stream())
                 .map(ScriptFiles::text)

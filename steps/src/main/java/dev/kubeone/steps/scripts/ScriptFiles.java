@@ -17,7 +17,7 @@ public final class ScriptFiles {
 
     private ScriptFiles() {}
 
-    /** One file without its header. */
+    /** Returns a file's text without its header. */
     public static String text(String path) {
         return read(path).orElseThrow(() -> new IllegalStateException("no resource " + ROOT + path));
     }
@@ -41,7 +41,7 @@ public final class ScriptFiles {
         }
     }
 
-    /** Leading comments are for readers of the file, not for ledgers on hosts. */
+    /** Strips the leading comments, which are not needed in the job records on hosts. */
     static String withoutHeader(String script) {
         return Arrays.stream(script.split("\n", -1))
                 .dropWhile(line -> line.startsWith("#"))

@@ -11,9 +11,9 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the manifest says of kube-proxy, on a cluster that has it already; kubeadm configures that of a new one. */
+/** Applies the manifest's kube-proxy settings to an existing cluster. In a new cluster, kubeadm applies them. */
 public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.Inputs> {
-    /** What its differences go by. */
+    /** The name under which its differences are reported. */
     public static final String NAME = "kube-proxy";
 
     public record Inputs(Map<String, Object> configuration) {}
@@ -40,7 +40,7 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
         try (var api = context.api()) {
             var changed = api.kubeadmAddons().configureKubeProxy(inputs.configuration());
             return new StepResult(
-                    changed, changed ? "configured; its pods are replaced node by node" : "was already right", 0);
+                    changed, changed ? "configured; its pods are replaced node by node" : "up to date", 0);
         }
     }
 }

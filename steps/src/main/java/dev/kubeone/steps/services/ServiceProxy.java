@@ -8,10 +8,7 @@ import java.util.List;
 /** kube-proxy. */
 public final class ServiceProxy extends Feature {
     public ServiceProxy() {
-        super(
-                ConfigureKubeProxy.NAME,
-                DriftKind.addons,
-                "services that are reached in the mode that the manifest names");
+        super(ConfigureKubeProxy.NAME, DriftKind.addons, "kube-proxy in the mode that the manifest specifies");
     }
 
     @Override

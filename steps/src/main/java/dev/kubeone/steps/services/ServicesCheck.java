@@ -65,8 +65,8 @@ public final class ServicesCheck extends HostCheck<ServicesCheck.Facts> {
                 .filter(subnet -> !view.manifest().clusterNetwork().kubeProxy().skipInstallation())
                 .map(
                         subnet -> new Problem(
-                                "the host has no default route, and pods on it would not reach Services, the API among them",
-                                "give the host a default route over the interface of its address; one that leads to nobody will do"));
+                                "the host has no default route, so its pods could not reach Services, including the API",
+                                "add a default route on the interface that has the host's address; the gateway does not have to exist"));
     }
 
     @Override
@@ -80,16 +80,16 @@ public final class ServicesCheck extends HostCheck<ServicesCheck.Facts> {
                         probe -> report.accept(
                                 "services",
                                 new Problem(
-                                        "its pods do not reach the API at " + probe.url() + ", the host itself does: "
+                                        "its pods cannot reach the API at " + probe.url() + ", although the host can: "
                                                 + probe.reason(),
-                                        "let the pod network connect to TCP 6443 of the control planes: a firewall there refuses it (iptables -S INPUT, nft list ruleset)")));
+                                        "allow the pod network to connect to TCP port 6443 in the firewall of the control planes (iptables -S INPUT, nft list ruleset)")));
         facts.noProxy()
                 .ifPresent(
                         probe -> report.accept(
                                 "services",
                                 new Problem(
-                                        "Services are not reached: " + probe.url() + ": " + probe.reason(),
-                                        "kube-proxy does not run there: kubectl -n kube-system get pods -l k8s-app=kube-proxy -o wide; where the pod network does its work, see the log of its pod on that node")));
+                                        "Services are unreachable at " + probe.url() + ": " + probe.reason(),
+                                        "kube-proxy is not running on the node; check kubectl -n kube-system get pods -l k8s-app=kube-proxy -o wide, or the log of the CNI pod on that node if it replaces kube-proxy")));
         // A changed address explains the loss and has its own finding.
         facts.dnsPacketsLost()
                 .filter(address -> host.previousAddresses().isEmpty())
@@ -97,8 +97,8 @@ public final class ServicesCheck extends HostCheck<ServicesCheck.Facts> {
                         address -> report.accept(
                                 "packets",
                                 new Problem(
-                                        "answers of CoreDNS at " + address
-                                                + " do not arrive, or only from some of its pods",
-                                        "see that the hosts' network lets through the pod network's packets, UDP 8472 with flannel and Cilium, and those of full size: ping -M do -s 1472 HOST")));
+                                        "responses from CoreDNS at " + address
+                                                + " are lost for some or all of its pods",
+                                        "check that the network between hosts allows overlay traffic (UDP 8472 for flannel and Cilium) and full-size packets: ping -M do -s 1472 HOST")));
     }
 }

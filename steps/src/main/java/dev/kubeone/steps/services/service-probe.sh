@@ -3,8 +3,8 @@
 # Inputs:  none
 # Effect:  none by itself
 
-# service_address <network> <number>: of the Services, with brackets where a URL wants them; nothing for a network that is written
-# in another way than usual
+# service_address <network> <number>: prints that address in the Service subnet, in brackets for IPv6. Prints nothing for an
+# unusual subnet notation.
 service_address() {
   local a b c d
   case $1 in

@@ -1,17 +1,15 @@
 package dev.kubeone.steps.snapshots;
 
 /**
- * What is known of a snapshot of etcd. The content itself holds every secret of the cluster.
+ * The metadata of an etcd snapshot. The snapshot itself contains every Secret in the cluster.
  *
- * @param name unique in its cluster, in the order of time: "20261123T063000Z-1a2b3c4d"
- * @param origin run and step that took it
- * @param member the control plane it was taken from
- * @param version of Kubernetes when it was taken
- * @param bytes size of the content
- * @param sha256 digest of the content, hex
- * @param hash etcd's own hash of the keys, as etcdutl says
- * @param revision etcd's revision
- * @param keys how many keys it holds, as etcdutl counts them
+ * @param name unique within the cluster and chronologically sortable, such as "20261123T063000Z-1a2b3c4d"
+ * @param origin the run and step that took it
+ * @param member the control plane that it was taken from
+ * @param version the Kubernetes version at that time
+ * @param sha256 the digest of the content, in hex
+ * @param hash etcd's hash of the keys, as reported by etcdutl
+ * @param keys the number of keys, as reported by etcdutl
  */
 public record Snapshot(
         String cluster,

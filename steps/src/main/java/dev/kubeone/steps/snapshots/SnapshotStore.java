@@ -5,32 +5,32 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * Where snapshots are kept: outside the cluster's hosts, readable for the worker alone. Every method throws {@code
- * OperatorException} when the store cannot be used. Contents may be large: nobody may hold one in memory.
+ * Stores snapshots outside the cluster's hosts, readable only by the worker. Every method throws {@code
+ * OperatorException} if the store is unavailable. Snapshots can be large and must be streamed, never loaded into
+ * memory.
  */
 public interface SnapshotStore {
 
-    /** Where a snapshot is or would be, as an operator finds it. */
+    /** Returns the location of a snapshot for display to an operator. The snapshot does not have to exist. */
     String place(String cluster, String name);
 
     /**
-     * Writes a content, reads it back and compares. Only when it returns is the snapshot in the list; what it wrote
-     * before it failed is gone or will be overwritten.
+     * Writes a snapshot and verifies it by reading it back. The snapshot is listed only after this method returns.
+     * Partial data from a failed call is removed or overwritten later.
      */
     void keep(Snapshot snapshot, Content content);
 
     /** The verified snapshots of a cluster, newest first. */
     List<Snapshot> list(String cluster);
 
-    /** Hands the content on. */
+    /** Streams the snapshot to the sink. */
     void read(Snapshot snapshot, OutputStream sink);
 
     void delete(Snapshot snapshot);
 
-    /** Where a content comes from. */
+    /** The source of a snapshot's content. */
     @FunctionalInterface
     interface Content {
-        /** Writes all of it. */
         void writeTo(OutputStream sink) throws IOException;
     }
 }

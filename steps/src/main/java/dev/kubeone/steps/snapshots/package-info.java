@@ -1,4 +1,4 @@
-/** Snapshots of etcd: how they are taken, and where they are kept. */
+/** Metadata and storage of etcd snapshots. */
 @NullMarked
 package dev.kubeone.steps.snapshots;
 

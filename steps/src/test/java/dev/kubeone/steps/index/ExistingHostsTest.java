@@ -42,17 +42,14 @@ class ExistingHostsTest {
         assertThat(plan.blockers()).isEmpty();
         assertThat(plan.warnings())
                 .contains(
-                        "w-1: ufw is active: it will let the cluster's hosts and pods in until a reset, and stays as it is"
-                                + " otherwise",
-                        "w-1: SELinux is enforcing: it stays so",
-                        "w-1: all services of the host use the proxy http://192.0.2.1:3128: what belongs to the cluster is"
-                                + " reached without it",
-                        "w-1: swap on /dev/zram0 is switched off until a reset, and zramswap.service with it",
-                        "w-1: /etc/default/kubelet gives the kubelet --v=4: it stays",
-                        "w-1: /etc/cni/net.d/00-flannel.conflist configures a pod network already: it is moved aside until a"
+                        "w-1: ufw is active: rules that allow the cluster's hosts and pods are added until a reset; other rules are unchanged",
+                        "w-1: SELinux is enforcing; it is left unchanged",
+                        "w-1: all services on the host use the proxy http://192.0.2.1:3128; cluster traffic will bypass it",
+                        "w-1: swap on /dev/zram0 is disabled until a reset, along with zramswap.service",
+                        "w-1: /etc/default/kubelet passes --v=4 to the kubelet; it is left unchanged",
+                        "w-1: /etc/cni/net.d/00-flannel.conflist already configures a pod network; it is moved aside until a"
                                 + " reset",
-                        "w-1: /etc/sysctl.d/zz-cis.conf sets net.ipv4.ip_forward to 0: a node needs 1, which"
-                                + " /etc/sysctl.d/zzz-kubeone.conf sets behind it");
+                        "w-1: /etc/sysctl.d/zz-cis.conf sets net.ipv4.ip_forward to 0, but a node needs 1; /etc/sysctl.d/zzz-kubeone.conf overrides it");
         assertThat(prepareOs(plan))
                 .containsEntry("FIREWALL", "open")
                 .containsEntry("SELINUX", "keep")
@@ -72,7 +69,7 @@ class ExistingHostsTest {
 
         assertThat(blockers(plan(Example.manifest(), docker)))
                 .containsExactly(
-                        "w-1: the package of containerd would remove docker.io, and with it what runs there → remove"
+                        "w-1: installing the containerd package would remove docker.io and stop the containers running there → remove"
                                 + " them from the host, or set hostPolicy.containerRuntimes: replace in the manifest");
 
         var replacing = plan(
@@ -82,8 +79,8 @@ class ExistingHostsTest {
         assertThat(replacing.blockers()).isEmpty();
         assertThat(replacing.warnings())
                 .contains(
-                        "w-1: docker.io is removed: containerd's package conflicts with it",
-                        "w-1: firewalld is active: it is switched off until a reset");
+                        "w-1: docker.io will be removed because the containerd package conflicts with it",
+                        "w-1: firewalld is active: it is disabled until a reset");
         assertThat(prepareOs(replacing)).containsEntry("FIREWALL", "disable").containsEntry("SELINUX", "permissive");
     }
 
@@ -122,8 +119,8 @@ class ExistingHostsTest {
                 .singleElement()
                 .satisfies(sentence -> assertThat(sentence)
                         .contains(
-                                "/etc/default/kubelet gives the kubelet --container-runtime=remote",
-                                "no kubelet of 1.34"));
+                                "/etc/default/kubelet sets the kubelet flag --container-runtime=remote",
+                                "kubelet 1.34 does not support"));
     }
 
     @Test
@@ -135,11 +132,11 @@ class ExistingHostsTest {
         assertThat(blockers(plan(Example.manifest(), address)))
                 .singleElement()
                 .satisfies(sentence ->
-                        assertThat(sentence).contains("--node-ip=192.168.56.10, and the host's address is 192.0.2.14"));
+                        assertThat(sentence).contains("--node-ip=192.168.56.10, but the host's address is 192.0.2.14"));
         assertThat(blockers(plan(Example.manifest(), name)))
                 .singleElement()
                 .satisfies(
-                        sentence -> assertThat(sentence).contains("--hostname-override=old", "the node is called w-1"));
+                        sentence -> assertThat(sentence).contains("--hostname-override=old", "the node name is w-1"));
         assertThat(blockers(plan(Example.manifest(), own))).isEmpty();
     }
 
@@ -153,7 +150,7 @@ class ExistingHostsTest {
                         CheckFact.of("firewall.filtered", "10250", rule))))
                 .singleElement()
                 .satisfies(sentence -> assertThat(sentence)
-                        .startsWith("w-1: iptables lets no other host reach port 10250 (" + rule + ")"));
+                        .startsWith("w-1: iptables blocks other hosts from port 10250 (" + rule + ")"));
     }
 
     @Test
@@ -169,8 +166,7 @@ class ExistingHostsTest {
                 .isEmpty();
         assertThat(plan(Example.manifest(), CheckFact.of("firewall.closed", "", "systemd-run: not found"))
                         .warnings())
-                .contains(
-                        "w-1: whether the cluster's hosts reach each other was not tried there: systemd-run: not found");
+                .contains("w-1: could not check connectivity to the other hosts: systemd-run: not found");
     }
 
     @Test
@@ -191,7 +187,7 @@ class ExistingHostsTest {
     void anEndpointThatIsTheHostItselfIsRefused() {
         assertThat(blockers(plan(Example.manifest(), CheckFact.of("endpoint.addresses", "127.0.1.1"))))
                 .containsExactly(
-                        "w-1: the API endpoint 192.0.2.10 is 127.0.1.1 there: the host itself → correct its line in"
+                        "w-1: the API endpoint 192.0.2.10 resolves to 127.0.1.1, which is the host itself → fix its entry in"
                                 + " /etc/hosts on the host");
     }
 
@@ -234,8 +230,7 @@ class ExistingHostsTest {
         var plan = plan(Example.manifest(), kubelet);
 
         assertThat(plan.warnings())
-                .contains(
-                        "w-1: /usr/local/bin/kubelet comes before the package's own: it is moved aside until a reset");
+                .contains("w-1: /usr/local/bin/kubelet shadows the packaged file; it is moved aside until a reset");
         assertThat(prepareOs(plan)).containsEntry("HIDING", "/usr/local/bin/kubelet");
 
         var sources = Example.manifest().packageSources();
@@ -259,12 +254,9 @@ class ExistingHostsTest {
                         CheckFact.of("network.routes", "10.244.7.0/24", "tun0"),
                         CheckFact.of("network.routes", "10.100.3.3", "eth1"))))
                 .containsExactly(
-                        "w-1: the host reaches 10.244.7.0/24 over tun0, and the pod network 10.244.0.0/16 takes these"
-                                + " addresses over → choose another clusterNetwork.podSubnet, or remove the route where"
-                                + " nobody needs it",
-                        "w-1: the host reaches 10.100.3.3 over eth1, and the service network 10.96.0.0/12 takes these"
-                                + " addresses over → choose another clusterNetwork.serviceSubnet, or remove the route"
-                                + " where nobody needs it");
+                        "w-1: the host's route to 10.244.7.0/24 via tun0 overlaps the pod network 10.244.0.0/16 → choose another clusterNetwork.podSubnet, or remove the route if it is not needed",
+                        "w-1: the host's route to 10.100.3.3 via eth1 overlaps the service network 10.96.0.0/12 → choose another clusterNetwork.serviceSubnet, or remove the route"
+                                + " if it is not needed");
     }
 
     @Test
@@ -273,14 +265,14 @@ class ExistingHostsTest {
                         plan(Example.manifest(), CheckFact.of("dns.unusableServers", "127.0.0.1", "/etc/resolv.conf"))))
                 .singleElement()
                 .satisfies(sentence -> assertThat(sentence)
-                        .startsWith("w-1: /etc/resolv.conf names the host itself as name server (127.0.0.1)"));
+                        .startsWith("w-1: /etc/resolv.conf lists the host itself as a name server (127.0.0.1)"));
     }
 
     @Test
     void whatLiesInTheFolderOfEtcdIsNotDeleted() {
         assertThat(blockers(plan(Example.manifest(), CheckFact.of("etcd.otherFiles", "/var/lib/etcd/old.db"))))
                 .containsExactly(
-                        "w-1: /var/lib/etcd/old.db would be deleted: kubeadm empties that folder when it resets a"
+                        "w-1: /var/lib/etcd/old.db would be deleted because kubeadm empties that directory when it resets a"
                                 + " host → move it elsewhere");
     }
 
@@ -294,7 +286,7 @@ class ExistingHostsTest {
         assertThat(blockers(plan(Example.manifest(), copy)))
                 .containsExactly(
                         "w-1: /etc/kubernetes/manifests/etcd.yaml.backup describes the same static pod as"
-                                + " /etc/kubernetes/manifests/etcd.yaml, and the kubelet reads both → move it out of that folder");
+                                + " /etc/kubernetes/manifests/etcd.yaml, and the kubelet reads both → move it out of that directory");
     }
 
     @Test
@@ -311,7 +303,8 @@ class ExistingHostsTest {
     void interfacesOfAnEarlierPodNetworkAreRemovedAndThePlanSaysSo() {
         assertThat(plan(Example.manifest(), CheckFact.of("network.interfaces", "cni0 flannel.1"))
                         .warnings())
-                .contains("w-1: interfaces of an earlier pod network are removed before it joins: cni0 flannel.1");
+                .contains(
+                        "w-1: interfaces of a previous pod network are removed before the host joins: cni0 flannel.1");
     }
 
     @Test
@@ -320,7 +313,7 @@ class ExistingHostsTest {
 
         assertThat(plan(Example.manifest(), CheckFact.of("kubelet.staleFiles", certificate, ""))
                         .warnings())
-                .contains("w-1: " + certificate + " is of an earlier node: it is removed before the host joins");
+                .contains("w-1: " + certificate + " was left by a previous node; it is removed before the host joins");
     }
 
     @Test
@@ -337,9 +330,9 @@ class ExistingHostsTest {
                 .satisfiesExactlyInAnyOrder(
                         sentence -> assertThat(sentence).contains("no default route"),
                         sentence -> assertThat(sentence)
-                                .contains("/etc/hosts does not name localhost", "\"127.0.0.1 localhost\""),
+                                .contains("/etc/hosts has no entry for localhost", "\"127.0.0.1 localhost\""),
                         sentence -> assertThat(sentence).contains("no module br_netfilter", "reboot the host"),
-                        sentence -> assertThat(sentence).contains("IPv6 is off on the host"),
+                        sentence -> assertThat(sentence).contains("IPv6 is disabled on the host"),
                         sentence -> assertThat(sentence).contains("mounted at /var, has only 12% of its space free"),
                         sentence ->
                                 assertThat(sentence).contains("/var is mounted noexec", "mount -o remount,exec /var "));
@@ -352,8 +345,7 @@ class ExistingHostsTest {
     void nobodyWorksOnAHostOnWhichAnotherRunDoes() {
         assertThat(blockers(plan(Example.manifest(), CheckFact.of("os.otherJobs", "KubeadmUpgradeApply", "19:23:10Z"))))
                 .containsExactly(
-                        "w-1: another run works on the host: KubeadmUpgradeApply, since 19:23:10Z → wait until it"
-                                + " ends; kubeone-client status shows it on the Temporal server that runs it");
+                        "w-1: another run is active on the host: KubeadmUpgradeApply, since 19:23:10Z → wait for it to finish; kubeone-client status shows it on the Temporal server that runs it");
     }
 
     @Test
@@ -362,8 +354,7 @@ class ExistingHostsTest {
                         Example.manifest(),
                         CheckFact.of("packages.pins", "kubernetes-*", "/etc/apt/preferences.d/kube"))))
                 .containsExactly(
-                        "w-1: /etc/apt/preferences.d/kube tells the package manager never to install kubernetes-* → take"
-                                + " that pin out, or raise its priority");
+                        "w-1: /etc/apt/preferences.d/kube prevents the package manager from installing kubernetes-* → remove the pin or raise its priority");
     }
 
     @Test
@@ -383,15 +374,16 @@ class ExistingHostsTest {
                         : f);
 
         assertThat(blockers(Planner.plan(RunKind.INSTALL, Example.wanted(manifest, facts))))
-                .containsExactly("w-1: java (pid 7) listens on port 8080 already → stop it, or give it another port");
+                .containsExactly(
+                        "w-1: java (pid 7) is already listening on port 8080 → stop it, or move it to another port");
     }
 
     @Test
     void anEndpointWhereAnotherClusterAnswersIsRefused() {
         assertThat(blockers(plan(Example.manifest(), CheckFact.of("endpoint.apiResponds", "https://192.0.2.10:6443"))))
                 .containsExactly(
-                        "the API server of another cluster answers at the endpoint 192.0.2.10:6443 → choose another"
-                                + " apiEndpoint, or have the load balancer lead to the hosts of this manifest");
+                        "the API server of another cluster responds at the endpoint 192.0.2.10:6443 → choose another"
+                                + " apiEndpoint, or point the load balancer at the hosts in this manifest");
     }
 
     @Test
@@ -403,7 +395,7 @@ class ExistingHostsTest {
 
         assertThat(blockers(plan)).isEmpty();
         assertThat(plan.warnings())
-                .anyMatch(warning -> warning.startsWith("nothing answers at the endpoint 192.0.2.10:6443 yet"));
+                .anyMatch(warning -> warning.startsWith("the endpoint 192.0.2.10:6443 does not respond yet"));
     }
 
     @Test
@@ -412,9 +404,7 @@ class ExistingHostsTest {
 
         assertThat(blockers(plan(Example.manifest(), nvidia)))
                 .containsExactly(
-                        "w-1: /etc/containerd/config.toml sets the runtime nvidia, which would be lost: the file is"
-                                + " kubeone's → move these settings to a file in /etc/containerd/conf.d, which containerd"
-                                + " reads as well");
+                        "w-1: /etc/containerd/config.toml sets the runtime nvidia, which would be lost because kubeone manages this file → move these settings to a file in /etc/containerd/conf.d, which containerd also reads");
 
         var software = new Software("", "1.34.4", "1.34.4", "1.34.4", true, List.of(), List.of(), List.of());
         var node = ClusterState.NONE.toBuilder()
@@ -435,16 +425,18 @@ class ExistingHostsTest {
         assertThat(running.blockers()).isEmpty();
         assertThat(step(running, "InstallContainerd").inputs()).containsEntry("CONTAINERD_CONFIG", "");
         assertThat(running.warnings())
-                .anySatisfy(warning -> assertThat(warning)
-                        .startsWith("w-1: /etc/containerd/config.toml sets the runtime nvidia: it stays as it is"));
+                .anySatisfy(
+                        warning -> assertThat(warning)
+                                .startsWith(
+                                        "w-1: /etc/containerd/config.toml sets the runtime nvidia; the manifest's containerd settings are not applied to it"));
     }
 
     @Test
     void anEndpointThatOneHostCannotUseIsRefused() {
         assertThat(refusal(CheckFact.of("endpoint.refused", "https://192.0.2.10:6443", "no answer")))
                 .startsWith("w-1: the host cannot connect to the API endpoint 192.0.2.10:6443: no answer");
-        assertThat(refusal(CheckFact.of("endpoint.otherServer", "https://192.0.2.10:6443", "ends TLS itself")))
-                .contains("ends TLS itself", "mode tcp");
+        assertThat(refusal(CheckFact.of("endpoint.otherServer", "https://192.0.2.10:6443", "terminates TLS")))
+                .contains("terminates TLS", "mode tcp");
     }
 
     @Test

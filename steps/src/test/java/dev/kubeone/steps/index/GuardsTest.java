@@ -100,7 +100,8 @@ class GuardsTest {
                         """).read().manifest();
 
         assertThat(new NamedOperatingSystem().warnings(Example.wanted(manifest, Example.facts(manifest, f -> f))))
-                .containsExactly("cp-1: the manifest says rockylinux, the host runs debian, which decides");
+                .containsExactly(
+                        "cp-1: the manifest specifies rockylinux, but the host runs debian, which takes precedence");
         assertThat(new NamedOperatingSystem()
                         .warnings(Example.wanted(
                                 manifest,

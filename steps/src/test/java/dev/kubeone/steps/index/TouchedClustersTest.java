@@ -141,7 +141,8 @@ class TouchedClustersTest {
                                 facts -> facts.toBuilder().checks(List.of(full)).build())))
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.next())
-                        .contains("defrag --cluster, alarm disarm; each behind: kubectl -n kube-system exec etcd-"));
+                        .contains(
+                                "defrag --cluster, alarm disarm. Prefix each with: kubectl -n kube-system exec etcd-"));
     }
 
     @Test
@@ -158,9 +159,8 @@ class TouchedClustersTest {
                                 facts -> facts.toBuilder().checks(List.of(key)).build())))
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.why())
-                        .isEqualTo(
-                                "/etc/kubernetes/pki/ca.key is missing, and kube-controller-manager cannot start again"
-                                        + " without it"));
+                        .isEqualTo("/etc/kubernetes/pki/ca.key is missing, and kube-controller-manager cannot restart"
+                                + " without it"));
     }
 
     @Test
@@ -175,7 +175,7 @@ class TouchedClustersTest {
                                         .build())))
                 .singleElement()
                 .asString()
-                .startsWith("cp-1: the upgrade takes back what was changed by hand: ")
+                .startsWith("cp-1: the upgrade reverts a manual change: ")
                 .contains("--max-requests-inflight=777");
     }
 }

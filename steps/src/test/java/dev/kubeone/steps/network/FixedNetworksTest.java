@@ -32,9 +32,9 @@ class FixedNetworksTest {
         var old = MEMBER.toBuilder().server("https://old.example.test:6443").build();
 
         assertThat(told(new SameEndpoint(), old))
-                .contains("cp-1: the cluster's API endpoint is https://old.example.test:6443, the manifest wants"
-                        + " https://192.0.2.10:6443, and the endpoint of a running cluster cannot be changed → set"
-                        + " apiEndpoint back; a further name goes to apiEndpoint.alternativeNames");
+                .contains(
+                        "cp-1: the cluster's API endpoint is https://old.example.test:6443, but the manifest specifies"
+                                + " https://192.0.2.10:6443; the endpoint of a running cluster cannot be changed → revert apiEndpoint; add other names to apiEndpoint.alternativeNames");
     }
 
     @Test
@@ -51,7 +51,7 @@ class FixedNetworksTest {
         assertThat(told(new SameSubnets(), old))
                 .first()
                 .asString()
-                .startsWith("cp-1: the cluster's podSubnet is 10.50.0.0/16, the manifest wants 10.244.0.0/16");
+                .startsWith("cp-1: the cluster's podSubnet is 10.50.0.0/16, but the manifest specifies 10.244.0.0/16");
     }
 
     private static List<String> told(Guard guard, ClusterState state) {

@@ -24,7 +24,7 @@ class SamePodNetworkTest {
                 .first()
                 .asString()
                 .contains(
-                        "cp-1: its pods have the network of /etc/cni/net.d/10-canal.conflist, and the manifest wants flannel")
+                        "cp-1: its pods use the network in /etc/cni/net.d/10-canal.conflist, but the manifest specifies flannel")
                 .contains("install a new cluster and move the workloads");
         assertThat(told(FLANNEL, "87-podman-bridge.conflist", true)).hasSize(4);
         assertThat(told(FLANNEL, "10-flannel.conflist", true)).isEmpty();
@@ -36,7 +36,7 @@ class SamePodNetworkTest {
                 .hasSize(4)
                 .first()
                 .asString()
-                .contains("containerd would take it instead of flannel's → remove the file");
+                .contains("would take precedence over the flannel configuration → remove the file");
         assertThat(told(FLANNEL, "87-podman-bridge.conflist", false)).isEmpty();
         assertThat(told(FLANNEL, "", false)).isEmpty();
     }

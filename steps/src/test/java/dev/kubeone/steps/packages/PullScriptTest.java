@@ -20,7 +20,7 @@ class PullScriptTest {
         assertThat(
                         said(
                                 "elapsed: 0.1 s\nctr: failed to resolve reference \"r/pause:3\": dial tcp: connection refused\n"))
-                .contains("kubeone: failed image r/pause:3 cannot be pulled: failed to resolve reference")
+                .contains("kubeone: failed could not pull image r/pause:3: failed to resolve reference")
                 .contains("connection refused")
                 .contains("kubeone: next check the registry");
     }

@@ -42,7 +42,7 @@ class CertificatesTest {
         var steps = renewals(cluster().certificatesHold(29 * DAY));
 
         assertThat(steps).extracting(PlannedStep::host).containsExactly("cp-1", "cp-2", "cp-3");
-        assertThat(steps.get(0).reason()).contains("certificates end in 29 days");
+        assertThat(steps.get(0).reason()).contains("certificates expire in 29 days");
     }
 
     /** Members of etcd that do not trust each other have no quorum: a gate behind the first would wait for ever. */
@@ -69,7 +69,7 @@ class CertificatesTest {
                         : host)
                 .toList();
         var silent = ApiFacts.NONE.toBuilder()
-                .problem("the API server's certificate is not of the cluster's authority → renew it")
+                .problem("the API server's certificate is not signed by the cluster CA → renew it")
                 .build();
         var view = seen.seeing(new ClusterFacts(hosts, silent));
 
@@ -81,12 +81,11 @@ class CertificatesTest {
                 .extracting(PlannedStep::id)
                 .startsWith("cp-2/RenewExpiredCertificates", "cp-2/CheckControlPlane/RenewExpiredCertificates");
         assertThat(steps.get(0).reason())
-                .isEqualTo("/etc/kubernetes/pki/apiserver.crt is not of the cluster's authority");
+                .isEqualTo("/etc/kubernetes/pki/apiserver.crt is not signed by the cluster CA");
         assertThat(new CertificatesHold().blockers(view))
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.sentence())
-                        .startsWith(
-                                "cp-2: /etc/kubernetes/pki/apiserver.crt is not of the cluster's authority → renew"));
+                        .startsWith("cp-2: /etc/kubernetes/pki/apiserver.crt is not signed by the cluster CA → renew"));
     }
 
     /** People copy admin.conf over kubelet.conf when its certificate has ended. */
@@ -104,7 +103,8 @@ class CertificatesTest {
         var steps = Planner.plan(RunKind.APPLY, view.fixingAll()).steps();
 
         assertThat(steps.filter(step -> step.name().startsWith("Renew")))
-                .allSatisfy(step -> assertThat(step.reason()).contains("kubelet.conf is of kubernetes-admin"))
+                .allSatisfy(
+                        step -> assertThat(step.reason()).contains("kubelet.conf authenticates as kubernetes-admin"))
                 .extracting(PlannedStep::id)
                 .containsExactly("cp-2/RenewExpiredCertificates", "w-1/RenewKubeletCertificate");
         assertThat(new CertificatesHold().blockers(view)).hasSize(2);
@@ -123,6 +123,6 @@ class CertificatesTest {
         assertThat(renewals(cluster().serverNames(endpoint, "demo.example.com", "localhost")))
                 .isEmpty();
         assertThat(renewals(cluster().serverNames("localhost")).get(0).reason())
-                .contains("the API server's certificate is not good for " + endpoint);
+                .contains("the API server certificate is not valid for " + endpoint);
     }
 }

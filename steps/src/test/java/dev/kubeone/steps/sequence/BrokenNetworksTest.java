@@ -48,15 +48,15 @@ class BrokenNetworksTest {
 
     @Test
     void eachHasItsCure() {
-        assertThat(found(LOST)).singleElement().asString().contains("answers of CoreDNS", "UDP 8472");
+        assertThat(found(LOST)).singleElement().asString().contains("responses from CoreDNS", "UDP 8472");
         assertThat(found(CheckFact.of("services.noProxy", "https://10.96.0.1", "Connection refused")))
                 .singleElement()
                 .asString()
-                .contains("Services are not reached: https://10.96.0.1: Connection refused", "kube-proxy");
+                .contains("Services are unreachable at https://10.96.0.1: Connection refused", "kube-proxy");
         assertThat(found(CheckFact.of("disk.readOnly", "/var/lib/containerd")))
                 .singleElement()
                 .asString()
-                .contains("/var/lib/containerd takes no writes", "dmesg");
+                .contains("/var/lib/containerd is read-only", "dmesg");
         assertThat(found(CheckFact.of("network.missingPlugin", "/opt/cni/bin/portmap", "10-flannel.conflist")))
                 .singleElement()
                 .asString()
@@ -64,7 +64,7 @@ class BrokenNetworksTest {
         assertThat(found(CheckFact.of("services.refusedToPods", "https://10.96.0.1", "No route to host")))
                 .singleElement()
                 .asString()
-                .contains("its pods do not reach the API at https://10.96.0.1", "TCP 6443")
+                .contains("its pods cannot reach the API at https://10.96.0.1", "TCP 6443")
                 .doesNotContain("kube-proxy");
         assertThat(found(CheckFact.of("disk.full", "/run", "12 KB")))
                 .singleElement()
@@ -73,21 +73,22 @@ class BrokenNetworksTest {
         assertThat(found(CheckFact.of("pki.replacedTokenKey", "/etc/kubernetes/pki/sa.pub")))
                 .singleElement()
                 .asString()
-                .contains("refuses the tokens of pods", "put the earlier sa.key and sa.pub back");
+                .contains("rejects service account tokens", "restore the previous sa.key and sa.pub");
         assertThat(found(CheckFact.of("network.isolatedPods", "shop/web-1", "containerd-net")))
                 .singleElement()
                 .asString()
-                .contains("pod shop/web-1 has the network containerd-net", "kubectl -n shop delete pod web-1");
+                .contains(
+                        "pod shop/web-1 is attached to the network containerd-net", "kubectl -n shop delete pod web-1");
     }
 
     @Test
     void whatANodesNetworkHasLostIsBroughtBack() {
         assertThat(repaired(CheckFact.of("network.missingRoutes", "flannel")))
-                .isEqualTo("flannel has lost the routes between its pods and those of other nodes");
+                .isEqualTo("flannel has lost its routes to pods on other nodes");
         assertThat(repaired(CheckFact.of("network.missingPlugin", "/opt/cni/bin/flannel", "10-flannel.conflist")))
-                .isEqualTo("/opt/cni/bin/flannel is missing, and no pod gets a network");
+                .isEqualTo("/opt/cni/bin/flannel is missing, so pods get no network");
         assertThat(repaired(CheckFact.of("services.rulesMissing", "https://10.96.0.1", "Connection refused")))
-                .isEqualTo("kube-proxy's rules are gone: https://10.96.0.1 is not reached: Connection refused");
+                .isEqualTo("kube-proxy rules are missing and https://10.96.0.1 is unreachable: Connection refused");
     }
 
     @Test
@@ -127,7 +128,7 @@ class BrokenNetworksTest {
         assertThat(found(view.seeing(new ClusterFacts(hosts, view.facts().api()))))
                 .singleElement()
                 .asString()
-                .startsWith("w-1: its /etc/kubernetes/pki/ca.crt is not the cluster's");
+                .startsWith("w-1: its /etc/kubernetes/pki/ca.crt is not the cluster CA");
     }
 
     @Test
@@ -144,7 +145,7 @@ class BrokenNetworksTest {
         assertThat(found(view.seeing(new ClusterFacts(hosts, view.facts().api()))))
                 .singleElement()
                 .asString()
-                .contains("etcd has a member at https://198.51.100.7:2380 that never started", "member remove ID");
+                .contains("the etcd member at https://198.51.100.7:2380 never started", "member remove ID");
     }
 
     @Test
@@ -181,8 +182,9 @@ class BrokenNetworksTest {
 
         assertThat(found(local)).as("CoreDNS asks others").isEmpty();
         assertThat(found(local, new Symptom("workload/coredns", "it has ended 3 times", "see its log")))
-                .anyMatch(found -> found.contains("/etc/resolv.conf names the host itself as name server (127.0.0.53)")
-                        && found.contains("rollout restart deployment coredns"));
+                .anyMatch(
+                        found -> found.contains("/etc/resolv.conf lists the host itself as a name server (127.0.0.53)")
+                                && found.contains("rollout restart deployment coredns"));
     }
 
     @Test

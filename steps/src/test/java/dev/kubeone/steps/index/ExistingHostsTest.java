@@ -97,7 +97,7 @@ class ExistingHostsTest {
                 .containsEntry("CONTAINERD_LIST", "")
                 .containsEntry("PRESENT_LISTS", "/etc/apt/sources.list.d/docker.sources");
         assertThat(step.inputs().get("KUBERNETES_LIST")).contains("pkgs.k8s.io");
-        assertThat(step.reason()).contains("the host's own /etc/apt/sources.list.d/docker.sources is used");
+        assertThat(step.reason()).contains("using the pre-existing /etc/apt/sources.list.d/docker.sources");
     }
 
     @Test
@@ -448,7 +448,7 @@ class ExistingHostsTest {
     @Test
     void aNameServerInTheServiceNetworkWouldBeLost() {
         assertThat(refusal(CheckFact.of("network.neighbours", "10.100.0.2", "name server")))
-                .contains("name server is 10.100.0.2", "serviceSubnet");
+                .contains("name server 10.100.0.2", "serviceSubnet");
         assertThat(blockers(plan(Example.manifest(), CheckFact.of("network.neighbours", "10.0.0.2", "name server"))))
                 .isEmpty();
     }

@@ -80,7 +80,7 @@ class GuardsTest {
 
         assertThat(plan.blockers())
                 .singleElement()
-                .satisfies(blocker -> assertThat(blocker.sentence()).contains("Weave Net is not maintained"));
+                .satisfies(blocker -> assertThat(blocker.sentence()).contains("Weave Net is no longer maintained"));
         assertThat(plan.warnings())
                 .singleElement()
                 .satisfies(warning -> assertThat(warning).startsWith("cloudProvider.equinixmetal is read but not"));

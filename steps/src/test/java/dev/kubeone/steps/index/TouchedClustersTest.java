@@ -69,7 +69,8 @@ class TouchedClustersTest {
         assertThat(new SameRole().blockers(cluster("cp-2", facts -> with(facts, worker))))
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.why())
-                        .isEqualTo("the host is a worker of this cluster, and the manifest makes it a control plane"));
+                        .isEqualTo(
+                                "the host is a worker of this cluster, but the manifest lists it as a control plane"));
         assertThat(new SameRole()
                         .blockers(cluster(
                                 "w-1",

@@ -64,7 +64,7 @@ class BrokenNetworksTest {
         assertThat(found(CheckFact.of("services.refusedToPods", "https://10.96.0.1", "No route to host")))
                 .singleElement()
                 .asString()
-                .contains("its pods cannot reach the API at https://10.96.0.1", "TCP 6443")
+                .contains("its pods cannot reach the API at https://10.96.0.1", "TCP port 6443")
                 .doesNotContain("kube-proxy");
         assertThat(found(CheckFact.of("disk.full", "/run", "12 KB")))
                 .singleElement()
@@ -159,7 +159,7 @@ class BrokenNetworksTest {
         assertThat(found(view))
                 .singleElement()
                 .asString()
-                .contains("w-1: the node lacks disk: its kubelet evicts pods and takes no new ones");
+                .contains("w-1: the node is under disk pressure, so its kubelet evicts pods and rejects new ones");
     }
 
     @Test

@@ -333,7 +333,7 @@ class ExistingHostsTest {
                                 .contains("/etc/hosts has no entry for localhost", "\"127.0.0.1 localhost\""),
                         sentence -> assertThat(sentence).contains("no module br_netfilter", "reboot the host"),
                         sentence -> assertThat(sentence).contains("IPv6 is disabled on the host"),
-                        sentence -> assertThat(sentence).contains("mounted at /var, has only 12% of its space free"),
+                        sentence -> assertThat(sentence).contains("filesystem at /var has only 12% of its space free"),
                         sentence ->
                                 assertThat(sentence).contains("/var is mounted noexec", "mount -o remount,exec /var "));
         assertThat(blockers(plan(Example.manifest(), CheckFact.of("dns.withoutLocalhost", "/etc/hosts"))))

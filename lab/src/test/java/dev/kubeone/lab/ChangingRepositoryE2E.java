@@ -55,7 +55,7 @@ class ChangingRepositoryE2E {
             host.install("1.33.6");
 
             assertThatThrownBy(() -> host.install("1.33.7"))
-                    .hasMessageContaining("no package source of the host offers kubelet=1.33.7-*");
+                    .hasMessageContaining("no package source on the host provides kubelet=1.33.7-*");
 
             repository.change("replace");
             repository.change("expire", "1");

@@ -43,7 +43,7 @@ class ClusterApiE2E {
         try (early) {
             early.await(Duration.ofMinutes(3));
             assertThat(cluster.client("status", "capi").output())
-                    .contains("the cluster does not know MachineDeployments of Cluster API");
+                    .contains("the Cluster API MachineDeployment CRD is not installed");
         }
 
         cluster.hosts().lab(TOKEN, "cloud", "cluster-api", kubeconfig().toString());

@@ -96,11 +96,11 @@ class ComposeIT {
     void theDocumentedCommandsStartAServerAndAWorkerThatAcceptsTheUsersKey() throws IOException {
         var started = shell(withOwnPorts(documentedCommands()));
         assertThat(started.code()).as(() -> started.output() + logs()).isZero();
-        assertThat(started.output()).contains("No cluster yet");
+        assertThat(started.output()).contains("No clusters found");
         Awaitility.await("the worker to poll")
                 .atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofSeconds(2))
-                .untilAsserted(() -> assertThat(logs()).contains("polls queue kubeone of namespace default"));
+                .untilAsserted(() -> assertThat(logs()).contains("is polling task queue kubeone in namespace default"));
 
         assertThat(inWorker("id -u")).isEqualTo("10001");
         assertThat(inWorker("cat /ssh/id_ed25519 /ssh/known_hosts /ssh/allowed_signers"))

@@ -34,8 +34,9 @@ class FailedUpgradeE2E {
                 var ended = client.await(Duration.ofMinutes(15));
                 assertThat(ended.code()).as(ended.output()).isEqualTo(23);
                 assertThat(ended.output())
-                        .contains("the new control plane did not come up; kubeadm put the old one back (API server "
-                                + FROM + "), and it answers");
+                        .contains(
+                                "the new control plane did not start; kubeadm rolled back to the previous one (API server "
+                                        + FROM + "), which is responding");
                 System.out.printf(
                         "parked after %d s; API: %d of %d requests failed or took over 3 s%n",
                         ended.took().toSeconds(), probe.bad().size(), probe.sent());

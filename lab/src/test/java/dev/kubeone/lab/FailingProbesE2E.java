@@ -64,7 +64,7 @@ class FailingProbesE2E {
                 () -> cluster.client("drift", "-m", manifest.toString()));
 
         assertThat(drift.code()).isEqualTo(25);
-        assertThat(drift.output()).contains("could not check Services").doesNotContain("rules are gone");
+        assertThat(drift.output()).contains("could not check Services").doesNotContain("rules are missing");
     }
 
     @Test
@@ -74,7 +74,7 @@ class FailingProbesE2E {
         assertThat(cluster.client("apply", "-y", "-m", manifest.toString())
                         .mustSucceed()
                         .output())
-                .contains("kube-proxy's rules are gone");
+                .contains("kube-proxy rules are missing");
         assertThat(cluster.hosts().onHost(cluster.hosts().worker(1), "iptables -t nat -S KUBE-SERVICES"))
                 .contains("10.96.0.1/32");
     }

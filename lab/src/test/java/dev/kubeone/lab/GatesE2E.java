@@ -79,9 +79,9 @@ class GatesE2E {
     void aServiceOfTheClusterIsAskedThroughItsApiServer() {
         var answered = http("http://kube-dns.kube-system.svc:9153/metrics", 200, 30);
 
-        assertThat(answered).isEqualTo("http://kube-dns.kube-system.svc:9153/metrics answered 200, 2 times in a row");
+        assertThat(answered).isEqualTo("http://kube-dns.kube-system.svc:9153/metrics returned 200, 2 times in a row");
         assertThat(http("http://kube-dns.kube-system.svc:9153/nothing", 404, 30))
-                .contains("answered 404");
+                .contains("returned 404");
     }
 
     @Test
@@ -91,7 +91,7 @@ class GatesE2E {
                     assertThat(e.failure().kind()).isEqualTo(FailureKind.WAITING_FOR_DECISION);
                     assertThat(e.failure().why())
                             .matches(
-                                    "gate shop: http://nowhere.default.svc/ answers 404, not 200, since \\S+ after 3 s");
+                                    "gate shop: http://nowhere.default.svc/ returned 404, expected 200, since \\S+ after 3 s");
                 });
     }
 
@@ -119,7 +119,7 @@ class GatesE2E {
                 .isInstanceOfSatisfying(
                         OperatorException.class,
                         e -> assertThat(e.getMessage())
-                                .contains("CronJob default/nothing", "there is no such CronJob"));
+                                .contains("CronJob default/nothing", "the CronJob does not exist"));
     }
 
     private static void assertShut(String cronJob, String job) {

@@ -125,8 +125,8 @@ class HostsAsTheyAreE2E {
         assertThat(refused.blockers())
                 .extracting(Blocker::sentence)
                 .singleElement()
-                .satisfies(why ->
-                        assertThat(why).contains("/etc/default/kubelet gives the kubelet --container-runtime=remote"));
+                .satisfies(why -> assertThat(why)
+                        .contains("/etc/default/kubelet sets the kubelet flag --container-runtime=remote"));
 
         lab.onHost(first, "echo 'KUBELET_EXTRA_ARGS=--v=1' >/etc/default/kubelet");
         before = lab.onHost(first, THEIRS);
@@ -134,14 +134,14 @@ class HostsAsTheyAreE2E {
 
         assertThat(plan.blockers()).isEmpty();
         assertThat(String.join("\n", plan.warnings()))
-                .contains("/etc/containerd/config.toml is somebody's own: it is replaced until a reset")
-                .contains("/etc/cni/net.d/00-old.conflist configures a pod network already")
-                .contains("vip.yaml is a static pod of somebody's own")
-                .contains("limits.conf sets LimitMEMLOCK: it stays")
+                .contains("/etc/containerd/config.toml is user-managed and is replaced until a reset")
+                .contains("/etc/cni/net.d/00-old.conflist already configures a pod network")
+                .contains("vip.yaml is a user-managed static pod")
+                .contains("limits.conf sets LimitMEMLOCK and remains in effect")
                 .contains("/etc/sysctl.d/zz-cis.conf sets net.ipv4.ip_forward to 0")
-                .contains("/etc/default/kubelet gives the kubelet --v=1: it stays");
+                .contains("/etc/default/kubelet passes --v=1 to the kubelet; it is left unchanged");
         assertThat(step(plan, first + "/ConfigureRepositories").reason())
-                .contains("the host's own " + DOCKER + " is used");
+                .contains("using the pre-existing " + DOCKER + " instead of");
         assertThat(lab.onHost(first, THEIRS)).isEqualTo(before);
     }
 
@@ -155,7 +155,7 @@ class HostsAsTheyAreE2E {
 
         awaitWaiting(install, "/var/lib/apt/lists/lock");
         lab.onHost(first, "systemctl stop somebody");
-        awaitWaiting(install, manifest.apiEndpoint().host() + ":6443 to lead to");
+        awaitWaiting(install, manifest.apiEndpoint().host() + ":6443 to forward to");
         balancer(1);
         install.join();
         assertThat(process.plan(RunKind.INSTALL, manifest).steps().filter(step -> !step.gate()))
@@ -195,7 +195,7 @@ class HostsAsTheyAreE2E {
         Awaitility.await("the reason")
                 .atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(found())
-                        .anyMatch(what -> what.contains("the kubelet does not run")
+                        .anyMatch(what -> what.contains("the kubelet is not running")
                                 && what.contains("delete the CPU manager checkpoint file")));
 
         lab.onHost(worker, """
@@ -203,7 +203,7 @@ class HostsAsTheyAreE2E {
                 : >"$(readlink -f /var/lib/kubelet/pki/kubelet-client-current.pem)"
                 systemctl restart kubelet
                 """);
-        assertThat(found()).anyMatch(what -> what.contains("has expired or is lost"));
+        assertThat(found()).anyMatch(what -> what.contains("has expired or is missing"));
         run(process.plan(RunKind.APPLY, manifest, RunOptions.NONE.withFix(EnumSet.of(DriftKind.certificates))));
 
         assertThat(found()).noneMatch(what -> what.contains("kubelet"));

@@ -324,8 +324,8 @@ class InterruptedE2E {
         hosts.onHost(hosts.controlPlane(1), CHANGE_BY_HAND);
         assertThat(cluster.client("plan", "--upgrade", "-m", wanted.toString()).output())
                 .as("what an upgrade would lose, and nothing that the manifest asks for")
-                .contains("takes it out: apiServer.certSANs: admin.example.test, kubelet.maxPods: 200; to keep")
-                .containsPattern("takes back what was changed by hand: .*registryPullQPS: 7");
+                .contains("not in the manifest: apiServer.certSANs: admin.example.test, kubelet.maxPods: 200; to keep")
+                .containsPattern("reverts a manual change: .*registryPullQPS: 7");
         assertThat(hosts.onHost(hosts.worker(1), CUT_OFF_KUBECTL)).isEqualTo("reinstreq");
         try (var client = cluster.startUpgrade(wanted)) {
             killWhenItHasBegun(client, hosts.controlPlane(1), "KubeadmUpgradeApply");
@@ -339,7 +339,10 @@ class InterruptedE2E {
                 .contains("corp.test:53", "512Mi", "metricsBindAddress: 0.0.0.0:10249");
         assertThat(cluster.client("history", "beside").mustSucceed().output())
                 .as("the run history, including killed workers")
-                .contains(": kubeadm upgrade apply done", ": upgrade the kubelet done", "after: its worker ended");
+                .contains(
+                        ": kubeadm upgrade apply done",
+                        ": upgrade the kubelet done",
+                        "previous failure: the worker stopped");
 
         var again =
                 cluster.client("start-upgrade", "-y", "-m", wanted.toString()).mustSucceed();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class LookedAfterE2E {
     private static final int MINUTES = Integer.getInteger("kubeone.minutes", 30);
-    private static final Pattern FIRED = Pattern.compile("fired (\\d+) times");
+    private static final Pattern FIRED = Pattern.compile("firings: (\\d+) started");
 
     @Test
     void aCleanClusterGivesNoFinding() {

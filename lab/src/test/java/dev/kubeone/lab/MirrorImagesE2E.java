@@ -48,7 +48,7 @@ class MirrorImagesE2E {
         assertThat(first.output())
                 .contains("copied " + REGISTRY + "/" + place + "/kube-apiserver:v1.34.3")
                 .contains("copied " + REGISTRY + "/" + place + "/pause:all")
-                .contains(" copied, 0 there already, 0 failed");
+                .contains(" copied, 0 already present, 0 failed");
         assertThat(digest(head(place + "/pause", "all", INDEX))).isEqualTo(digest(head("pause", "all", INDEX)));
         assertThat(digest(head(place + "/pause", "3.10.1", MANIFEST))).isEqualTo(digest(pause));
         assertThat(mirror(manifest, place).mustSucceed().output()).contains("0 copied, ");

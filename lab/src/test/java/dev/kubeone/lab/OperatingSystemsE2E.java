@@ -104,8 +104,8 @@ class OperatingSystemsE2E {
         assertThat(refused.code()).as(refused.output()).isEqualTo(21);
         assertThat(refused.output())
                 .contains(
-                        "w-2: the package of containerd would remove runc",
-                        "w-3: the package of containerd would remove podman, runc, toolbox");
+                        "w-2: installing the containerd package would remove runc",
+                        "w-3: installing the containerd package would remove podman, runc, toolbox");
 
         assertThat(cluster.client("plan", "-m", manifest(FROM, REPLACE).toString())
                         .mustSucceed()
@@ -113,11 +113,11 @@ class OperatingSystemsE2E {
                 .contains(
                         "cp-1: ufw is active",
                         "w-3: firewalld is active",
-                        "w-3: podman is removed",
-                        "w-1: Docker stays",
-                        "docker.sources is used",
-                        "held there: containerd.io",
-                        "registry replace it until a reset",
+                        "w-3: podman will be removed",
+                        "w-1: Docker remains installed",
+                        "docker.sources instead of adding a duplicate source",
+                        "held again: containerd.io",
+                        "settings for that registry until a reset",
                         "zramswap.service");
         assertThat(theirs()).isEqualTo(before);
     }

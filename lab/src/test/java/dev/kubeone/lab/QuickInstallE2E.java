@@ -276,7 +276,7 @@ class QuickInstallE2E {
 
             assertThat(found.code()).as(found.output()).isEqualTo(25);
             assertThat(found.output())
-                    .contains("on " + worker + " a pod gets no answer", "-A FORWARD -p udp -j REJECT");
+                    .contains("on " + worker + " a pod gets no response", "-A FORWARD -p udp -j REJECT");
             assertThat(kubectl("-n kube-system get pods,services -o name")).doesNotContain("kubeone-probe");
         } finally {
             cluster.hosts().onHost(worker, "iptables -D FORWARD -p udp -j REJECT");
@@ -315,7 +315,7 @@ class QuickInstallE2E {
                 """));
 
         var found = cluster.client("plan", "-m", more.toString()).output();
-        assertThat(found).contains("certificates end in ", "is not good for api.example.test");
+        assertThat(found).contains("certificates expire in ", "is not valid for api.example.test");
         try (var probe = new ApiProbe(hosts, 2)) {
             cluster.client("reconcile", "-y", "--fix", "certificates", "-m", more.toString())
                     .mustSucceed();
@@ -342,8 +342,7 @@ class QuickInstallE2E {
 
         var drift = cluster.client("drift", "-m", manifest.toString());
         assertThat(drift.code()).as(drift.output()).isEqualTo(25);
-        assertThat(drift.output())
-                .contains("certificates have expired", "the certificate that the kubelet shows the API has expired");
+        assertThat(drift.output()).contains("certificates have expired", "the kubelet client certificate has expired");
         cluster.client("apply", "-y", "-m", manifest.toString()).mustSucceed();
 
         Awaitility.await("nodes to be Ready")

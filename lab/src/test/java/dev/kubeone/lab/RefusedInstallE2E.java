@@ -123,7 +123,7 @@ class RefusedInstallE2E {
                     REFUSED_BY_GUARD,
                     "closed-port",
                     text -> text,
-                    "cannot connect to port 10250: no answer for "
+                    "cannot connect to port 10250: no response for "
                             + cluster.hosts().controlPlane(1));
         } finally {
             cluster.hosts().onHost(worker, "iptables -D " + rule);
@@ -139,7 +139,7 @@ class RefusedInstallE2E {
                 REFUSED_BY_GUARD,
                 "unpublished",
                 text -> text.replaceFirst("kubernetes: 1\\.34\\.\\d+", "kubernetes: 1.34.999"),
-                "there is no such version");
+                "version not found");
     }
 
     private static String address(String host) {

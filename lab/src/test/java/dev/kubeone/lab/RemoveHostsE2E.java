@@ -28,7 +28,7 @@ class RemoveHostsE2E {
             var told = cluster.client("apply", "-y", "-m", fewer.toString());
             assertThat(told.code()).as(told.output()).isEqualTo(DRIFT);
             assertThat(told.output())
-                    .contains("node " + hosts.controlPlane(3) + " is of no host in the manifest")
+                    .contains("node " + hosts.controlPlane(3) + " matches no host in the manifest")
                     .contains("--remove-hosts");
             assertThat(cluster.nodes()).hasSize(4);
 

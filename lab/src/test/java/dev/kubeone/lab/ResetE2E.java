@@ -43,7 +43,7 @@ class ResetE2E {
             hosts.lab("poweroff", hosts.worker(1));
             var part = reset(cluster, manifest, "--remove-binaries");
             assertThat(part.code()).as(part.output()).isEqualTo(DONE_IN_PART);
-            assertThat(part.output()).contains(hosts.worker(1), "does not answer");
+            assertThat(part.output()).contains(hosts.worker(1)).containsPattern("the host is (still )?unreachable");
             hosts.lab("start", hosts.worker(1));
             var rest = reset(cluster, manifest, "--remove-binaries").mustSucceed();
             for (var host : all) {
@@ -89,7 +89,7 @@ class ResetE2E {
 
                 var reset = reset(cluster, manifest).mustSucceed();
 
-                assertThat(reset.output()).contains("is held by another run: Install half", "It is cancelled");
+                assertThat(reset.output()).contains("is locked by another run: Install half", "Cancellation requested");
                 client.await(Duration.ofMinutes(1));
                 assertThat(client.text()).contains("cancelled");
                 report("reset in the middle", reset);

@@ -52,7 +52,7 @@ class ResetHostE2E {
             try (var steps = new StepRunner("left", manifest, folder)) {
                 assertThatThrownBy(() -> reset(steps, host))
                         .isInstanceOf(OperatorException.class)
-                        .hasMessageContaining("that kubeone did not make");
+                        .hasMessageContaining("that kubeone did not create");
                 hosts.onHost(host, "mkdir -p /var/lib/kubeone && echo left >/var/lib/kubeone/cluster");
                 assertThat(reset(steps, host).changed()).isTrue();
                 assertThat(new HostScan(hosts).findings(host)).isEmpty();
@@ -60,7 +60,7 @@ class ResetHostE2E {
                                 .strip())
                         .isEqualTo("1");
 
-                assertThat(reset(steps, host).message()).isEqualTo("was already right");
+                assertThat(reset(steps, host).message()).isEqualTo("up to date");
                 assertThat(hosts.onHost(host, "ip -o link show lxcbr0; ip netns; ls /srv/theirs; iptables-save"))
                         .contains("lxcbr0", "theirs", "data", "-A INPUT -s 198.51.100.7/32 -j DROP");
 

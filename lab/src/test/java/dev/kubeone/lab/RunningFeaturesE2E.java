@@ -198,7 +198,7 @@ class RunningFeaturesE2E {
         try (var client = cluster.startApply(manifest)) {
             Awaitility.await("the old configuration to be back")
                     .atMost(Duration.ofMinutes(10))
-                    .until(() -> client.text().contains("its old configuration is back"));
+                    .until(() -> client.text().contains("its previous configuration was restored"));
         }
 
         assertThat(onHost(1, "cat /etc/kubernetes/kubeone/audit-policy.yaml")).contains("RequestResponse");

@@ -106,12 +106,12 @@ class SafetyStepsE2E {
 
         assertThatThrownBy(() -> steps.run(new DrainNode(), node, hasty))
                 .isInstanceOf(OperatorException.class)
-                .hasMessageContaining("budget default/web (minAvailable 2) keeps default/web-")
+                .hasMessageContaining("budget default/web (minAvailable 2) has blocked eviction of default/web-")
                 .hasMessageContaining("of Deployment web since ");
         assertThat(steps.said())
-                .anyMatch(line -> line.contains("then the owners are told"))
-                .anyMatch(line -> line.contains("then less often"))
-                .anyMatch(line -> line.contains("then a person is asked"));
+                .anyMatch(line -> line.contains("then notifying the pod owners"))
+                .anyMatch(line -> line.contains("then retrying less often"))
+                .anyMatch(line -> line.contains("then waiting for a decision"));
         assertThat(kubectl("get events --field-selector reason=BlocksDrain -o name"))
                 .isNotBlank();
     }
@@ -124,10 +124,10 @@ class SafetyStepsE2E {
         steps.forget();
         var drain = CompletableFuture.supplyAsync(() -> steps.run(new DrainNode(), node, inputs));
         Awaitility.await()
-                .until(() -> steps.said().stream().anyMatch(line -> line.contains("then the owners are told")));
+                .until(() -> steps.said().stream().anyMatch(line -> line.contains("then notifying the pod owners")));
         kubectl("scale deployment/web --replicas=3");
 
-        assertThat(drain.get(100, TimeUnit.SECONDS).message()).startsWith("1 pod moved");
+        assertThat(drain.get(100, TimeUnit.SECONDS).message()).startsWith("1 pod evicted");
         assertThat(kubectl("get pods -A --field-selector spec.nodeName=" + node + " -o name"))
                 .doesNotContain("pod/web");
         assertThat(unschedulable()).isEqualTo("true");
@@ -152,7 +152,7 @@ class SafetyStepsE2E {
         kubectl("cordon " + node);
         var inputs = new TreeMap<>(PATIENT);
         inputs.put("NODE", node);
-        assertThat(steps.run(new DrainNode(), node, inputs).message()).contains("was cordoned before");
+        assertThat(steps.run(new DrainNode(), node, inputs).message()).contains("was already cordoned");
         assertThat(steps.run(new UncordonNode(), node, Map.of("NODE", node)).changed())
                 .isFalse();
         assertThat(unschedulable()).isEqualTo("true");
@@ -170,8 +170,8 @@ class SafetyStepsE2E {
         inputs.putAll(Map.of("NODE", node, "UNMANAGED", "evict"));
 
         assertThat(steps.run(new DrainNode(), node, inputs).message())
-                .startsWith("0 pods moved")
-                .endsWith("gone, with no controller to start them again: default/by-hand");
+                .startsWith("0 pods evicted")
+                .endsWith("removed with no controller to recreate them: default/by-hand");
         steps.run(new UncordonNode(), node, Map.of("NODE", node));
     }
 
@@ -190,13 +190,13 @@ class SafetyStepsE2E {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(40)) // the API server may still use a dead connection
                 .untilAsserted(() -> assertThat(steps.said())
-                        .anyMatch(line -> line.contains("waiting for the other nodes to answer: " + other)));
+                        .anyMatch(line -> line.contains("waiting for the other nodes to respond: " + other)));
         assertThat(kubectl("get pods -l app=web --field-selector spec.nodeName=" + node + " -o name"))
                 .contains("pod/web");
         assertThat(unschedulable()).isEmpty();
         cluster.hosts().lab("start", other);
 
-        assertThat(drain.get(100, TimeUnit.SECONDS).message()).containsPattern("pods? moved");
+        assertThat(drain.get(100, TimeUnit.SECONDS).message()).containsPattern("pods? evicted");
     }
 
     private static String controlPlane() {

@@ -84,7 +84,7 @@ class ScheduleFollowsClusterIT {
         site.client("schedule", "update", "--cron", "0 3 29 2 *").mustSucceed();
         site.fire();
         assertThat(site.client("schedule", "list").output())
-                .containsPattern("prod +at \"0 3 29 2 \\*\" UTC +on +labels, addons .* done ");
+                .containsPattern("prod +at \"0 3 29 2 \\*\" UTC +active +labels, addons .* done ");
     }
 
     @Test
@@ -104,7 +104,7 @@ class ScheduleFollowsClusterIT {
         assertThat(site.json("schedule", "describe", CLUSTER)
                         .at("/lastFiring/message")
                         .asText())
-                .contains("outdated, so nothing was changed", "of bob is not allowed kubeone:approve");
+                .contains("outdated, so nothing was changed", "of bob is not currently authorized for kubeone:approve");
         assertThat(site.client("apply", "-y").mustSucceed().output())
                 .contains("The schedule of prod now uses this manifest.");
     }
@@ -132,7 +132,7 @@ class ScheduleFollowsClusterIT {
         assertThat(site.json("schedule", "describe", CLUSTER)
                         .at("/lastFiring/message")
                         .asText())
-                .contains("what is signed is for a start, not for schedule");
+                .contains("the signature is for a start, not for schedule");
 
         site.client("schedule", "update").mustSucceed();
     }

@@ -104,7 +104,7 @@ final class SimulatedSite implements AutoCloseable {
         environment.put("KUBEONE_WORKER_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
         var worker = Program.start(environment, List.of(Checkout.WORKER.toString()));
         workers.add(worker);
-        patiently("the worker to poll").until(() -> worker.text().contains(" polls queue "));
+        patiently("the worker to poll").until(() -> worker.text().contains(" is polling task queue "));
     }
 
     /** Creates a key for a user and grants it the given roles. */

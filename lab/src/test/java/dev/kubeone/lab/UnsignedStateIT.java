@@ -42,7 +42,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(LabHosts.USUAL)
 class UnsignedStateIT {
     private static final String FAULT = "an injected fault";
-    private static final String UNSIGNED = "nobody has signed it";
+    private static final String UNSIGNED = "the request is unsigned";
 
     private SimulatedSite site;
     private RunRequest installed;

@@ -59,7 +59,7 @@ class CompareCommandTest {
             canel   | a: b                                                   | unknown component "canel". Use one of: backups-restic, canal,
             coredns | a: b                                                   | coredns has no upstream manifest
             canal   | ``                                                     | upstream.yaml contains no objects
-            canal   | a: [b                                                  | upstream.yaml, document 1, line 1: it is not valid YAML
+            canal   | a: [b                                                  | upstream.yaml, document 1, line 1: invalid YAML
             canal   | <html>Not Found</html>                                 | upstream.yaml, document 1, line 1
             canal   | {apiVersion: v1, kind: ConfigMap, metadata: {name: a}} | no workload found in
             """)

@@ -206,7 +206,7 @@ class ExistingHostsTest {
 
         assertThat(blockers(Planner.plan(RunKind.INSTALL, Example.wanted(unnamed, facts))))
                 .singleElement()
-                .satisfies(sentence -> assertThat(sentence).contains("\" cannot be a node's", "other characters"));
+                .satisfies(sentence -> assertThat(sentence).contains("\" is not a valid node name", "characters other than"));
     }
 
     @Test
@@ -220,7 +220,7 @@ class ExistingHostsTest {
 
         assertThat(blockers(Planner.plan(RunKind.INSTALL, Example.wanted(named, Example.facts(named, f -> f)))))
                 .containsExactly(
-                        "w-1: a node needs an IP address, and w1.example.com is a name → add the host's address to the"
+                        "w-1: a node needs an IP address, but w1.example.com is a hostname → add the host's address to the"
                                 + " manifest as privateAddress");
     }
 

@@ -111,11 +111,11 @@ class FeaturesTest {
         return """
                 # Features
 
-                What a cluster has because its manifest says so, in the order in which it is made so. Written by
-                `FeaturesTest` from [the one list](../steps/src/main/java/dev/kubeone/steps/index/Features.java); see
-                [architecture](architecture.md#one-list) for what the phases mean.
+                The features that a manifest can configure, in the order in which they are applied. `FeaturesTest`
+                generates this page from [`Features`](../steps/src/main/java/dev/kubeone/steps/index/Features.java). See
+                [architecture](architecture.md) for the design.
 
-                | feature | gives | steps on hosts | steps on the cluster | drifts as |
+                | Feature | Provides | Host steps | Cluster steps | Drift reported as |
                 |---|---|---|---|---|
                 """ + Features.ALL.stream().map(FeaturesTest::row).collect(Collectors.joining("\n")) + "\n";
     }

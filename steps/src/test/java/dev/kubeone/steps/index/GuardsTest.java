@@ -57,7 +57,7 @@ class GuardsTest {
         assertThat(new SameVersion().blockers(wanted))
                 .isNotEmpty()
                 .allSatisfy(blocker -> assertThat(blocker.why())
-                        .isEqualTo("the host belongs to a cluster and its kubelet is missing, so its version is"
+                        .isEqualTo("the host belongs to a cluster but its kubelet is missing, so its version is"
                                 + " unknown"));
     }
 
@@ -83,7 +83,7 @@ class GuardsTest {
                 .satisfies(blocker -> assertThat(blocker.sentence()).contains("Weave Net is no longer maintained"));
         assertThat(plan.warnings())
                 .singleElement()
-                .satisfies(warning -> assertThat(warning).startsWith("cloudProvider.equinixmetal is read but not"));
+                .satisfies(warning -> assertThat(warning).startsWith("cloudProvider.equinixmetal is not implemented"));
     }
 
     @Test
@@ -116,7 +116,7 @@ class GuardsTest {
         assertThat(plan.blockers())
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.sentence())
-                        .startsWith("cp-1, cp-2, cp-3, w-1: the hosts have the same machine id same"));
+                        .startsWith("cp-1, cp-2, cp-3, w-1: the hosts have the same machine ID same"));
     }
 
     private static HostFacts broken(HostFacts f) {

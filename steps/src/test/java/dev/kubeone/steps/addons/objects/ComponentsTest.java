@@ -220,6 +220,6 @@ class ComponentsTest {
                 .hasMessageContaining("line 5: set params.key");
         assertThatThrownBy(() -> sets("", Map.of("a/x.yaml", "kind: B\n")))
                 .hasMessageContaining("a/x.yaml")
-                .hasMessageContaining("line 1: it has no apiVersion");
+                .hasMessageContaining("line 1: apiVersion is required");
     }
 }

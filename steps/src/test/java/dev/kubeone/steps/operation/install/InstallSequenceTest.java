@@ -51,7 +51,7 @@ class InstallSequenceTest {
                 .singleElement()
                 .satisfies(step -> {
                     assertThat(step.host()).isEqualTo("cp-2");
-                    assertThat(step.reason()).isEqualTo("an earlier initialisation did not end");
+                    assertThat(step.reason()).isEqualTo("an earlier initialization did not finish");
                 });
     }
 

@@ -218,7 +218,7 @@ class AddedComponentTest {
             assertThatThrownBy(() -> run(step, new ObjectSource(other, ExampleCluster.addons())))
                     .isInstanceOfSatisfying(OperatorException.class, e -> {
                         assertThat(e.failure().kind()).isEqualTo(FailureKind.MANIFEST);
-                        assertThat(e).hasMessageContaining("its objects are not those of the plan");
+                        assertThat(e).hasMessageContaining("the objects differ from the plan");
                     });
         }
     }

@@ -110,8 +110,8 @@ class ApplyOnSimulatedHostsTest {
     @Test
     void anUpgradeThatAddsAHostIsAnApply() {
         assertThat(plan(RunKind.UPGRADE, grown).blockers())
-                .anySatisfy(
-                        blocker -> assertThat(blocker.next()).contains("apply upgrades the cluster and adds the host"));
+                .anySatisfy(blocker ->
+                        assertThat(blocker.next()).contains("apply to upgrade the cluster and add the host"));
     }
 
     /** Workers that an upgrade did not reach are drained and upgraded. They are never treated as drift. */

@@ -123,7 +123,7 @@ class InstallOnSimulatedHostsTest {
     void aStepThatIsRunAgainInTheSameRunIsAnsweredFromTheLedger() {
         var step = plan().steps().findFirst().orElseThrow();
         assertThat(run(step).changed()).isTrue();
-        assertThat(run(step).message()).isEqualTo("was done already");
+        assertThat(run(step).message()).isEqualTo("already completed");
     }
 
     private Plan plan() {

@@ -138,7 +138,7 @@ class MachinesOnSimulatedHostsTest {
 
         fault("cluster-api", "");
         assertThatThrownBy(() -> carryOut(plan(RunKind.INSTALL, theirs, ALL), theirs))
-                .hasMessageContaining("does not know MachineDeployments of Cluster API");
+                .hasMessageContaining("the Cluster API MachineDeployment CRD is not installed");
 
         Files.delete(folder.resolve("faults/cluster.yaml"));
         carryOut(plan(RunKind.APPLY, theirs, ALL), theirs);
@@ -181,7 +181,7 @@ class MachinesOnSimulatedHostsTest {
         assertThat(plan.findings())
                 .extracting(finding -> finding.sentence())
                 .containsExactly(
-                        "cluster: MachineDeployment pool-b is not in the manifest any more, and has 3 machines");
+                        "cluster: MachineDeployment pool-b is no longer in the manifest but still has 3 machines");
         carryOut(plan, one);
         assertThat(kubelets()).hasSize(8);
 
@@ -225,7 +225,7 @@ class MachinesOnSimulatedHostsTest {
         fault("join pool-a", "");
 
         assertThatThrownBy(() -> carryOut(plan(RunKind.INSTALL, manifest, ALL), manifest))
-                .hasMessageContaining("machine pool-a-1 has an instance and no node after 10 minutes");
+                .hasMessageContaining("machine pool-a-1 has an instance but no node after 10 minutes");
     }
 
     @Test

@@ -135,7 +135,7 @@ class ReconcileOnSimulatedHostsTest {
         assertThat(plan.nothingToDo()).isTrue();
         assertThat(plan.findings())
                 .extracting(Finding::sentence)
-                .containsExactly("cp-2: its etcd member does not run or is not ready");
+                .containsExactly("cp-2: its etcd member is not running or not ready");
     }
 
     @Test

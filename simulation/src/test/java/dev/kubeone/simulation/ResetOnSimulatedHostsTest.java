@@ -105,7 +105,7 @@ class ResetOnSimulatedHostsTest {
                 .satisfies(step -> assertThatThrownBy(() -> run(step))
                         .isInstanceOfSatisfying(OperatorException.class, e -> {
                             assertThat(e.failure().kind()).isEqualTo(FailureKind.DONE_IN_PART);
-                            assertThat(e.failure().why()).contains("still does not answer");
+                            assertThat(e.failure().why()).contains("still unreachable");
                         }));
         assertThat(plan(RunKind.RESET).steps()).extracting(PlannedStep::host).containsExactly("w-1");
 

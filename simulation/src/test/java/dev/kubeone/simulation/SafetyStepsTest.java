@@ -94,7 +94,7 @@ class SafetyStepsTest {
     void aNodeIsClosedAndEmptiedAndOpenedAgain() {
         var drained = drain(PATIENT, "run-1");
 
-        assertThat(drained.message()).isEqualTo("2 pods moved, 1 stay with the node");
+        assertThat(drained.message()).isEqualTo("2 pods evicted, 1 left on the node");
         assertThat(node().schedulable()).isFalse();
         assertThat(node().annotations()).containsEntry(Cordon.CORDONED, "run-1/w-1/DrainNode");
         assertThat(uncordon().changed()).isTrue();
@@ -106,7 +106,7 @@ class SafetyStepsTest {
     void drainingTwiceIsTheSameAsOnce() {
         drain(PATIENT, "run-1");
 
-        assertThat(drain(PATIENT, "run-1").message()).isEqualTo("no pod had to move, 1 stay with the node");
+        assertThat(drain(PATIENT, "run-1").message()).isEqualTo("no pods to evict, 1 left on the node");
         assertThat(uncordon().changed()).isTrue();
         assertThat(uncordon().changed()).isFalse();
     }
@@ -115,7 +115,7 @@ class SafetyStepsTest {
     void aNodeThatSomebodyElseClosedStaysClosed() {
         DrainRecord.change(world.folder(), "demo", record -> record.closing("w-1"));
 
-        assertThat(drain(PATIENT, "run-1").message()).endsWith("it was cordoned before and will stay so");
+        assertThat(drain(PATIENT, "run-1").message()).endsWith("the node was already cordoned and remains cordoned");
         assertThat(uncordon().changed()).isFalse();
         assertThat(node().schedulable()).isFalse();
     }
@@ -132,10 +132,10 @@ class SafetyStepsTest {
                     assertThat(e.failure().next()).contains("kubeone-client force demo --step w-1/DrainNode");
                 });
         assertThat(said.stream()
-                        .filter(line -> line.contains("asked again"))
+                        .filter(line -> line.contains("Retrying until"))
                         .map(line -> line.replaceAll(".*, then ", ""))
                         .distinct())
-                .containsExactly("the owners are told", "less often", "a person is asked");
+                .containsExactly("notifying the pod owners", "retrying less often", "waiting for a decision");
         assertThat(node().schedulable()).as("it parks with the node closed").isFalse();
     }
 
@@ -143,7 +143,7 @@ class SafetyStepsTest {
     void theClockOfARungOutlivesTheWorker() throws IOException {
         hold();
         assertThatThrownBy(() -> run(new DrainNode(), step("DrainNode", PATIENT), "run-1", line -> {
-                    if (line != null && line.contains("asked again")) {
+                    if (line != null && line.contains("Retrying until")) {
                         throw new IllegalStateException("the worker died");
                     }
                 }))
@@ -151,7 +151,7 @@ class SafetyStepsTest {
         var began = node().annotations().get(Cordon.DRAINING);
 
         assertThatThrownBy(() -> run(new DrainNode(), step("DrainNode", PATIENT), "run-1", line -> {
-                    if (line != null && line.contains("asked again")) {
+                    if (line != null && line.contains("Retrying until")) {
                         throw new IllegalStateException("the worker died again");
                     }
                 }))
@@ -169,7 +169,7 @@ class SafetyStepsTest {
         Files.delete(faults());
 
         assertThat(drained.get(20, java.util.concurrent.TimeUnit.SECONDS).message())
-                .startsWith("2 pods moved");
+                .startsWith("2 pods evicted");
     }
 
     @Test
@@ -190,7 +190,8 @@ class SafetyStepsTest {
         forced.put(PlannedStep.FORCE, "alice@laptop");
 
         assertThat(drain(forced, "run-1").message())
-                .isEqualTo("0 pods moved, 2 deleted past their budgets, forced by alice@laptop, 1 stay with the node");
+                .isEqualTo(
+                        "0 pods evicted, 2 deleted regardless of their budgets, forced by alice@laptop, 1 left on the node");
     }
 
     @Test

@@ -56,7 +56,7 @@ class SimulatedClusterTest {
     void thereIsNoApiBeforeAControlPlane() {
         assertThatThrownBy(() -> world.apis().connect(controlPlanes))
                 .isInstanceOf(OperatorException.class)
-                .hasMessageContaining("no control plane");
+                .hasMessageContaining("no reachable control plane");
         assertThatThrownBy(() -> world.apis().kubeconfig(controlPlanes)).isInstanceOf(OperatorException.class);
     }
 

@@ -71,7 +71,7 @@ final class Browser implements AutoCloseable {
     /** Starts the browser, or skips the test with a prominent message if Chromium is not installed. */
     static Browser in(Path folder) {
         if (!Files.isExecutable(PROGRAM)) {
-            var message = "SKIPPED: there is no " + PROGRAM + "; nobody has looked at the Web UI";
+            var message = "SKIPPED: " + PROGRAM + " is not installed; the Web UI was not tested";
             System.err.println("\n*** " + message + " ***\n");
             Assumptions.abort(message);
         }

@@ -41,7 +41,7 @@ final class DevServer implements TestServer {
     static DevServer started(Path folder, List<String> options) {
         var program = program();
         if (program.isEmpty()) {
-            var message = "SKIPPED: no temporal program in KUBEONE_TEMPORAL, on PATH or in the cache folder;"
+            var message = "SKIPPED: no temporal binary in KUBEONE_TEMPORAL, on PATH or in the cache directory;"
                     + " nothing was tested against a real Temporal server";
             System.err.println("\n*** " + message + " ***\n");
             Assumptions.abort(message);

@@ -62,9 +62,10 @@ class GatesSimulatedIT {
             var gate = step(stopped, "cluster/CheckHttp/shop/batch-1");
             assertThat(gate.state()).isEqualTo(StepState.PARKED);
             assertThat(gate.failure().why())
-                    .matches("gate shop: http://127.0.0.1:\\d+/healthz answers 503, not 200, since \\S+Z after 8 s");
+                    .matches(
+                            "gate shop: http://127.0.0.1:\\d+/healthz returned 503, expected 200, since \\S+Z after 8 s");
             assertThat(stopped.waitingFor())
-                    .contains("retry, skip or cancel", "check that shop answers", "answers 503");
+                    .contains("retry, skip or cancel", "check that shop responds", "returned 503");
             assertThat(stopped.steps())
                     .filteredOn(step -> step.host().equals("w-2") && step.name().equals("DrainNode"))
                     .hasSize(1)

@@ -79,7 +79,7 @@ class MonitoringIT {
         site.server().kill();
         var unready = Prometheus.get("http://" + address + "/readyz");
         assertThat(unready.statusCode()).isEqualTo(503);
-        assertThat(unready.body()).contains("the Temporal server at", "does not answer");
+        assertThat(unready.body()).contains("the Temporal server at", "does not respond");
         assertThat(Prometheus.get("http://" + address + "/healthz").statusCode())
                 .isEqualTo(200);
     }

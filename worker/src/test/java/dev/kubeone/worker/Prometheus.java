@@ -34,8 +34,8 @@ final class Prometheus implements AutoCloseable {
     Prometheus(Path folder, String target) {
         var program = Path.of(System.getenv().getOrDefault("KUBEONE_PROMETHEUS", "/usr/bin/prometheus"));
         if (!Files.isExecutable(program)) {
-            var message = "SKIPPED: " + program + " is missing (Debian: apt-get install prometheus, or name it with"
-                    + " KUBEONE_PROMETHEUS); nobody scraped the worker's metrics";
+            var message = "SKIPPED: " + program + " is missing (Debian: apt-get install prometheus, or set"
+                    + " KUBEONE_PROMETHEUS); the worker's metrics were not tested";
             System.err.println("\n*** " + message + " ***\n");
             Assumptions.abort(message);
         }

@@ -33,7 +33,7 @@ class RemoveHostsSimulatedIT {
 
             var told = apply(site, fewer, false);
             assertThat(told.state()).isEqualTo(RunState.DRIFT_FOUND);
-            assertThat(told.failure().why()).isEqualTo("node cp-3 is of no host in the manifest (and 1 more)");
+            assertThat(told.failure().why()).isEqualTo("node cp-3 matches no host in the manifest (and 1 more)");
 
             var dead = folder.resolve("state/simulated/faults/w-2.yaml");
             Files.createDirectories(dead.getParent());
@@ -41,7 +41,7 @@ class RemoveHostsSimulatedIT {
             var part = apply(site, fewer, true);
             assertThat(part.state()).isEqualTo(RunState.DRIFT_FOUND);
             assertThat(part.failure().why())
-                    .contains("node w-2 is of no host in the manifest and stays")
+                    .contains("node w-2 matches no host in the manifest and is kept")
                     .doesNotContain("cp-3");
             assertThat(part.steps())
                     .extracting(step -> step.id())

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * cluster without drift.
  */
 class ScheduleIT {
-    private static final String HELD = "not started: another run holds demo";
+    private static final String HELD = "not started: demo is locked by another run";
 
     @Test
     @Tag("long")
@@ -94,7 +94,7 @@ class ScheduleIT {
             var opens = now.toLocalDate().plusDays(2).atTime(2, 0).toInstant(ZoneOffset.UTC);
             assertThat(Firings.results(site).get(0))
                     .contains("net.ipv4.ip_forward is 0, not 1")
-                    .endsWith("; drift is fixed from " + opens + " on");
+                    .endsWith("; drift repair is deferred until " + opens);
         }
     }
 }

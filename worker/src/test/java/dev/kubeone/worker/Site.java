@@ -154,7 +154,7 @@ final class Site implements AutoCloseable {
         Awaitility.await("worker " + started + " to poll")
                 .pollInterval(Duration.ofMillis(10))
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> Files.readString(workerLog()).split(" polls queue ", -1).length > started);
+                .until(() -> Files.readString(workerLog()).split(" is polling task queue ", -1).length > started);
     }
 
     /** Waits until the server responds to requests for a run. */

@@ -76,8 +76,9 @@ class TrustIT {
     void nobodyElseStartsARunOrGetsAKubeconfig() throws IOException {
         try (var stranger = connection(Optional.empty())) {
             assertRefused(
-                    start(stranger.client(), "InstallWorkflow", "cluster/demo", request()), "nobody has signed it");
-            assertRefused(start(stranger.client(), "ResetWorkflow", "cluster/demo", request()), "nobody has signed it");
+                    start(stranger.client(), "InstallWorkflow", "cluster/demo", request()), "the request is unsigned");
+            assertRefused(
+                    start(stranger.client(), "ResetWorkflow", "cluster/demo", request()), "the request is unsigned");
             var kubeconfig = start(
                     stranger.client(),
                     "KubeconfigWorkflow",
@@ -111,7 +112,9 @@ class TrustIT {
         try (var connection = connection(Optional.of(viewer))) {
             var plan = start(connection.client(), "InstallWorkflow", "plan/demo/1", planOnly());
             assertThat(plan.getResult(RunStatus.class).state()).isEqualTo(RunState.DONE);
-            assertRefused(start(connection.client(), "InstallWorkflow", "cluster/demo", request()), "not allowed");
+            assertRefused(
+                    start(connection.client(), "InstallWorkflow", "cluster/demo", request()),
+                    "not currently authorized");
         }
         assertThat(site.journals().jobs()).isEmpty();
     }
@@ -124,9 +127,9 @@ class TrustIT {
         assertThat(status.state()).as(String.valueOf(status.failure())).isEqualTo(RunState.DONE);
         historyNamesThePrincipalOfTheKey(run, status);
 
-        assertRefused(again(run, "cluster/demo", "InstallWorkflow"), "the request was used before");
+        assertRefused(again(run, "cluster/demo", "InstallWorkflow"), "the request was already used");
         assertRefused(again(run, "cluster/other", "InstallWorkflow"), "is for workflow cluster/demo");
-        assertRefused(again(run, "cluster/demo", "ResetWorkflow"), "needs kubeone:admin");
+        assertRefused(again(run, "cluster/demo", "ResetWorkflow"), "requires kubeone:admin");
 
         aResetDoesNothing(run);
     }
@@ -154,7 +157,7 @@ class TrustIT {
                 "mischief");
         var latest = site.client().newUntypedWorkflowStub(run.getWorkflowId());
         assertThat(latest.describe().getExecution().getRunId()).isNotEqualTo(run.getRunId());
-        assertRefused(latest, "made by a reset");
+        assertRefused(latest, "created by a reset");
         assertThat(site.journals().jobs()).hasSize(before);
     }
 
@@ -170,14 +173,19 @@ class TrustIT {
                         status -> status.state() == RunState.AWAITING_APPROVAL);
         var approve = new ApproveRequest(shown.planHash(), "mallory@elsewhere", "");
         try (var stranger = connection(Optional.empty())) {
-            assertDecisionRefused(stranger.client(), run, "approve", approve, "nobody has signed it");
+            assertDecisionRefused(stranger.client(), run, "approve", approve, "the request is unsigned");
             assertDecisionRefused(
-                    stranger.client(), run, "cancel", new DecisionRequest("", "mallory", ""), "nobody has signed it");
+                    stranger.client(),
+                    run,
+                    "cancel",
+                    new DecisionRequest("", "mallory", ""),
+                    "the request is unsigned");
         }
         var operator = TestSigner.in(folder.resolve("operator"));
         allow(operator.line("operator@example.org", "namespaces=\"kubeone:operate\" "));
         try (var connection = connection(Optional.of(operator))) {
-            assertDecisionRefused(connection.client(), run, "approve", approve, "not allowed kubeone:approve");
+            assertDecisionRefused(
+                    connection.client(), run, "approve", approve, "not currently authorized for kubeone:approve");
         }
         var ours = pinned(site.client(), "cluster/demo", run.getExecution().getRunId());
         ours.update("approve", Answer.class, approve);

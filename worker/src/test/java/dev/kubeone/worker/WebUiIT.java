@@ -65,9 +65,9 @@ class WebUiIT {
                 DETAILS,
                 "Awaiting approval · " + asking.doneSteps() + " of "
                         + asking.steps().size() + " steps done",
-                "Waits for approval to begin: " + asking.awaitedPart(),
-                "Answer with kubeone-client approve demo.",
-                "Done last:",
+                "Waiting for approval to start: " + asking.awaitedPart(),
+                "To approve, run kubeone-client approve demo.",
+                "Recently completed:",
                 "✓ all done");
 
         fault(site, "podsHeld: true");
@@ -81,7 +81,7 @@ class WebUiIT {
         look.at(
                 "drain-details",
                 DETAILS,
-                "Now: w-1: drain the node, since 20",
+                "In progress: w-1: drain the node, since 20",
                 "approve by tester@test",
                 "Pending Activities");
         look.at("drain-pending", PENDING, "DrainNode", "budget shop/web", "shop/web-1-w-1", "since");
@@ -92,7 +92,7 @@ class WebUiIT {
                 "stopped-details",
                 DETAILS,
                 "Needs attention · ",
-                "Waits for a decision about failed steps, since 20",
+                "Waiting for a decision on failed steps, since 20",
                 "Retry: kubeone-client retry demo",
                 "the disk is broken",
                 "⚠ stopped: upgrade the kubelet");

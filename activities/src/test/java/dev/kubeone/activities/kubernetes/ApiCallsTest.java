@@ -59,7 +59,7 @@ class ApiCallsTest {
 
     private static Failure failure(KubernetesClient client, Function<KubernetesClient, Object> call) {
         var calls = new ApiCalls(new ApiConnection(client, new NoTunnel(0)));
-        return catchThrowableOfType(OperatorException.class, () -> calls.call("look at the cluster", call))
+        return catchThrowableOfType(OperatorException.class, () -> calls.call("observe the cluster", call))
                 .failure();
     }
 

@@ -62,12 +62,12 @@ class Fabric8MachinesIT {
 
         assertThat(machines.apply(deployment(1, "1.34.4"))).isTrue();
         assertThat(machines.apply(deployment(1, "1.34.4"))).isFalse();
-        assertThat(left()).endsWith("waiting for machine-controller to notice the change");
+        assertThat(left()).endsWith("waiting for machine-controller to observe the change");
 
         status("{observedGeneration: 1, replicas: 1, updatedReplicas: 1}");
         machine("{}");
         event("cloud config \"bootstrap\" is not ready yet");
-        assertThat(left()).endsWith("the provider has not made its instance");
+        assertThat(left()).endsWith("the provider has not created its instance");
         event("failed to create server, due to server limit exceeded");
         assertThat(left())
                 .endsWith("waiting for machine pool-a-1: failed to create server, due to server limit exceeded");

@@ -374,7 +374,7 @@ class PruningIT {
         assertThat(plan.steps())
                 .extracting(PlannedStep::title)
                 .containsExactly(
-                        "apply the addons folder",
+                        "apply the addons directory",
                         "install Helm release operator",
                         "apply addons that depend on Helm releases");
         assertThat(cluster.find(pump("operator", "own"))).isPresent();

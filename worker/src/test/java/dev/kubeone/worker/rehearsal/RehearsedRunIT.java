@@ -75,7 +75,7 @@ class RehearsedRunIT {
         assertThat(rehearsal.stages())
                 .extracting(RehearsedStage::title)
                 .containsExactly(
-                        "Fetch 1.34.4 on all hosts, keep a snapshot",
+                        "Fetch 1.34.4 on all hosts, take an etcd snapshot",
                         "Upgrade control plane cp-1",
                         "Upgrade control plane cp-2",
                         "Upgrade control plane cp-3",
@@ -113,8 +113,8 @@ class RehearsedRunIT {
         assertThat(rehearsal.questions()).hasSize(2).last().satisfies(question -> {
             assertThat(question.asks())
                     .startsWith("w-1: drain the node: ")
-                    .contains("budget assumed/budget has no room");
-            assertThat(question.answer()).contains("make room").contains("force demo --step w-1/DrainNode");
+                    .contains("budget assumed/budget allows no disruption");
+            assertThat(question.answer()).contains("relax the budget").contains("force demo --step w-1/DrainNode");
             assertThat(question.assumed()).isEqualTo("fixed, then retry");
         });
         var drain = step(rehearsal, "w-1/DrainNode");
@@ -197,7 +197,7 @@ class RehearsedRunIT {
         assertThat(rehearsal.waits())
                 .extracting(Rehearsal.Wait::what)
                 .contains(
-                        "cluster: check that shop answers, in: Check the manifest's gates before anything moves",
+                        "cluster: check that shop responds, in: Check the manifest's gates before upgrading",
                         "cluster: run Job smoke, in: Check workloads after batch 2 of 2");
         assertThat(took(rehearsal, "cluster/CheckHttp/shop/batch-1")).isBetween(10_000L, 20_000L);
     }
@@ -278,8 +278,8 @@ class RehearsedRunIT {
         assertThat(rehearsal.end()).isEqualTo(RunState.DONE);
         assertThat(rehearsal.from()).startsWith("1.33.");
         assertThat(rehearsal.basis())
-                .isEqualTo("a cluster of Kubernetes " + rehearsal.from()
-                        + ", assumed, because not every host could be looked at (cp-1: no route to host)");
+                .isEqualTo("a Kubernetes " + rehearsal.from()
+                        + " cluster, assumed, because not every host could be observed (cp-1: no route to host)");
     }
 
     private ClusterFacts facts(KubeOneCluster manifest) {

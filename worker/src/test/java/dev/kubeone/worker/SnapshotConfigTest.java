@@ -85,7 +85,7 @@ class SnapshotConfigTest {
     void settingsOfABucketWithoutOneAreAMistake() {
         assertThatThrownBy(() -> from(Map.of("KUBEONE_SNAPSHOTS_ENDPOINT", "https://s3.example.com")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("KUBEONE_SNAPSHOTS does not name a bucket");
+                .hasMessageContaining("KUBEONE_SNAPSHOTS is not a bucket URL");
     }
 
     private static SnapshotConfig from(Map<String, String> environment) {

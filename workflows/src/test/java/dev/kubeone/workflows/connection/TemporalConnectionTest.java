@@ -113,7 +113,7 @@ class TemporalConnectionTest {
         environment.put("TEMPORAL_TLS_CLIENT_KEY_PATH", "/nowhere/key.pem");
         assertThatThrownBy(() -> TemporalConnection.open(ServerProfile.read(environment), RpcDeadlines.COMMAND))
                 .isInstanceOf(OperatorException.class)
-                .hasMessageContaining("there is no /nowhere/cert.pem");
+                .hasMessageContaining("/nowhere/cert.pem does not exist");
     }
 
     @Test

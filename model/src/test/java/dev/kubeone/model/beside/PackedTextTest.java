@@ -14,7 +14,7 @@ class PackedTextTest {
         assertThat(PackedText.unpack(PackedText.pack(most), PackedText.digest(most)))
                 .isEqualTo(most);
         assertThatThrownBy(() -> PackedText.unpack(PackedText.pack(more), PackedText.digest(more)))
-                .hasMessageContaining("more than 4000000 bytes");
+                .hasMessageContaining("exceeds 4000000 bytes");
         assertThatThrownBy(() -> PackedText.unpack(PackedText.pack("a"), PackedText.digest("b")))
                 .hasMessageContaining("damaged");
     }

@@ -27,7 +27,7 @@ class NamedFilesTest {
         assertThat(mine.contents()).containsOnlyKeys(FILES.digestOf("a.file"));
         assertThat(mine.resolve(FILES.reference("b.file"))).isEqualTo("one\n");
         assertThat(mine.resolve("content:none")).isEqualTo("content:none");
-        assertThatThrownBy(() -> mine.resolve(FILES.reference("c.file"))).hasMessageContaining("no content came");
+        assertThatThrownBy(() -> mine.resolve(FILES.reference("c.file"))).hasMessageContaining("missing content");
         assertThat(FILES.referredToBy(List.of("x"))).isSameAs(NamedFiles.NONE);
     }
 
@@ -37,7 +37,7 @@ class NamedFilesTest {
         var other = FILES.contents().get(FILES.digestOf("c.file"));
         var swapped = new NamedFiles(Map.of("a.file", digest), Map.of(digest, other));
 
-        assertThatThrownBy(() -> swapped.text("a.file")).hasMessageContaining("is damaged");
+        assertThatThrownBy(() -> swapped.text("a.file")).hasMessageContaining("is corrupt");
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A folder of the catalog is a component, whole. */
+/** Verifies that each catalog directory defines one complete component. */
 class ComponentCatalogTest {
     private static final Path FOLDER = Path.of("src/main/resources/catalog/components");
 
@@ -69,7 +69,7 @@ class ComponentCatalogTest {
                 .containsExactly("r/a:33", "r/a:33", "r/a:33", "r/a:35", "r/a:35");
     }
 
-    /** The program that asks etcd is of its own version, and its image is on the node already. */
+    /** The etcd client must match the server version, and this image is already on the node. */
     @Test
     void etcdIsAskedWithTheImageThatItRunsFrom() {
         for (var release : KubernetesReleases.bundled().releases()) {

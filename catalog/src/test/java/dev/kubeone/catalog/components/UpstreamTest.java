@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every component records what it was compared with, or why there is nothing to compare. */
+/** Every component records the upstream source it was compared with, or why it has none. */
 class UpstreamTest {
     private static final String KUBEONE = "https://github.com/kubermatic/kubeone";
 

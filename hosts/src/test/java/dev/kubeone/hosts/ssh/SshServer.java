@@ -43,7 +43,7 @@ final class SshServer implements AutoCloseable {
         keygen(directory, "user_ca", "-t", "ed25519", "-N", "");
         Files.copy(directory.resolve("user_key.pub"), directory.resolve("authorized_keys"));
         if (USER.equals("root")) {
-            Files.createDirectories(Path.of("/run/sshd")); // a service manager would have made it
+            Files.createDirectories(Path.of("/run/sshd")); // normally created by the service manager
         }
         int port = freePort();
         Files.writeString(

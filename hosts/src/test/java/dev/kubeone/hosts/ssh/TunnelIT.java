@@ -42,7 +42,7 @@ class TunnelIT extends SshTestBase {
 
     @AfterEach
     void stopServing() {
-        if (web != null) { // where there is no sshd the tests are skipped before anything serves
+        if (web != null) { // Without sshd, the tests are skipped before the server starts.
             web.stop(0);
         }
     }

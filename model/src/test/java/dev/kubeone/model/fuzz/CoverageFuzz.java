@@ -11,12 +11,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The long form of {@link FuzzTest}: Jazzer looks for inputs that reach new code. Runs when asked for by name, with the
- * profile {@code fuzz}; {@code -Dfuzz.inputs} says how many. What fails is kept beside the others.
+ * A longer, coverage-guided version of {@link FuzzTest} that uses Jazzer. Runs only when selected by name with the
+ * {@code fuzz} profile; {@code -Dfuzz.inputs} sets the number of inputs. Failing inputs are added to the regression
+ * corpus.
  */
 class CoverageFuzz {
     private static final String INPUTS = System.getProperty("fuzz.inputs", "1000000");
-    /** An input that fills the memory ends the process, so this is the bound of memory too. */
+    /** The heap size also serves as the memory limit, because an input that exhausts it terminates the process. */
     private static final String HEAP = "-Xmx320m";
 
     @ParameterizedTest

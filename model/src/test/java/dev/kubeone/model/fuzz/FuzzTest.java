@@ -8,9 +8,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Whatever a reader is given, it answers within bounds and throws nothing. Inputs that were kept come first, then those
- * that people wrote, then {@value #USUAL} that nobody wrote, or as many as {@value #SECONDS} seconds of work allow.
- * {@code -Dfuzz.inputs=1000000} makes as many, {@code -Dfuzz.seed} others.
+ * Verifies that each reader handles any input within its resource limits and without throwing. Runs the seed inputs,
+ * the regression corpus, and then up to {@value #USUAL} generated inputs within {@value #SECONDS} seconds of CPU time.
+ * Set {@code -Dfuzz.inputs=1000000} for a fixed number of inputs, and {@code -Dfuzz.seed} for different ones.
  */
 class FuzzTest {
     private static final int USUAL = 5_000;
@@ -19,7 +19,7 @@ class FuzzTest {
     @ParameterizedTest
     @EnumSource
     void whateverIsReadIsAnsweredWithinBounds(Target target) {
-        // Loading classes is no work of the reader, least of all beside an agent that changes them.
+        // Warm up so that class loading, which instrumentation slows down, does not count against the limits.
         Inputs.seeds(target).forEach(target::answers);
         for (Path kept : Inputs.kept(target)) {
             reads(target, Inputs.content(kept), "kept as " + kept);

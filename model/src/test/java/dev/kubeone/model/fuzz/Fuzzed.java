@@ -3,8 +3,8 @@ package dev.kubeone.model.fuzz;
 import java.util.Locale;
 
 /**
- * What Jazzer calls: the reader that its {@code --target_args} name, with one input after the other. What Jazzer does to
- * a class when it is loaded is no work of the reader, so here its own bounds of heap and time hold.
+ * The Jazzer entry point, which passes each input to the reader named in {@code --target_args}. Jazzer's own heap and
+ * time limits apply here, because its class instrumentation must not count against the reader's limits.
  */
 public final class Fuzzed {
     private static Target target;

@@ -15,24 +15,24 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Inputs of a reader that are files: those people wrote, and those that are kept because they once failed or are odd. */
+/** File-based inputs for a reader: seed inputs, and a regression corpus of failing or unusual inputs. */
 final class Inputs {
     private static final Path RESOURCES = Path.of("src/test/resources");
     private static final Path EXAMPLES = Path.of("../docs/examples");
 
     private Inputs() {}
 
-    /** Where inputs are kept that are tried before all others. */
+    /** Returns the directory of the regression corpus. */
     static Path folder(Target target) {
         return RESOURCES.resolve("fuzz").resolve(target.title());
     }
 
-    /** Those that are kept, in the order of their names. */
+    /** Returns the files of the regression corpus, sorted by name. */
     static List<Path> kept(Target target) {
         return files(folder(target), "");
     }
 
-    /** Keeps an input that failed. */
+    /** Adds a failing input to the regression corpus. */
     static Path keep(Target target, byte[] input) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(input);
@@ -45,7 +45,7 @@ final class Inputs {
         }
     }
 
-    /** What others are made from. */
+    /** Returns the seed inputs for mutation. */
     static List<byte[]> seeds(Target target) {
         List<byte[]> seeds = new ArrayList<>();
         kept(target).forEach(file -> seeds.add(content(file)));

@@ -5,7 +5,7 @@ import dev.kubeone.model.manifest.reading.Problem;
 import dev.kubeone.model.manifest.reading.ReadResult;
 import java.util.Objects;
 
-/** A manifest of any version, or what is taken for one: there is a manifest, or there are problems with their places. */
+/** Verifies that reading any text as a manifest yields either a manifest or errors with source locations. */
 final class ManifestTarget {
 
     private ManifestTarget() {}

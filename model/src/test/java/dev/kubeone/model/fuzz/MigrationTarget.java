@@ -9,8 +9,8 @@ import dev.kubeone.model.manifest.migration.Obstacle;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A text is migrated, and then there is nothing left to migrate, or it is refused with the places of what stands in the
- * way. A text that begins with a digit goes to the version of that number, any other to v1beta3.
+ * Verifies that a text is either migrated completely or rejected with source locations. A leading digit selects the
+ * target version; the default is v1beta3.
  */
 final class MigrationTarget {
     private static final ManifestVersion[] VERSIONS = ManifestVersion.values();

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 
-/** Makes inputs at random from others: cut, doubled, spliced and sprinkled, now and then not even UTF-8. */
+/** Generates inputs by random deletion, duplication, splicing and insertion. Some results are not valid UTF-8. */
 final class Mutator {
     private static final List<String> FRAGMENTS = List.of(
             "[",
@@ -116,7 +116,7 @@ final class Mutator {
         }
     }
 
-    /** Puts another value behind a key: most texts stay well-formed, their types do not stay. */
+    /** Replaces the value of a key, which usually preserves the syntax but changes the type. */
     private void value(StringBuilder text, int from) {
         int at = text.indexOf(": ", from);
         int end = at < 0 ? -1 : text.indexOf("\n", at);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Inputs that are made to fill the memory are answered in a process that has little of it. */
+/** Verifies that inputs designed to exhaust memory are handled in a process with a small heap. */
 class SmallHeapTest {
     private static final int MEGABYTES = 128;
 
@@ -33,7 +33,7 @@ class SmallHeapTest {
         assertThat(reader.exitValue()).isZero();
     }
 
-    /** Runs in the small process. */
+    /** Runs in the child process. */
     public static void main(String[] args) {
         int answered = 0;
         for (Target target : Target.values()) {
@@ -55,7 +55,7 @@ class SmallHeapTest {
                 items(20_000));
     }
 
-    /** Nine lists, each of nine times the one before. */
+    /** Returns nine lists, each of which references the previous one nine times. */
     private static String aliases() {
         StringBuilder text = new StringBuilder("apiVersion: kubeone.io/v1alpha1\na0: &a0 [x]\n");
         for (int i = 1; i < 10; i++) {
@@ -64,7 +64,7 @@ class SmallHeapTest {
         return text.toString();
     }
 
-    /** The longest list that is read, and one that is refused. */
+    /** Builds a list of the given length, to test both sides of the size limit. */
     private static String items(int count) {
         return "apiVersion: kubeone.k8c.io/v1beta2\nkind: KubeOneCluster\ncontrolPlane:\n  hosts:\n"
                 + "  - publicAddress: 192.0.2.1\n".repeat(count);

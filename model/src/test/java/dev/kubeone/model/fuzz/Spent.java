@@ -4,10 +4,10 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * Work and memory that a thread has used, which say the same on an idle machine and on a busy one.
+ * The CPU time and memory used by a thread. Both are independent of machine load.
  *
- * @param nanos time on a processor
- * @param bytes memory asked for, whether it was given back or not
+ * @param nanos CPU time
+ * @param bytes allocated memory, including memory that was later freed
  */
 record Spent(long nanos, long bytes) {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -23,7 +23,7 @@ record Spent(long nanos, long bytes) {
         return new Spent(nanos - before.nanos, bytes - before.bytes);
     }
 
-    /** Two seconds for any input; 64 MB, and 4 KB for each byte of it, over the whole reading. */
+    /** Allows 2 s of CPU time and total allocations of 64 MB plus 4 KB per input byte. */
     void mustBeWithin(int length) {
         if (nanos > MOST_NANOS) {
             throw new AssertionError(length + " bytes took " + nanos / 1_000_000 + " ms of work");

@@ -2,17 +2,17 @@ package dev.kubeone.model.fuzz;
 
 import java.util.Locale;
 
-/** A reader, and what it promises whatever it is given. */
+/** A reader and the invariants that it must satisfy for any input. */
 enum Target {
     MANIFEST,
     MIGRATION,
     TERRAFORM;
 
     /**
-     * Reads the input within bounds of work and memory.
+     * Reads the input and enforces the CPU time and memory limits.
      *
-     * @return whether there was something to use, and not only problems
-     * @throws AssertionError if the reader broke its promise; anything else that is thrown breaks it too
+     * @return whether the input produced a usable result rather than only errors
+     * @throws AssertionError if the reader violates an invariant; any other exception is also a violation
      */
     boolean reads(byte[] input) {
         Spent before = Spent.byThisThread();
@@ -21,7 +21,7 @@ enum Target {
         return good;
     }
 
-    /** The same without bounds. */
+    /** Like {@link #reads}, but without resource limits. */
     boolean answers(byte[] input) {
         return switch (this) {
             case MANIFEST -> ManifestTarget.reads(input);
@@ -30,7 +30,7 @@ enum Target {
         };
     }
 
-    /** The name of its folder, and on a command line. */
+    /** Returns the name used for the corpus directory and on the command line. */
     String title() {
         return name().toLowerCase(Locale.ROOT);
     }

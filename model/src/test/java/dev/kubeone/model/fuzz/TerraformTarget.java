@@ -6,8 +6,8 @@ import dev.kubeone.model.terraform.TerraformFile;
 import java.util.Arrays;
 
 /**
- * What is taken for outputs of Terraform, laid over a manifest: there is a manifest, or there are problems with their
- * places. Outputs that begin with a digit meet the manifest of that number, any others the first.
+ * Verifies that merging any text into a manifest as Terraform outputs yields either a manifest or errors with source
+ * locations. A leading digit selects the manifest; the default is the first one.
  */
 final class TerraformTarget {
     private static final String NEW = """

@@ -1,2 +1,2 @@
-/** The readers on inputs that nobody wrote: what must hold, where inputs come from, and where those that fail are kept. */
+/** Fuzz tests for the readers: invariants, input generation and the regression corpus. */
 package dev.kubeone.model.fuzz;

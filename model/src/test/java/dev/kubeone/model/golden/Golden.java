@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A file that holds what a test expects; {@code -Dgolden.update=true} writes what there is instead of comparing. */
+/** Compares output with a golden file. {@code -Dgolden.update=true} updates the file instead. */
 public final class Golden {
     private Golden() {}
 

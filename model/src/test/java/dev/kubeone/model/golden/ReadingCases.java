@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Folders with manifests and one {@code all.told} that says what reading each of them tells. */
+/** Test case directories, each with manifests and an {@code all.told} file of their expected diagnostics. */
 public final class ReadingCases {
     public static final Path ROOT = Path.of("src/test/resources/manifest");
 

@@ -19,7 +19,7 @@ class ClusterImagesTest {
             controlPlane: {hosts: [{publicAddress: 192.0.2.11}]}
             """;
 
-    /** As `kubeadm config images list --kubernetes-version v1.34.4` prints them. */
+    /** The expected images come from {@code kubeadm config images list --kubernetes-version v1.34.4}. */
     @Test
     void theBaseIsWhatKubeadmAsksFor() {
         assertThat(images(MANIFEST, Part.base))

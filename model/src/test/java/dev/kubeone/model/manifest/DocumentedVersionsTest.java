@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Manifests that users copy have a release that both Kubernetes and machine-controller support. */
+/** Verifies that example manifests use a release that both Kubernetes and machine-controller support. */
 class DocumentedVersionsTest {
     /** Fixed, so that the build does not depend on the calendar. Set it to the current date for each release. */
     private static final LocalDate REVIEWED_ON = LocalDate.of(2026, 12, 25);

@@ -37,7 +37,7 @@ class MaintenanceWindowTest {
     void theClockIsThatOfTheTimeZoneAlsoWhenItChanges() {
         var night = new MaintenanceWindow(List.of(), "02:30", "05:00", "Europe/Berlin");
         assertThat(next("2026-10-24T12:00:00Z", night)).isEqualTo("2026-10-25T00:30:00Z");
-        // On the last Sunday of March there is no half past two.
+        // 02:30 does not exist on the last Sunday of March, when daylight saving time starts.
         assertThat(next("2026-03-28T12:00:00Z", night)).isEqualTo("2026-03-29T01:30:00Z");
     }
 

@@ -10,7 +10,7 @@ import dev.kubeone.model.manifest.reading.ManifestReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Manifests in histories of older versions lack what was added since; they must still be read. */
+/** Verifies that manifests in older workflow histories, which lack newer fields, can still be read. */
 class OlderHistoryTest {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)

@@ -30,7 +30,10 @@ class ProviderConstraintsTest {
         assertThat(found(RETIRED_HETZNER_TYPE, ManifestExample.full())).isEmpty();
     }
 
-    /** A member of a target pool answers for the balancer's address itself, so only the first control plane may be one. */
+    /**
+     * A target pool member handles the load balancer's address locally, so only the first control plane node may be a
+     * member during installation.
+     */
     @Test
     void theGceTargetPoolHasOneMemberUntilTheClusterIsInstalled() throws IOException {
         assertThat(values("instances", gce("main.tf")))

@@ -7,7 +7,7 @@ import dev.kubeone.model.manifest.reading.ReadResult;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Outputs that are larger or deeper than any of Terraform. */
+/** Tests outputs that are larger or more deeply nested than real Terraform outputs. */
 class TerraformBoundsTest {
     @Test
     void manyValuesAreRefusedQuickly() {

@@ -23,8 +23,8 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.nodes.Node;
 
 /**
- * Each folder is a case: a manifest, Terraform's outputs, and what comes of them. {@code kubeone.out} is the tree after
- * the merge; {@code kubeone.told} is what reading the whole tells.
+ * Each directory is a test case with a manifest, Terraform outputs and the expected results. {@code kubeone.out}
+ * contains the merged tree, and {@code kubeone.told} the diagnostics from reading it.
  */
 class TerraformCasesTest {
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
@@ -71,7 +71,7 @@ class TerraformCasesTest {
         return new TerraformFile("outputs.json", Files.readAllBytes(folder.resolve("outputs.json")));
     }
 
-    /** Without anchors: what all hosts share is written out for each. */
+    /** Serializes without anchors, so that shared values are repeated for each host. */
     private static String dump(Node node) throws IOException {
         StringWriter text = new StringWriter();
         new Yaml().serialize(node, text);

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Our Terraform examples give outputs of the contract, and nothing in them hangs in the air. */
+/** Verifies that the Terraform examples follow the output contract and have no dangling references. */
 class TerraformExamplesTest {
     private static final Path ROOT = Path.of("../docs/examples/terraform");
     private static final Set<String> LISTS = Set.of("public_address", "private_address", "hostnames");
@@ -144,7 +144,7 @@ class TerraformExamplesTest {
         assertThat(reading.problems()).isEmpty();
     }
 
-    /** Outputs as they are written, with values of the right type in the place of expressions. */
+    /** Returns the declared outputs, with expressions replaced by values of the matching type. */
     private static ObjectNode outputs(List<String> lines) {
         ObjectNode root = JSON.createObjectNode();
         Deque<ObjectNode> open = new ArrayDeque<>(List.of(root));

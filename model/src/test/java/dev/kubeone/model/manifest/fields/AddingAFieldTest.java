@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/adding-a-field.md} names files and tests that there are. */
+/** Verifies that the files and tests referenced in {@code docs/adding-a-field.md} exist. */
 class AddingAFieldTest {
     private static final Path ROOT = Path.of("..");
 
-    /** What the page makes up. */
+    /** The page's fictional example. */
     private static final String EXAMPLE = "SnapshotsForEachRelease";
 
     @Test

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each manifest of the folder beside what it is with its defaults. */
+/** Compares each manifest in the test directory with its expected form after defaulting. */
 class DefaultCasesTest {
     static List<Path> cases() {
         return ReadingCases.manifests(ReadingCases.ROOT.resolve("defaults"));

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class FieldTablesTest {
-    /** Fields of ours that KubeOne does not have, by path pattern or its beginning. */
+    /** Path patterns or prefixes of the fields that upstream KubeOne does not have. */
     private static final List<String> OURS = List.of(
             "apiVersion",
             "kind",
@@ -54,7 +54,7 @@ class FieldTablesTest {
         }
     }
 
-    /** A record cannot have a component called wait. */
+    /** A record component cannot be named {@code wait}. */
     private static String nameOf(RecordComponent component) {
         JsonProperty other = component.getAccessor().getAnnotation(JsonProperty.class);
         return other == null ? component.getName() : other.value();
@@ -112,7 +112,7 @@ class FieldTablesTest {
         for (Field<?> field : shape.fields()) {
             String here = (path.isEmpty() ? "" : path + ".") + field.name() + suffix(field.type());
             Shape<?> inner = Shape.in(field.type());
-            // KubeOne's list counts a taint as one leaf, and a provider without fields too.
+            // KubeOne's list treats a taint, and a provider without fields, as a single leaf.
             boolean leaf =
                     inner == null || inner.fields().isEmpty() || field.name().equals("taints");
             leaves.addAll(leaf ? List.of(here) : leaves(inner, here));

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class CompatibilityPageTest {
-    /** Fails when the page is out of date; {@code -Dgolden.update=true} writes it again. */
+    /** Fails if the page is out of date. Regenerate it with {@code -Dgolden.update=true}. */
     @Test
     void thePublishedPageIsWhatTheListSays() throws IOException {
         Golden.check(Path.of("../docs/compatibility.md"), CompatibilityPage.text());

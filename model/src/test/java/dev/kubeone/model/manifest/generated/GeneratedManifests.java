@@ -15,13 +15,13 @@ import java.util.Set;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Good manifests nobody wrote: any field of the field tables, with any value that its type accepts. What a rule between
- * fields refuses is taken out again, so no rule is repeated here.
+ * Generates valid manifests from the field tables, using any value that a field's type accepts. Fields that fail
+ * cross-field validation are removed, so the generator does not need to duplicate the rules.
  */
 public final class GeneratedManifests {
     private static final int MOST_REPAIRS = 150;
 
-    /** From then on whole blocks go: some ask for what the least manifest does not have. */
+    /** After this many repairs, whole blocks are removed, because some need fields that a minimal manifest lacks. */
     private static final int ENOUGH_REPAIRS = 60;
 
     private static final Set<String> LEAST =
@@ -35,7 +35,6 @@ public final class GeneratedManifests {
         manifest = cast(new GeneratedValues(random).of(ClusterFields.SHAPE));
     }
 
-    /** The text of one. */
     public static String text(Random random) {
         return new GeneratedManifests(random).good();
     }
@@ -62,7 +61,7 @@ public final class GeneratedManifests {
         throw new IllegalStateException("rules still refuse\n" + new Yaml().dump(manifest));
     }
 
-    /** One of the blocks of a mapping in which the rules allow one. */
+    /** Keeps only one of a mapping's mutually exclusive blocks. */
     private void alone(String name, Map<String, Object> parent) {
         if (parent.get(name) instanceof Map<?, ?> block) {
             List<String> rivals = block.entrySet().stream()
@@ -76,7 +75,7 @@ public final class GeneratedManifests {
         }
     }
 
-    /** What no manifest is good without. */
+    /** Adds the required fields. */
     private void least() {
         manifest.putIfAbsent("name", "generated");
         manifest.putIfAbsent("versions", new LinkedHashMap<>(Map.of("kubernetes", "1.34.4")));
@@ -97,7 +96,7 @@ public final class GeneratedManifests {
         return blocks.isEmpty() ? blocks : List.of(GeneratedTexts.pick(random, blocks));
     }
 
-    /** About half of what the rules refuse, as of two things that exclude each other both are told. */
+    /** Removes about half of the rejected fields, because both sides of a conflict are reported. */
     private boolean removedSome(List<Problem> problems) {
         boolean removed = false;
         for (int i = problems.size() - 1; i >= 0; i--) {
@@ -108,7 +107,7 @@ public final class GeneratedManifests {
         return removed;
     }
 
-    /** Takes out what is at a path, or the nearest thing that it would stand in, if there is one. */
+    /** Removes the value at a path or, if it is absent, its nearest existing ancestor. */
     private boolean removed(String path) {
         List<YamlPlace> places = new ArrayList<>();
         places(manifest, YamlPlace.TOP, places);

@@ -16,12 +16,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.yaml.snakeyaml.Yaml;
 
 class GeneratedManifestsTest {
-    /** The one map with free keys and fields below them. */
+    /** The only map with arbitrary keys whose values have fields. */
     private static final String REGISTRIES = "containerRuntime.containerd.registries";
 
     private static final int MANIFESTS = 800;
 
-    /** A rule refuses them always. */
+    /** Fields that validation always rejects. */
     private static final Set<String> NEVER_GOOD =
             Set.of("clusterNetwork.cni.weaveNet.encrypted", "features.dynamicAuditLog.enable");
 
@@ -49,7 +49,7 @@ class GeneratedManifestsTest {
         assertThat(missing).isEmpty();
     }
 
-    /** Patterns of everything in a document. */
+    /** Collects the path patterns of all values in a document. */
     private static void collect(Object value, YamlPath path, Set<String> seen) {
         seen.add(path.pattern());
         if (value instanceof Map<?, ?> map) {

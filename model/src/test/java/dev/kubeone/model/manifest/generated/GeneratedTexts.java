@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 
-/** Texts that a check accepts, at random: what is usual, and what is unusual and right all the same. */
+/** Generates random strings that pass a check, including unusual but valid ones. */
 final class GeneratedTexts {
     private static final String KEY = "AAAAC3NzaC1lZDI1NTE5AAAAIBWP4NNXKq4jN0ulZHGiCFGNAXEIqmvvFgKDpJVPhWiH";
     private static final String END = "-----END CERTIFICATE-----";
     private static final String CERTIFICATE = certificate();
 
-    /** What a writer of YAML gets wrong when it does not look. */
+    /** Strings that a naive YAML writer would serialize incorrectly. */
     private static final List<String> ANY = List.of(
             "plain",
             "two words",

@@ -26,13 +26,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Values that a type of the field tables accepts, at random. */
+/** Generates random valid values for the types in the field tables. */
 final class GeneratedValues {
     private static final int MOST_ITEMS = 3;
 
     private final Random random;
 
-    /** Share of the fields that are there: of a few, much is deep. */
+    /** The fraction of fields that are set. It varies between manifests. */
     private final double density;
 
     GeneratedValues(Random random) {

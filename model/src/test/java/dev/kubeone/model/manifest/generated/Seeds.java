@@ -6,17 +6,17 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Runs a property for many generated inputs; a failure names the seed of its input. */
+/** Checks a property against many generated inputs and reports the seed of a failing input. */
 public final class Seeds {
     private Seeds() {}
 
-    /** What must hold for an input. */
+    /** An invariant that every input must satisfy. */
     @FunctionalInterface
     public interface Property {
         void check(String input) throws Exception;
     }
 
-    /** Checks the inputs of the seeds from 0 on. */
+    /** Checks the inputs generated from consecutive seeds, starting at 0. */
     public static void check(int inputs, Function<Random, String> generator, Property property) {
         assertAll(IntStream.range(0, inputs).mapToObj(seed -> () -> {
             String input = generator.apply(new Random(seed));

@@ -19,7 +19,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Says what a document says with anchors and aliases: equal mappings and lists are one node, and entries are merged in. */
+/** Rewrites a YAML document into an equivalent one that uses anchors, aliases and merge keys. */
 public final class SharedNodes {
     private final Map<String, Node> first = new HashMap<>();
     private final Random random;
@@ -28,7 +28,7 @@ public final class SharedNodes {
         this.random = random;
     }
 
-    /** Some mappings get some of their entries by {@code <<}; then every mapping or list that stands twice is an alias. */
+    /** Moves some mapping entries into {@code <<} merges, then replaces repeated mappings and lists with aliases. */
     public static String text(String document, Random random) {
         SharedNodes nodes = new SharedNodes(random);
         return written(nodes.shared(nodes.merging(node(document))));

@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the notes of a migration say became of a value. Whoever reads them one after the other knows where each value of
- * the old manifest is in the new one.
+ * Tracks a value through the notes of a migration. Applied in order, the notes must give the new location of every
+ * value in the old manifest.
  *
- * @param path path pattern where it should be now; "" if it was not carried over
- * @param said whether a note is about this very value, or about what it stands in
+ * @param path the expected path pattern, or "" if the value was dropped
+ * @param said whether a note refers to this value or to a block that contains it
  */
 record FollowedValue(String path, boolean said) {
     private static final Pattern MOVED = Pattern.compile("(?:each item )?is now ([A-Za-z]+[A-Za-z0-9_.\\[\\]{}]*)");

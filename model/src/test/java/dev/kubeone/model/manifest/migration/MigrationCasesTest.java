@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each folder is named for the version that its manifests are migrated from; beside {@code x.yaml} stand {@code x.out} and
- * {@code x.told}. A new case is a new file.
+ * Golden tests for migration. Each directory is named after the source version of its manifests, and each {@code
+ * x.yaml} has its expected results in {@code x.out} and {@code x.told}. To add a case, add a file.
  */
 class MigrationCasesTest {
     static final Path FOLDER = Path.of("src/test/resources/manifest/migration");
@@ -26,7 +26,7 @@ class MigrationCasesTest {
         }
     }
 
-    /** {@code from-A} goes to the version after A, {@code from-A-to-B} to B. */
+    /** The target of {@code from-A} is the version after A; the target of {@code from-A-to-B} is B. */
     static ManifestVersion target(Path file) {
         String[] names = file.getParent().getFileName().toString().split("from-|-to-");
         ManifestVersion last = ManifestVersion.valueOf(names[names.length - 1].toUpperCase(Locale.ROOT));

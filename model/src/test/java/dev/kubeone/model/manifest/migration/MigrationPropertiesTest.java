@@ -22,7 +22,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 class MigrationPropertiesTest {
     private static final Pattern COMMENT = Pattern.compile("# comment[0-9]+\\.");
 
-    /** Values are at the place where the notes say, or a note says of this very place that there is none any more. */
+    /** Each value is either at the path given in the notes, or a note explicitly reports its removal. */
     @Test
     void everyValueIsWhereTheNotesSay() {
         Seeds.check(400, MigrationPropertiesTest::migratable, text -> {
@@ -112,7 +112,7 @@ class MigrationPropertiesTest {
         });
     }
 
-    /** A network that is encrypted and has no name is refused, rightly. */
+    /** Skips manifests that migration correctly rejects, such as those with an unnamed encrypted network. */
     private static String migratable(Random random) {
         String text = OldManifests.text(random);
         try {
@@ -131,12 +131,12 @@ class MigrationPropertiesTest {
         return COMMENT.matcher(text).results().map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Blocks that are taken out as a whole, with the comments in them. */
+    /** Removes the blocks that migration drops entirely, including their comments. */
     private static String withoutCredentials(String text) {
         return text.replaceAll("(?m)^( *)(credentials|podPresets):.*\\n((\\1 +.*)?\\n)*", "");
     }
 
-    /** The texts of all values, by the pattern of their path. */
+    /** Returns the text of all values, grouped by path pattern. */
     private static Map<String, Set<String>> valuesByPattern(String text) {
         Map<String, Set<String>> values = new TreeMap<>();
         collect(new Yaml(new SafeConstructor(new LoaderOptions())).load(text), YamlPath.ROOT, values);

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Writes old manifests at random: blocks in any order, fields left out, comments anywhere, every value another one. */
+/** Generates old manifests with random block order, omitted fields, random comments and unique values. */
 public final class OldManifests {
     private static final List<String> UNVERSIONED = List.of(
             "name: %s",

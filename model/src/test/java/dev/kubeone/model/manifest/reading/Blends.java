@@ -16,7 +16,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** Good manifests nobody wrote, made at random from those of the tests and the examples. */
+/** Generates valid manifests by randomly combining test and example manifests. */
 final class Blends {
     private static final List<String> CORPUS = corpus();
     private static final List<String> GOOD = CORPUS.stream()
@@ -43,7 +43,7 @@ final class Blends {
         return texts;
     }
 
-    /** Two good manifests in one: some blocks of the second take the place of those of the first. Good, as often as not. */
+    /** Replaces some blocks of one valid manifest with those of another. About half of the results are valid. */
     static String blend(Random random) {
         Map<String, Object> blend = blocks(pick(random, GOOD));
         blocks(pick(random, GOOD)).forEach((name, block) -> {

@@ -2,11 +2,11 @@ package dev.kubeone.model.manifest.reading;
 
 import java.lang.management.ManagementFactory;
 
-/** Time that says the same on an idle machine and on a busy one. */
+/** Measures CPU time, which is independent of machine load. */
 final class CpuTime {
     private CpuTime() {}
 
-    /** Milliseconds. */
+    /** Returns the CPU time of the current thread in milliseconds. */
     static long ofThisThread() {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1_000_000;
     }

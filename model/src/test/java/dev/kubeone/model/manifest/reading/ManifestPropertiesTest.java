@@ -21,7 +21,7 @@ class ManifestPropertiesTest {
                     JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_NULL))
             .build();
 
-    /** Made of blocks of others, or from the field tables. */
+    /** Generates a manifest from blocks of existing manifests or from the field tables. */
     private static String goodManifest(Random random) {
         String text = random.nextBoolean() ? Blends.blend(random) : GeneratedManifests.text(random);
         return ManifestReader.of(text).named("f").read().good() ? text : goodManifest(random);

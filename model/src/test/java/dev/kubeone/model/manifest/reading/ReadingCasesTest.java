@@ -110,7 +110,7 @@ class ReadingCasesTest {
                 .contains("sealed:" + count);
     }
 
-    /** The manifest with numbers for secrets. */
+    /** Returns the manifest with each secret replaced by a numbered placeholder. */
     private static String sealed(ReadResult reading, List<String> secrets) {
         return reading.sealed(secret -> {
                     secrets.add(secret);

@@ -31,7 +31,7 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** A value that an alias repeats means what it means written out, and nobody changes it for the other place. */
+/** Verifies that an alias is equivalent to its expanded value, and that changing one use does not affect others. */
 class SharedNodesTest {
     private static final int MANIFESTS = 60;
 
@@ -124,7 +124,7 @@ class SharedNodesTest {
         return Migration.migrate(current, ManifestVersion.V1BETA3).text().text();
     }
 
-    /** What is told, without the lines, which are others. */
+    /** Returns the result without line numbers, which differ between the two forms. */
     private static List<Object> read(String text) {
         ReadResult reading = ManifestReader.of(text).named("f").read();
         Stream<Object> problems = reading.problems().stream()

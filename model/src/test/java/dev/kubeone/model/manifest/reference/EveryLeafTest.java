@@ -25,13 +25,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every leaf field of KubeOne's that does something arrives in the model: a full manifest without it, or with another value
- * of it, is another manifest. A field whose value the reader dropped would fail here.
+ * Verifies that every effective KubeOne leaf field reaches the model: removing or changing it in a full manifest must
+ * change the result. This detects fields that the reader silently drops.
  */
 class EveryLeafTest {
     private static final YAMLMapper YAML = new YAMLMapper();
 
-    /** Other values of fields whose example is the default, and that take only certain values. */
+    /** Alternative values for fields that accept only certain values and whose example is the default. */
     private static final Map<String, String> VALID = Map.of(
             "podSubnet", "10.200.0.0/16",
             "serviceSubnet", "10.201.0.0/16",
@@ -58,7 +58,7 @@ class EveryLeafTest {
                 }));
     }
 
-    /** The manifest without the leaf, and with another value of it. */
+    /** Returns variants of the manifest with the leaf removed and with its value changed. */
     private static Stream<JsonNode> others(JsonNode full, String leaf) {
         var steps = List.of(leaf.replaceAll("(\\[\\]|\\{\\})$", "").split("\\."));
         return Stream.of(true, false).map(without -> {
@@ -70,7 +70,7 @@ class EveryLeafTest {
         });
     }
 
-    /** Whether there was something to change. */
+    /** Returns whether anything was changed. */
     private static boolean change(JsonNode node, List<String> steps, boolean without) {
         var name = steps.get(0).replace("[]", "").replace("{}", "");
         if (!(node instanceof ObjectNode parent) || !parent.has(name)) {
@@ -90,7 +90,7 @@ class EveryLeafTest {
         return true;
     }
 
-    /** Items of a list, values of a map. */
+    /** Returns the items of a list or the values of a map. */
     private static List<JsonNode> children(JsonNode node) {
         var children = new ArrayList<JsonNode>();
         node.forEach(children::add);

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class ManifestReferenceTest {
-    /** Fails when the page is out of date; {@code -Dgolden.update=true} writes it again. */
+    /** Fails if the page is out of date. Regenerate it with {@code -Dgolden.update=true}. */
     @Test
     void thePublishedReferenceIsWhatTheTablesSay() throws IOException {
         Golden.check(Path.of("../docs/manifest.md"), ManifestReference.text());

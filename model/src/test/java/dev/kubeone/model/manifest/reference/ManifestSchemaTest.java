@@ -27,7 +27,7 @@ class ManifestSchemaTest {
     private static final JsonSchema SCHEMA =
             JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(ManifestSchema.text());
 
-    /** Every example, and every manifest of the tests that the reader finds good; the schema is of v1beta2. */
+    /** Returns all examples and valid test manifests that use v1beta2, the version that the schema describes. */
     static List<Path> goodManifests() {
         return Stream.of(ReadingCases.ROOT, Path.of("../docs/examples"))
                 .flatMap(ManifestSchemaTest::yaml)
@@ -44,7 +44,7 @@ class ManifestSchemaTest {
         }
     }
 
-    /** Fails when the schema is out of date; {@code -Dgolden.update=true} writes it again. */
+    /** Fails if the schema is out of date. Regenerate it with {@code -Dgolden.update=true}. */
     @Test
     void thePublishedSchemaIsWhatTheTablesSay() throws IOException {
         Golden.check(Path.of("../docs/schema/kubeone.k8c.io-v1beta2.json"), ManifestSchema.text());
@@ -70,7 +70,7 @@ class ManifestSchemaTest {
         }
     }
 
-    /** As editors read it, with {@code <<} merged. */
+    /** Parses the text as editors do, resolving {@code <<} merge keys. */
     private static JsonNode tree(String text) {
         Object document = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
         return JSON.valueToTree(document);

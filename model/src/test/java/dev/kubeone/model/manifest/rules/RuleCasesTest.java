@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each rule and each check has a folder of its own with manifests; those named {@code good…} keep it, the others break it. */
+/** Each rule and check has a directory of manifests. Those named {@code good…} satisfy it; the others violate it. */
 class RuleCasesTest {
     private static final Path RULES = ReadingCases.ROOT.resolve("rules");
     private static final Path CHECKS = ReadingCases.ROOT.resolve("checks");
@@ -92,7 +92,7 @@ class RuleCasesTest {
                         .isTrue()));
     }
 
-    /** V1 to V59, five of them in parts. */
+    /** Returns the KubeOne rule numbers V1 to V59, including their lettered parts. */
     private static List<String> numbersOfKubeOne() {
         return Stream.concat(
                         IntStream.rangeClosed(1, 59)

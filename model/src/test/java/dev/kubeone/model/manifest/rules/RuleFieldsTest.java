@@ -47,12 +47,12 @@ class RuleFieldsTest {
 
     private static Stream<String> reported(Path manifest) {
         var reading = ReadingCases.read(manifest);
-        // f:1:2: a.path: what is told
+        // Format: "f:1:2: a.path: message"
         Stream<String> warned = reading.warnings().stream().map(warning -> warning.split(": ", 3)[1]);
         return Stream.concat(reading.problems().stream().map(Problem::path), warned);
     }
 
-    /** At the field, below it, or at the block that holds it. */
+    /** Returns whether the path refers to the field, a descendant or the enclosing block. */
     private static boolean isOf(String path, String field) {
         int dot = field.lastIndexOf('.');
         return regex(field).matcher(path).lookingAt()

@@ -44,9 +44,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Three control planes and a worker on bare Debian hosts, and ways to vary them. */
+/** An example cluster of three control plane hosts and one worker on bare Debian, with helpers to vary it. */
 public final class Example {
-    /** Renders as a worker does. */
+    /** Renders components the same way as the worker process. */
     public static final Components COMPONENTS = new Components(new HelmTemplates());
 
     public static final Os DEBIAN = new Os("debian", "12", "bookworm", "Debian GNU/Linux 12 (bookworm)");
@@ -97,7 +97,7 @@ public final class Example {
                 .build();
     }
 
-    /** The example with mirrors, a registry with credentials and a proxy. */
+    /** Returns the example manifest with mirrors, an authenticated registry and a proxy. */
     public static KubeOneCluster behindMirrors() {
         var m = manifest();
         var registries = Map.of(
@@ -155,7 +155,6 @@ public final class Example {
                 .build();
     }
 
-    /** A bare host. */
     public static HostFacts bare(HostConfig host, Os os) {
         var machine = Machine.UNKNOWN.toBuilder()
                 .architecture("amd64")
@@ -182,7 +181,7 @@ public final class Example {
                 .build();
     }
 
-    /** Facts of every host of a manifest, each varied. */
+    /** Returns bare-host facts for every host in the manifest, with {@code variation} applied to each. */
     public static ClusterFacts facts(KubeOneCluster manifest, UnaryOperator<HostFacts> variation) {
         var facts = new ArrayList<HostFacts>();
         manifest.hosts().forEach(host -> facts.add(variation.apply(bare(host, DEBIAN))));
@@ -209,7 +208,7 @@ public final class Example {
         return f.toBuilder().os(os).build();
     }
 
-    /** A prepared operating system: what PrepareOs leaves behind. */
+    /** Returns the machine in the state that PrepareOs leaves it in. */
     public static Machine prepared(Machine m) {
         return m.toBuilder()
                 .swap(false)

@@ -12,11 +12,11 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** An addons folder as a client sends it. */
+/** Packs an addons directory the way the client sends it. */
 public final class PackedAddons {
     private PackedAddons() {}
 
-    /** @param texts by their paths in the folder */
+    /** @param texts file contents by path relative to the addons directory */
     public static FileBundle of(Map<String, String> texts) {
         var bytes = new ByteArrayOutputStream();
         try (var tar = new TarArchiveOutputStream(new GZIPOutputStream(bytes), "UTF-8")) {

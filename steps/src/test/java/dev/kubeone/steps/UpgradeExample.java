@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The example cluster as it runs at some version, host by host; the manifest wants 1.34.4. */
+/** The running example cluster, with versions configurable per host. The default target version is 1.34.4. */
 public final class UpgradeExample {
     private final Map<String, String> controlPlanes = new TreeMap<>();
     private final Map<String, String> kubelets = new TreeMap<>();
@@ -47,7 +47,7 @@ public final class UpgradeExample {
 
     private UpgradeExample() {}
 
-    /** Everything on every host at this version. */
+    /** Returns a cluster in which every component on every host runs this version. */
     public static UpgradeExample at(String version) {
         var example = new UpgradeExample();
         List.of("cp-1", "cp-2", "cp-3").forEach(host -> example.controlPlane(host, version));
@@ -70,7 +70,7 @@ public final class UpgradeExample {
         return this;
     }
 
-    /** A host that nobody reaches. */
+    /** Marks a host as unreachable. */
     public UpgradeExample silent(String host) {
         silent.add(host);
         return this;
@@ -91,7 +91,7 @@ public final class UpgradeExample {
         return this;
     }
 
-    /** What every API server's certificate is good for. */
+    /** Sets the subject alternative names of every API server certificate. */
     public UpgradeExample serverNames(String... held) {
         names = List.of(held);
         return this;
@@ -102,13 +102,13 @@ public final class UpgradeExample {
         return this;
     }
 
-    /** A member whose Node object somebody deleted. */
+    /** Marks a member whose Node object was deleted. */
     public UpgradeExample deletedNode(String host) {
         deleted.add(host);
         return this;
     }
 
-    /** What was seen of the API server's features on every control plane, beside the flags that it always has. */
+    /** Sets the observed feature flags and encryption state of every API server, in addition to its base flags. */
     public UpgradeExample apiServer(Map<String, String> seenFlags, String seenEncryption) {
         flags = new TreeMap<>(
                 seenFlags.isEmpty() ? Map.of() : ComponentFlags.wanted(manifest, ComponentFlags.API_SERVER));
@@ -117,13 +117,13 @@ public final class UpgradeExample {
         return this;
     }
 
-    /** What was seen of files on every host, by path. */
+    /** Sets the observed file digests on every host, by path. */
     public UpgradeExample files(Map<String, String> digests) {
         files = digests;
         return this;
     }
 
-    /** What came with the manifest. */
+    /** Sets the files submitted with the manifest. */
     public UpgradeExample brings(NamedFiles files) {
         named = files;
         return this;
@@ -134,7 +134,7 @@ public final class UpgradeExample {
         return this;
     }
 
-    /** The version that is wanted, and those on the way that the manifest names. */
+    /** Sets the manifest's target version and intermediate versions. */
     public UpgradeExample to(String version, String... through) {
         manifest = manifest.toBuilder()
                 .versions(new Versions(version))
@@ -145,7 +145,7 @@ public final class UpgradeExample {
         return this;
     }
 
-    /** A manifest with gates of its own. */
+    /** Sets the manifest's upgrade gates. */
     public UpgradeExample gates(UpgradeGates gates) {
         var policy = manifest.upgrade().toBuilder().gates(gates).build();
         manifest = manifest.toBuilder().upgrade(policy).build();
@@ -162,7 +162,7 @@ public final class UpgradeExample {
         return this;
     }
 
-    /** @param budget as {@code upgrade.failureBudget} */
+    /** @param budget the value of {@code upgrade.failureBudget} */
     public UpgradeExample failureBudget(String budget) {
         manifest = manifest.toBuilder()
                 .upgrade(manifest.upgrade().toBuilder().failureBudget(budget).build())
@@ -174,7 +174,7 @@ public final class UpgradeExample {
         return wanted(false);
     }
 
-    /** @param removeBinaries as a reset is asked for it */
+    /** @param removeBinaries whether a reset should also remove the binaries */
     public ClusterView wanted(boolean removeBinaries) {
         var hosts = manifest.hosts().stream()
                 .map(host -> facts(Example.bare(host, Example.DEBIAN)))

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Features that are switched on, or whose files change, on a cluster that runs. */
+/** Tests enabling API server features, or changing their files, on a running cluster. */
 class ApiServerFeaturesTest {
     private static final String ADMISSION = "/etc/kubernetes/kubeone/admission/";
     private static final Map<String, String> PLAIN = Map.of("enable-admission-plugins", "NodeRestriction");
@@ -62,7 +62,7 @@ class ApiServerFeaturesTest {
                 .toList();
     }
 
-    /** The gate is also there for what else the example's hosts lack. */
+    /** Omits the CheckControlPlane gate, which is also planned for unrelated drift on the example hosts. */
     private static List<PlannedStep> configured(ClusterView view) {
         return apply(view).stream()
                 .filter(step -> !step.name().equals("CheckControlPlane"))

@@ -4,7 +4,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.manifest.reading.ReadResult;
 
-/** A manifest with everything that kubeadm is told. */
+/** A manifest that uses every setting passed to kubeadm. */
 public final class Featured {
     private static final String TEXT = """
             apiVersion: kubeone.k8c.io/v1beta2

@@ -64,7 +64,7 @@ public final class ScratchHost {
         return this;
     }
 
-    /** Makes it a Ready node. */
+    /** Makes the host a Ready node. */
     public ScratchHost node() {
         node = true;
         return file("/etc/kubernetes/kubelet.conf", "    server: https://192.0.2.10:6443\n");
@@ -79,7 +79,7 @@ public final class ScratchHost {
         return check.of(facts);
     }
 
-    /** What the parser makes of a script's output. */
+    /** Runs the script and parses its output. */
     public HostFacts run(String script) {
         try {
             var builder = new ProcessBuilder(
@@ -98,7 +98,10 @@ public final class ScratchHost {
         }
     }
 
-    /** Blockers as "Guard: why", warnings and findings for the last observation: of a reconcile on a node, else of an install. */
+    /**
+     * Returns the blockers (as "Guard: reason"), warnings and findings for the last observation. Plans a reconcile if
+     * the host is a node, and an install otherwise.
+     */
     public List<String> messages() {
         var view = node ? UpgradeExample.at("1.34.4").wanted() : Example.bareCluster();
         var hosts = view.facts().hosts().stream()

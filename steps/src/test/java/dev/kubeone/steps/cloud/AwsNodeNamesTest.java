@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes on AWS get names by which its cloud controller manager finds their instances. */
+/** Nodes on AWS are named so that the cloud controller manager can find their instances. */
 class AwsNodeNamesTest {
     private static final String SHORT = "ip-10-0-1-11";
     private static final String FQDN = SHORT + ".eu-west-1.compute.internal";
@@ -162,7 +162,7 @@ class AwsNodeNamesTest {
         return reading.manifest();
     }
 
-    /** A bare instance whose kernel has the short name, as on Ubuntu. */
+    /** Returns a bare instance whose kernel hostname is the short name, as on Ubuntu. */
     private static HostFacts instance(String fqdn) {
         return named(Example.bare(manifest("aws", "").leader(), Example.DEBIAN), SHORT, fqdn);
     }

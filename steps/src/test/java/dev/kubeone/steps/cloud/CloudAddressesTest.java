@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Whoever acts as a node may write what it likes into its addresses. */
+/** Node addresses are untrusted: any client with a node's credentials can set them to arbitrary values. */
 class CloudAddressesTest {
     private static NodeFacts node(String name, String... addresses) {
         return new NodeFacts(name, true, true, true, "1.34.4", List.of(addresses), Map.of(), Map.of(), List.of(), "");

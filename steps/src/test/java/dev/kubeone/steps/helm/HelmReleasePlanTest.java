@@ -31,7 +31,7 @@ class HelmReleasePlanTest {
                     null)))
             .build();
 
-    /** Clusters store the digest: another way to compute it would upgrade every release. */
+    /** The digest is stored in clusters, so changing how it is computed would upgrade every release. */
     @Test
     void aReleaseWithTheDigestOfEarlierVersionsIsUpToDateWhateverMayMoveToIt() {
         var api = ApiFacts.NONE.toBuilder()

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is on a host already and not ours: told in the plan before anything is touched. See docs/existing-hosts.md. */
+/** The plan reports unmanaged software and settings before any host is changed. See docs/existing-hosts.md. */
 class ExistingHostsTest {
     private static final HostPolicy REPLACING =
             new HostPolicy(Firewall.disable, Selinux.permissive, ContainerRuntimes.replace);
@@ -484,7 +484,7 @@ class ExistingHostsTest {
         return String.join("\n", blockers(plan(Example.manifest(), found)));
     }
 
-    /** With these things on the worker alone. */
+    /** Returns the plan with these facts found on the worker only. */
     private static Plan plan(KubeOneCluster manifest, CheckFact... found) {
         return planOf("w-1", manifest, found);
     }

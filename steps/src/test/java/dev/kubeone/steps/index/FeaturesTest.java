@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a feature says of itself is all that observers, drift and lists ask. */
+/** Observation, drift detection and feature lists depend only on what each feature declares. */
 class FeaturesTest {
     private static final Path TABLE = Path.of("../docs/features.md");
     private static final OsCatalog CATALOG = OsCatalog.shipped();
@@ -41,7 +41,8 @@ class FeaturesTest {
                 compared.addAll(files);
             }
         }
-        // The test sees something: bare hosts, nodes without our files, and every feature of the API server.
+        // Guard against a vacuous pass: the views cover bare hosts, nodes without managed files, and all API server
+        // features.
         assertThat(compared)
                 .contains(
                         "/etc/containerd/config.toml",
@@ -51,10 +52,10 @@ class FeaturesTest {
                         "/etc/sysctl.d/zzz-kubeone.conf");
     }
 
-    /** A step that two features had would drift twice. */
+    /** A step shared by two features would be reported as drift twice. */
     @Test
     void everyStepBelongsToOneFeature() {
-        // A component's step has its own title, and the name of all components'.
+        // Component steps share one name, so compare their titles.
         assertThat(Features.onCluster()).extracting(ClusterStep::title).doesNotHaveDuplicates();
         assertThat(Features.ALL.stream()
                         .flatMap(feature -> feature.onHosts().stream())

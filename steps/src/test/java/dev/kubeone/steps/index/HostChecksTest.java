@@ -37,7 +37,7 @@ class HostChecksTest {
     @MethodSource("checks")
     void theCollectorReportsExactlyTheComponentsOfItsRecord(HostCheck<?> check) {
         var code = check.collector().withoutPrelude().replaceAll("(?m)^\\s*#.*$", "");
-        // An OS family's script is shared by several collectors; only that of packages calls its function.
+        // Several collectors share an OS family's script, but only the packages collector calls package_facts.
         var own = check.name().equals("packages") ? code : code.replaceAll("(?ms)^package_facts\\(\\).*?^}", "");
         var reported = Pattern.compile("\\bfact ([a-z]\\w+)")
                 .matcher(own)

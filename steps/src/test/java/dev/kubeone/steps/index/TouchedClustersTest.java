@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What people and time do to clusters between two runs. */
+/** Tests clusters that changed between two runs, through manual edits or the passage of time. */
 class TouchedClustersTest {
     private static final String MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 

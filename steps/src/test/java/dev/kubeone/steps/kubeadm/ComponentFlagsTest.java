@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Flags that enter and leave the manifest of a cluster that runs. */
+/** Tests adding and removing component flags in the manifest of a running cluster. */
 class ComponentFlagsTest {
     private static final String SCHEDULER = "kube-scheduler";
 

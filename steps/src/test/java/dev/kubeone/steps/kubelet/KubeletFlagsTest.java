@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is made of the words with which kubelets of 1.34.3 end, asked to read a configuration that is not there. */
+/** Tests parsing of the errors that kubelet 1.34.3 exits with when it is given a nonexistent config file. */
 class KubeletFlagsTest {
     private static final String ENDS = "E1224 21:09:24.725178   14873 run.go:72] \"command failed\" err=";
 
@@ -37,7 +37,7 @@ class KubeletFlagsTest {
                 .startsWith("failed to validate kubelet flags: unknown 'kubernetes.io' labels");
     }
 
-    /** Of a program that ends with these words. */
+    /** Returns the script's output for a fake kubelet that prints this error and exits. */
     private String said(String words) throws IOException {
         Files.writeString(folder.resolve("words"), words + "\n");
         Files.writeString(folder.resolve("kubelet"), "cat words >&2; exit 1\n");

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How far a rollout is, and which machine it will wait for in vain. */
+/** Tests rollout progress and the detection of stuck machines. */
 class MachineRolloutTest {
     private static final Instant BEGAN = Instant.parse("2026-01-01T12:00:00Z");
     private static final Status DONE = new Status(2, 2, 2, 2);
@@ -92,7 +92,7 @@ class MachineRolloutTest {
         assertThat(stuck(pool, Duration.ofSeconds(40))).contains("machine b: InsufficientResources: quota exceeded");
     }
 
-    /** Providers of Cluster API say in one place what goes on and what went wrong. */
+    /** Cluster API providers report progress and errors in the same field. */
     @Test
     void whatIsSaidOfAMachineInTheMakingIsToldAndTakenForAnErrorOnlyLate() {
         var made = new Machine("b", "1.34.4", BEGAN, null, List.of(), "", "server limit exceeded", false, null);
@@ -164,7 +164,7 @@ class MachineRolloutTest {
                 .contains("kubectl -n machines patch machinedeployments.cluster.x-k8s.io pool-a ");
     }
 
-    /** A person's retry has its whole time, however old the machine is. */
+    /** A manual retry gets the full timeout, regardless of the machine's age. */
     @Test
     void noClockStartsBeforeTheWaiting() {
         var silent = pool(DONE, machine("b", "1.34.4", null));

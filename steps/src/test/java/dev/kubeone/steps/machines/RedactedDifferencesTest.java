@@ -7,7 +7,7 @@ import dev.kubeone.model.plan.Difference;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Plans stay in histories: a provider's secret must not be in one, old or new. */
+/** Plans are stored in workflow histories, so they must not contain a provider secret's old or new value. */
 class RedactedDifferencesTest {
     private static final String PROVIDER = "spec.template.spec.providerSpec.value.cloudProviderSpec";
     private final RedactedDifferences shown =

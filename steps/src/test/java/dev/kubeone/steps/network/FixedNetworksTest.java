@@ -10,7 +10,7 @@ import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a cluster is made with and keeps: its endpoint, and the networks of its pods and Services. */
+/** Tests the settings that are immutable after installation: the endpoint and the pod and Service subnets. */
 class FixedNetworksTest {
     private static final ClusterState MEMBER = ClusterState.NONE.toBuilder()
             .kubeletConf(true)

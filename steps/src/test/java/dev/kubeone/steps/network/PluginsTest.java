@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which programs a pod network needs on a node, by its configuration. */
+/** Tests deriving the required CNI plugin binaries from a node's CNI configuration. */
 class PluginsTest {
     @TempDir
     private Path folder;

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** What people and controllers do to Node objects, and what an apply makes of it. */
+/** Tests how an apply handles Node objects that operators or controllers have modified. */
 class NodesThatPeopleTouchedTest {
     private static final Taint DISK = new Taint("maintenance", "disk", "NoSchedule");
     private static final Taint CILIUM = new Taint("node.cilium.io/agent-not-ready", "", "NoExecute");
@@ -164,7 +164,7 @@ class NodesThatPeopleTouchedTest {
         return facts.toBuilder().cluster(cluster).build();
     }
 
-    /** Why the worker's node would be changed, or "". */
+    /** Returns the reason for updating the worker's Node, or "" if it is up to date. */
     private static String setNodeMetadata(UnaryOperator<NodeFacts> touched) {
         var view = UpgradeExample.at("1.34.4").wanted();
         var worker = host(view, "w-1", touched);

@@ -40,7 +40,7 @@ class ControlPlaneStateTest {
                 .containsExactly(new ApiUse("flowcontrol.apiserver.k8s.io/v1beta3", "flowschemas", "1.32", "cp-1"));
     }
 
-    /** The database is that of three members of etcd 3.5.21, cut behind its last page. */
+    /** The fixture is the database of a three-member etcd 3.5.21 cluster, truncated after its last page. */
     @Test
     void membersThatOnlyTheDatabaseHoldsAreFound(@TempDir Path folder) throws Exception {
         var stored = storedMembers(database(folder), 10)

@@ -71,7 +71,7 @@ class ProbeRetryTest {
                 .etcd();
     }
 
-    /** A host whose commands print these outputs in turn. One command too many fails the test. */
+    /** A fake host that returns these outputs in order. An extra command fails the test. */
     private record Scripted(Iterator<String> outputs) implements Hosts, HostSession {
         @Override
         public CommandResult run(Command command) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OperationsTest {
-    /** Guard names are an interface, and losing a guard is silent. */
+    /** Guard names are a public interface, and a dropped guard would otherwise go unnoticed. */
     @Test
     void eachOperationKeepsItsGuards() {
         var text = new StringBuilder();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An OS family is one folder of the catalog, and nothing else: here that of a test, src/test/resources/catalog/os. */
+/** Adding an OS family takes only one catalog directory. The test family is in src/test/resources/catalog/os. */
 class NewFamilyTest {
     private static final OsCatalog CATALOG = OsCatalog.of(List.of("debian", "opensuse"));
     private static final Os LEAP = new Os("opensuse-leap", "15.6", "", "openSUSE Leap 15.6");

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is said of an image that containerd could not pull. */
+/** Tests the error reported when containerd fails to pull an image. */
 class PullScriptTest {
     @TempDir
     private Path folder;

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Function;
 
-/** What has become of the field features.tracing, seen by the product that has it: on a cluster that runs without. */
+/** Runs in a scratch copy that adds features.tracing, and reports the effect of enabling it on a running cluster. */
 public final class AddedApiServerFeature implements Function<Path, Map<String, String>> {
     private static final Path MANIFEST = Path.of("../docs/examples/kubeone-minimal.yaml");
 

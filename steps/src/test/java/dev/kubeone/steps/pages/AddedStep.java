@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Function;
 
-/** What has become of the step KeepTime, seen by the product that has it: its contract, and a plan for late clocks. */
+/** Runs in a scratch copy that adds the KeepTime step, and reports its contract and a plan for skewed clocks. */
 public final class AddedStep implements Function<Path, Map<String, String>> {
     private static final String NAME = "KeepTime";
 

@@ -5,10 +5,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Lines of a file that become others; how far they are indented does not matter. */
+/** A replacement of lines in a file. Matching ignores indentation. */
 public record Edit(List<String> before, List<String> after) {
 
-    /** Of a diff whose parts are separated by {@code @@}. */
+    /** Parses a diff whose hunks are separated by {@code @@}. */
     static List<Edit> all(String diff) {
         return Arrays.stream(diff.split("@@\n"))
                 .map(part -> new Edit(lines(part, '-'), lines(part, '+')))
@@ -22,7 +22,7 @@ public record Edit(List<String> before, List<String> after) {
                 .toList();
     }
 
-    /** @throws IllegalStateException if the file has no such lines, or has them twice */
+    /** @throws IllegalStateException if the lines to replace do not occur exactly once */
     String in(String text) {
         var lines = text.lines().collect(Collectors.toList());
         var stripped = lines.stream().map(String::strip).toList();

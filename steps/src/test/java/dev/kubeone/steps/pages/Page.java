@@ -9,11 +9,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * What a page tells a reader to write. A block of code belongs to the file that was named last before it: the whole file, or
- * where the block is a {@code diff} lines of it.
+ * The code changes that a documentation page describes. Each code block belongs to the file most recently named before
+ * it. A {@code diff} block edits that file; any other block is its full content.
  *
- * @param added the texts of new files, by their paths in the checkout
- * @param changed what becomes of files that are there
+ * @param added the contents of new files, by path in the checkout
+ * @param changed the edits to existing files, by path in the checkout
  */
 public record Page(Map<String, String> added, Map<String, List<Edit>> changed) {
     private static final Path DOCS = Path.of("../docs");
@@ -25,7 +25,7 @@ public record Page(Map<String, String> added, Map<String, List<Edit>> changed) {
         return of(Files.readString(DOCS.resolve(name)));
     }
 
-    /** What stands below one heading, to the next of its kind. */
+    /** Parses the section under a level-two heading, up to the next such heading. */
     static Page part(String name, String heading) throws IOException {
         var text = Files.readString(DOCS.resolve(name));
         var from = text.indexOf("\n## " + heading + "\n");

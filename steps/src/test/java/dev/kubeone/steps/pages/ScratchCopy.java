@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** The product with what a page tells to write: only the files of the page are here, all else comes from the class path. */
+/** The product with a page's changes applied. Only the changed files are copied; the rest is on the class path. */
 public final class ScratchCopy {
     private static final Path CHECKOUT = Path.of("..");
     private static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -26,7 +26,7 @@ public final class ScratchCopy {
     private final Path folder;
     private final List<Path> written = new ArrayList<>();
 
-    /** @throws IllegalStateException if a file that the page adds is there, or one that it changes is other than it says */
+    /** @throws IllegalStateException if an added file already exists, or an edit does not match its file */
     public ScratchCopy(Path folder, Page page) throws IOException {
         this.folder = folder;
         for (var added : page.added().entrySet()) {
@@ -50,7 +50,7 @@ public final class ScratchCopy {
         written.add(Files.writeString(path, text));
     }
 
-    /** @throws IllegalStateException with what the compiler says */
+    /** @throws IllegalStateException with the compiler output if compilation fails */
     public void compile() throws IOException {
         var compiler = ToolProvider.getSystemJavaCompiler();
         var said = new StringWriter();
@@ -78,18 +78,18 @@ public final class ScratchCopy {
     }
 
     /**
-     * What is seen inside of the copy, where every class of the product is loaded again.
+     * Runs a function inside the copy, in a class loader that reloads every product class, and returns its result.
      *
-     * @param look gets the folder with the copy's Java code of steps
+     * @param look receives the copy's Java source directory of the steps module
      */
     public Map<String, String> seen(Class<? extends Function<Path, Map<String, String>>> look) throws Exception {
         var outside = Thread.currentThread().getContextClassLoader();
         try (var loader = new URLClassLoader(urls(), ClassLoader.getPlatformClassLoader())) {
-            // Libraries look for their parts through it.
+            // Libraries discover their service providers through the context class loader.
             Thread.currentThread().setContextClassLoader(loader);
             var inside =
                     loader.loadClass(look.getName()).getDeclaredConstructor().newInstance();
-            @SuppressWarnings("unchecked") // the same class, loaded again
+            @SuppressWarnings("unchecked") // the same class in another class loader
             var answer = ((Function<Path, Map<String, String>>) inside).apply(folder.resolve("steps" + SOURCES));
             return answer;
         } finally {

@@ -1,2 +1,2 @@
-/** Does what pages of docs/ tell a reader to do, in scratch copies. */
+/** Tests the contributor guides in docs/ by following their instructions in scratch copies. */
 package dev.kubeone.steps.pages;

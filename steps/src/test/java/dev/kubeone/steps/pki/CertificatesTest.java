@@ -13,7 +13,7 @@ import dev.kubeone.steps.operation.reconcile.ReconcileOperation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Certificates of a cluster that runs, as a reconcile sees them. */
+/** Tests how a reconcile handles the certificates of a running cluster. */
 class CertificatesTest {
     private static final int DAY = 86_400;
 
@@ -45,7 +45,7 @@ class CertificatesTest {
         assertThat(steps.get(0).reason()).contains("certificates expire in 29 days");
     }
 
-    /** Members of etcd that do not trust each other have no quorum: a gate behind the first would wait for ever. */
+    /** etcd members that distrust each other have no quorum, so a gate after the first renewal would never pass. */
     @Test
     void thoseThatHaveExpiredAreRenewedOnAllControlPlanesBeforeTheFirstGate() {
         assertThat(steps(cluster().certificatesHold(-5)))
@@ -58,7 +58,7 @@ class CertificatesTest {
                 .noneMatch(step -> step.startsWith("RenewCertificates"));
     }
 
-    /** Nobody who knows the cluster's authority can ask that API server: it is renewed although the API does not answer. */
+    /** Clients that trust the cluster CA reject this API server, so renewal must work without the API. */
     @Test
     void oneOfAnotherAuthorityIsRenewedWithoutTheApi() {
         var seen = cluster().wanted();
@@ -88,7 +88,7 @@ class CertificatesTest {
                         .startsWith("cp-2: /etc/kubernetes/pki/apiserver.crt is not signed by the cluster CA → renew"));
     }
 
-    /** People copy admin.conf over kubelet.conf when its certificate has ended. */
+    /** Operators often copy admin.conf over kubelet.conf when the kubelet's certificate has expired. */
     @Test
     void aKubeletThatIsAnAdminBecomesItsNodeAgainBeforeAnUpgrade() {
         var seen = cluster().wanted();

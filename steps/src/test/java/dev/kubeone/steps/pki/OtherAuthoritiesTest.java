@@ -10,9 +10,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which certificates of a control plane are told to be of another authority than the cluster's. */
+/** Tests which control plane certificates are reported as not signed by the cluster CA. */
 class OtherAuthoritiesTest {
-    /** authority FILE NAME; signed FILE AUTHORITY [DAYS] */
+    /** Defines the shell functions {@code authority FILE NAME} and {@code signed FILE AUTHORITY [DAYS]}. */
     private static final String MADE = """
             set -euo pipefail
             key=(-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes)
@@ -68,7 +68,7 @@ class OtherAuthoritiesTest {
                         """)).isEmpty();
     }
 
-    /** New certificates would be of the wrong authority, and other hosts would refuse them. */
+    /** Renewed certificates would be signed by the wrong CA, and other hosts would reject them. */
     @Test
     void anAuthorityThatWasReplacedIsNoMatterOfItsCertificates() throws Exception {
         assertThat(told("authority ca kubernetes")).isEmpty();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is written for containerd is TOML, whatever stands in the manifest. */
+/** The generated containerd configuration is valid TOML for any manifest values. */
 class ContainerdTomlTest {
     private static final TomlMapper TOML = TomlMapper.builder().build();
 
@@ -51,7 +51,7 @@ class ContainerdTomlTest {
         }
     }
 
-    /** containerd reads hosts, and which comes first, from the tables of the file. */
+    /** containerd derives the mirror hosts and their precedence from the order of the TOML tables. */
     @Test
     void mirrorsAreTablesInTheirOrder() {
         var registry =

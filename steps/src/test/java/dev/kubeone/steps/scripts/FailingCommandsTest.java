@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A command that fails inside a host script is neither a success nor a diagnosis. */
+/** A command that fails inside a host script must not be reported as success or as a diagnosis. */
 class FailingCommandsTest {
     private static final String OBSERVE =
             Script.file("services/service-probe.sh").with("check/curl.sh").text();

@@ -27,14 +27,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ScriptTest {
     private static final Path FOLDERS = Path.of("../catalog/src/main/resources/catalog/os");
     private static final Pattern QUIET_PIPE = Pattern.compile("[^|]\\|\\s*grep -\\w*q");
-    /** Of parts that are put together: what not every part uses. */
+    /** ShellCheck rules that misfire on scripts assembled from shared fragments, such as unused variables. */
     private static final String EXCLUDED = "SC2034,SC2317,SC2329,SC1091";
 
     static List<OsFamily> families() {
         return OsCatalog.shipped().families();
     }
 
-    /** A step that installs binaries in one way installs packages in the family's way. */
+    /** A step with a generic script for binary installs needs a family-specific script for package installs. */
     @ParameterizedTest
     @MethodSource("families")
     void familyHasAScriptForEachStepThatWorksWithPackages(OsFamily family) {
@@ -60,7 +60,7 @@ class ScriptTest {
         }
     }
 
-    /** It ends at the first match, what writes to it gets SIGPIPE, and with pipefail the answer is no. */
+    /** grep exits at the first match and the writer gets SIGPIPE, so with pipefail a match looks like a failure. */
     @Test
     void noPipeEndsInAGrepThatReadsOnlyPartOfIt() throws IOException {
         for (var folder : List.of(Path.of("src/main/java"), FOLDERS)) {
@@ -117,7 +117,7 @@ class ScriptTest {
         assertThat(checked.code()).as(checked.text()).isZero();
     }
 
-    /** A file of the API server that has no variable of its own comes with its path. */
+    /** An API server file without a dedicated variable is passed in a numbered variable along with its path. */
     @Test
     void numberedFilesOfTheApiServerAreWrittenWhereTheyBelong(@TempDir Path folder) throws Exception {
         var written = run(
@@ -135,7 +135,7 @@ class ScriptTest {
         assertThat(folder.resolve("b/1.yaml")).hasContent("@@AS_IT_IS@@");
     }
 
-    /** What a host with this ID makes of the choice. */
+    /** Returns the output of OS family selection on a host with this os-release ID. */
     private static String told(Path folder, String id) throws Exception {
         var release = Files.writeString(folder.resolve("os-release"), "NAME=\"A b\"\nID=\"" + id + "\"\n");
         var script = "set -euo pipefail\n"

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What no status of a node or a pod shows, as a look at the host and at the API tells it. */
+/** Tests network failures that host and API probes detect but Node and Pod statuses do not show. */
 class BrokenNetworksTest {
     private static final CheckFact LOST = CheckFact.of("services.dnsPacketsLost", "10.96.0.10:9153");
 

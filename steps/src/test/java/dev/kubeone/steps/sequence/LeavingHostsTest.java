@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Which hosts leave a cluster of three control planes and a worker whose manifest has lost cp-3 and w-1. */
+/** Tests host removal after cp-3 and w-1 are removed from the manifest of the example cluster. */
 class LeavingHostsTest {
     private static final List<String> ETCD = List.of("cp-1", "cp-2", "cp-3");
     private static final KubeOneCluster FEWER = Example.manifest()
@@ -137,7 +137,7 @@ class LeavingHostsTest {
         return new ReconcileOperation().sequence().outline(ClusterView.of(asked, facts, OsCatalog.shipped()));
     }
 
-    /** The example's facts, with the addresses of its nodes. */
+    /** Returns the example's facts with node addresses filled in. */
     private static ClusterFacts facts(UpgradeExample example, List<String> etcd) {
         var whole = example.wanted().facts();
         var nodes =
@@ -167,7 +167,7 @@ class LeavingHostsTest {
                 .orElseThrow();
     }
 
-    /** What concerns hosts that leave; what else has drifted is not of interest here. */
+    /** Returns only the part of the outline that removes hosts, ignoring other drift. */
     private static List<String> leaving(Sequence.Outline outline) {
         return outline.stages().stream()
                 .filter(stage -> stage.title().startsWith("Remove "))

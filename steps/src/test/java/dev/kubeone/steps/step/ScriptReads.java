@@ -12,12 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which variables of its environment a script reads: those that it does not set itself, in what it runs and in the
- * functions that it calls.
+ * The environment variables that a script reads but does not set, in its top-level code and the functions it calls.
  *
- * @param required read as they are: without them the script ends
- * @param optional read with a default, if only to ask whether it is there
- * @param families prefixes of names that are put together, and read as {@code ${!name}}
+ * @param required variables read without a default; the script exits if one is unset
+ * @param optional variables read with a default, including tests for whether they are set
+ * @param families prefixes of names that are built at run time and read as {@code ${!name}}
  */
 record ScriptReads(Set<String> required, Set<String> optional, Set<String> families) {
     private static final Pattern FUNCTION = Pattern.compile("([a-z_0-9]+)\\(\\) .*");
@@ -28,7 +27,7 @@ record ScriptReads(Set<String> required, Set<String> optional, Set<String> famil
             "(?<![A-Za-z0-9_$\\{-])([A-Z][A-Z0-9_]*)\\+?=(?!\"?\\$\\{?\\1\\b)|\\b(?:for|read -r|mapfile -t) ([A-Z][A-Z0-9_]*)");
     private static final Pattern FAMILY = Pattern.compile("\\b([A-Z][A-Z0-9_]*_)\\$");
 
-    /** The shell's own, and awk's. */
+    /** Variables provided by the shell or by awk. */
     private static final Set<String> GIVEN = Set.of(
             "BASH_REMATCH",
             "EUID",
@@ -56,7 +55,7 @@ record ScriptReads(Set<String> required, Set<String> optional, Set<String> famil
             (read.group(3) == null ? required : optional).add(name);
         });
         required.removeIf(name -> set.contains(name) || GIVEN.contains(name));
-        // Asked for first: [[ -n ${NAME:-} ]].
+        // A variable is optional if the script tests for it: [[ -n ${NAME:-} ]].
         required.removeAll(optional);
         var families = code.contains("${!")
                 ? matches(FAMILY, code).map(match -> match.group(1)).collect(Collectors.toCollection(TreeSet::new))
@@ -64,7 +63,7 @@ record ScriptReads(Set<String> required, Set<String> optional, Set<String> famil
         return new ScriptReads(required, optional, families);
     }
 
-    /** What is run at once, and the functions that it leads to. */
+    /** Returns the top-level code and the functions reachable from it. */
     private static String reached(String text) {
         var functions = new HashMap<String, String>();
         var code = new StringBuilder();
@@ -83,7 +82,7 @@ record ScriptReads(Set<String> required, Set<String> optional, Set<String> famil
         return code.toString();
     }
 
-    /** @return what is in no function */
+    /** @return the code outside any function */
     private static String split(String text, Map<String, String> functions) {
         var rest = new StringBuilder();
         var name = "";
@@ -97,7 +96,7 @@ record ScriptReads(Set<String> required, Set<String> optional, Set<String> famil
             } else {
                 functions.merge(name, line + "\n", String::concat);
             }
-            // On one line, or with the closing bracket at the beginning of its last.
+            // A function ends on its first line, or on a line that starts with the closing bracket.
             if (begins.matches() ? line.matches(".*(}|]]|\\))") : line.matches("[})].*")) {
                 name = "";
             }

@@ -83,7 +83,7 @@ class ScriptReportTest {
         return report.failure(STEP, 1, lines, "/runs/x.log on the worker").failure();
     }
 
-    /** What a shell says of a line behind the prelude. */
+    /** Returns the output of running the line after the prelude. */
     private static List<String> said(String line) throws IOException {
         var script = Script.file("scripts/prelude.sh").withoutPrelude() + "\n" + line;
         var bash = new ProcessBuilder("bash", "-c", script)

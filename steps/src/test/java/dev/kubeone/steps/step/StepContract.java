@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Holds a step's inputs against what its script and its code read. */
+/** Compares a step's inputs with what its script and Java code read. */
 public final class StepContract {
     private static final String STEPS = "dev/kubeone/steps";
     private final List<Path> sources;
     private final String allSources;
     private final Set<String> readByAnyScript;
 
-    /** @param more folders of Java code besides the module's own */
+    /** @param more Java source directories in addition to this module's */
     public StepContract(Path... more) {
         sources = Stream.concat(Stream.of(Path.of("src/main/java")), Arrays.stream(more))
                 .map(folder -> folder.resolve(STEPS))
@@ -35,7 +35,7 @@ public final class StepContract {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** What the step's script reads and nobody gives, by the variant of the script. */
+    /** Returns the variables that each script variant requires but the step does not provide. */
     public List<String> missing(Step<?> step) {
         return variants((ScriptStep) step).stream()
                 .flatMap(variant -> missing(reads(step, variant), (ScriptStep) step).stream()
@@ -48,7 +48,7 @@ public final class StepContract {
         return ScriptReads.of(collector.withoutPrelude()).required();
     }
 
-    /** What the step is given and neither its script nor its code reads. */
+    /** Returns the inputs that neither the step's script nor its Java code reads. */
     public List<String> unread(Step<?> step) {
         var read = readByScripts(step);
         var source = source(step);
@@ -58,7 +58,7 @@ public final class StepContract {
                 .toList();
     }
 
-    /** OS families and ways to install that have a script of the step: not every family has every step. */
+    /** Returns the OS families and install methods that have a script for the step. Not all of them do. */
     public List<String> variants(ScriptStep step) {
         return Stream.concat(
                         OsCatalog.shipped().families().stream().map(family -> family.name()), Stream.of("binaries"))
@@ -73,7 +73,7 @@ public final class StepContract {
             var accessor = "inputs." + component.getName() + "()";
             return read.contains(name(variable)) || source.contains(accessor) ? Stream.of() : Stream.of(name(variable));
         }
-        // What several steps share must be of use to one of them.
+        // An input shared by several steps must be read by at least one of them.
         return Arrays.stream(variable.record().getRecordComponents())
                 .filter(inner -> !allSources.contains("." + inner.getName() + "()"))
                 .map(inner -> name(InputVariable.of(inner)))
@@ -120,7 +120,7 @@ public final class StepContract {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** What a step does on any host is done with a family's data. */
+    /** Returns whether the script is specific to binary installs. Generic scripts need an OS family's data. */
     private static boolean ofBinaries(Script script) {
         return script.files().stream().anyMatch(file -> file.endsWith(".binaries.sh"));
     }

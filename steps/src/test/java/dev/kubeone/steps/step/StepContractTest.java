@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What every step promises, whatever it does: its name, and that its script reads what it gives and nothing else. */
+/** The contract of every step: a stable name, and a script that reads exactly the inputs the step provides. */
 class StepContractTest {
     private static final StepContract CONTRACT = new StepContract();
 
@@ -88,7 +88,7 @@ class StepContractTest {
                         "UninstallHelmReleases",
                         "UpgradeKubeadm",
                         "UpgradeKubelet");
-        // Planned no more; runs that wait with such a plan go on.
+        // No longer planned, but kept so that waiting runs whose plan includes it can resume.
         assertThat(Operations.step("DeployMetricsServer").name()).isEqualTo("DeployMetricsServer");
     }
 
@@ -107,7 +107,7 @@ class StepContractTest {
                 .containsExactly("PLANTED");
     }
 
-    /** A script that needs it would end where it is not given. */
+    /** A script that requires an optional variable would exit when it is unset. */
     @Test
     void aVariableThatIsOnlySometimesGivenMustHaveADefault() {
         assertThat(StepContract.always(Sometimes.class)).containsExactly("ALWAYS");

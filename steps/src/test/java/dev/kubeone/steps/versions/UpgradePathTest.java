@@ -63,7 +63,7 @@ class UpgradePathTest {
         assertThat(path.unknown()).containsExactly(32);
     }
 
-    /** The versions; a star where kubelets move. */
+    /** Returns the versions on the upgrade path, with an asterisk on those that also upgrade kubelets. */
     private static String path(UpgradeExample example) {
         return UpgradePath.of(example.wanted()).hops().stream()
                 .map(hop -> hop.version() + (hop.movesKubelets() ? "*" : ""))

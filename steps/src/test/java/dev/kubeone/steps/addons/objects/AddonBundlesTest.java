@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AddonBundlesTest {
-    /** Beyond what the header of a tar has room for. */
+    /** A path that exceeds the name field of a tar header. */
     private static final String LONG = "a-rather-long-name-of-a-folder/".repeat(4) + "network.yaml";
 
     @TempDir

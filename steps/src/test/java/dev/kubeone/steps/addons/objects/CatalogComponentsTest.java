@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every folder of the catalog gives what its component.yaml says, with nothing in the manifest but the field that wants it. */
+/** Every catalog component renders what its component.yaml declares when a minimal manifest enables it. */
 class CatalogComponentsTest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern FLAG = Pattern.compile("\\.(enable|deploy)[A-Za-z]*$");
@@ -82,7 +82,7 @@ class CatalogComponentsTest {
                         .contains("--iface-regex=en|eth1"));
     }
 
-    /** Pods have the labels that they are selected by, and the volumes that their containers mount. */
+    /** Asserts that pod labels match the selector and that every mounted volume is defined. */
     private static void holdsTogether(KubeObject object) {
         var pod = object.tree().at("/spec/template");
         if (pod.isMissingNode()) {
@@ -103,7 +103,7 @@ class CatalogComponentsTest {
                         .contains(volume));
     }
 
-    /** Where the path ends in a block, an empty one asks for it. */
+    /** Returns a minimal manifest that enables the component. A field that is a block is set to an empty block. */
     private static KubeOneCluster manifest(Component component) {
         var wanted = component.wanted();
         if (wanted.startsWith("cloudProvider.")) {
@@ -120,7 +120,7 @@ class CatalogComponentsTest {
                 """.formatted(REGISTRY));
         component.conditions().stream().filter(Condition::holds).forEach(condition -> set(tree, condition.field()));
         if (wanted.startsWith("clusterNetwork.cni.cilium.")) {
-            // What the manifest's rules ask for besides.
+            // Manifest validation also requires these settings.
             tree.withObject("/clusterNetwork/cni/cilium").put("kubeProxyReplacement", "strict");
             tree.withObject("/clusterNetwork/kubeProxy").put("skipInstallation", true);
             tree.withObject("/features/nodeLocalDNS").put("deploy", false);
@@ -133,7 +133,7 @@ class CatalogComponentsTest {
             tree.withObject("/clusterNetwork/cni").putObject("external");
         }
         if (wanted.matches("(machineController|operatingSystemManager)\\..*")) {
-            // Nobody makes machines without a provider.
+            // Machine provisioning requires a cloud provider.
             tree.putObject("cloudProvider").putObject("hetzner");
         }
         return ManifestReader.of(tree.toString()).read().manifest();

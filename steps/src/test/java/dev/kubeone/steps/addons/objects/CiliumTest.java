@@ -9,7 +9,7 @@ import dev.kubeone.steps.Example;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Every field of {@code clusterNetwork.cni.cilium} is a difference in the objects. */
+/** Every field of {@code clusterNetwork.cni.cilium} affects the rendered objects. */
 class CiliumTest {
     private static final String API_HOST = "KUBERNETES_SERVICE_HOST";
 
@@ -107,7 +107,7 @@ class CiliumTest {
                 .contains("kube-system/CiliumLocalRedirectPolicy/nodelocaldns", "kube-system/Role/cilium-config-agent");
     }
 
-    /** The worker never sees a key: a pod makes them, and the job's name is the same as long as the job is. */
+    /** A Job generates the keys, so the worker never sees them. Its name changes only when the Job does. */
     @Test
     void certificatesOfHubbleAreMadeInTheCluster() {
         var objects = replacing(", enableHubble: true");

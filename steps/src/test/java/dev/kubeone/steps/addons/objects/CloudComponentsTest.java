@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What reaches the pods of a provider's controllers, and what of it plans hold. */
+/** Tests which credentials and settings reach a provider's controller pods, and which appear in plans. */
 class CloudComponentsTest {
     private static final String MARKER = "marker-of-a-password";
     private static final String POD = "/spec/template/metadata/annotations/" + CloudPods.ANNOTATION.replace("/", "~1");
 
-    /** Opens what stands behind "sealed:", and signs as nobody else can. */
+    /** Returns a fake key that unseals by stripping the "sealed:" prefix and signs with a hash code. */
     private static Secrets key() {
         return Secrets.openedWith(new SealedValues() {
             @Override
@@ -55,7 +55,7 @@ class CloudComponentsTest {
                 .toList();
     }
 
-    /** Codes by the names of workloads that have one. */
+    /** Returns the credentials checksum annotation of each workload that has one, by workload name. */
     private static Map<String, String> codes(List<KubeObject> objects) {
         var codes = new HashMap<String, String>();
         objects.forEach(object -> {
@@ -98,7 +98,7 @@ class CloudComponentsTest {
                 .doesNotContain(MARKER);
     }
 
-    /** A worker without its key still looks, and tells what it sees. */
+    /** A worker without the sealing key can still observe the cluster and report its state. */
     @Test
     void whatCannotBeOpenedKeepsNobodyFromLooking() {
         var files = credentials("{}");

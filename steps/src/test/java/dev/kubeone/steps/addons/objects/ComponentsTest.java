@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** An addons folder means here what it means to KubeOne. */
+/** An addons directory is interpreted the same way as in upstream KubeOne. */
 class ComponentsTest {
     private static KubeOneCluster manifest(String addons) {
         return ManifestReader.of("""
@@ -46,7 +46,7 @@ class ComponentsTest {
         return Example.COMPONENTS.of(manifest(addons), PackedAddons.of(files));
     }
 
-    /** What {@code v} is in the only object of the only file. */
+    /** Renders the template as {@code data.v} of a single-object addon and returns the result. */
     private static String value(String template) {
         var own = sets("", Map.of("a.yaml", object("a", template))).stream()
                 .filter(ObjectSet::own)
@@ -134,7 +134,7 @@ class ComponentsTest {
                 .contains(System.getenv("HOME"));
     }
 
-    /** What KubeOne's users have in their templates, from the credentials file and from the cluster. */
+    /** Existing KubeOne templates use values from the credentials file and from the cluster. */
     @Test
     void secretsOfTheCredentialsFileAreOpenedWhereTheyAreApplied() {
         var template = "\"{{ .Credentials.HCLOUD_TOKEN }} {{ .CustomCredentials.key | upper }} {{ .Params.p }}"
@@ -199,7 +199,7 @@ class ComponentsTest {
         var files = PackedAddons.of(Map.of("a.yaml", object("a", template)))
                 .with(NamedFiles.pack(Map.of(NamedFile.CERTIFICATES, "PEM")));
 
-        // What a step gets is what the plan was made of.
+        // The step must render the same objects as the plan.
         for (var given : List.of(files, files.ofObjects(true))) {
             assertThat(Example.COMPONENTS
                             .of(manifest(""), given)

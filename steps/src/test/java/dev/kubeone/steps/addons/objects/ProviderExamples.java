@@ -10,14 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The manifests of the documentation: one for each provider that has components, and one with every addon by its name. */
+/** The example manifests from the docs: one per provider that has components, and one with all named addons. */
 public final class ProviderExamples {
     private static final Path EXAMPLES = Path.of("../docs/examples");
     private static final Path FOLDER = EXAMPLES.resolve("providers");
 
     private ProviderExamples() {}
 
-    /** Names of the providers, as manifests have them. */
+    /** Returns the provider names as they appear in manifests. */
     public static List<String> names() {
         try (var files = Files.list(FOLDER)) {
             return files.map(file -> file.getFileName().toString().replace(".yaml", ""))
@@ -28,15 +28,15 @@ public final class ProviderExamples {
         }
     }
 
-    /** @param registry that all images come from, or "" */
+    /** @param registry the registry override for all images, or "" for none */
     public static KubeOneCluster manifest(String provider, String kubernetes, String registry) {
         return manifest(FOLDER.resolve(provider + ".yaml"), kubernetes, registry);
     }
 
     /**
-     * With every component that only its name asks for.
+     * Returns the manifest that enables every addon that is selected by name.
      *
-     * @param registry that all images come from, or ""
+     * @param registry the registry override for all images, or "" for none
      */
     public static KubeOneCluster addons(String registry) {
         return manifest(EXAMPLES.resolve("kubeone-addons.yaml"), "1.34.4", registry);

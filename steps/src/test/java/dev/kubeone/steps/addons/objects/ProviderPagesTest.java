@@ -99,7 +99,7 @@ class ProviderPagesTest {
                 .toList();
     }
 
-    /** Those that no other provider has, and what they need. */
+    /** Returns the provider-specific components and their dependencies. */
     private static List<Component> components(String provider) {
         var wanted = WantedComponents.of(ProviderExamples.manifest(provider, "1.34.4", ""));
         var own = wanted.stream()
@@ -180,7 +180,7 @@ class ProviderPagesTest {
         return text.toString();
     }
 
-    /** Returns the header comment of its {@code component.yaml}. */
+    /** Returns the header comment of the component's {@code component.yaml}. */
     private static String notes(Component component) throws IOException {
         try (var lines = Files.lines(CATALOG.resolve(component.name()).resolve("component.yaml"))) {
             return lines.takeWhile(line -> line.startsWith("# "))

@@ -105,7 +105,7 @@ class InstallSequenceTest {
         return text.toString();
     }
 
-    /** What the steps of one host would run with; long inputs by their first line. */
+    /** Returns the step inputs for one host, with long values truncated to their first line. */
     private static String inputs(Plan plan) {
         var text = new StringBuilder();
         plan.steps().filter(step -> step.host().equals("cp-1")).forEach(step -> {

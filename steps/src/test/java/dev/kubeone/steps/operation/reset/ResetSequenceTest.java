@@ -151,7 +151,7 @@ class ResetSequenceTest {
         return plan(view).steps().toList();
     }
 
-    /** In the order of the plan. */
+    /** Returns the host and ETCD_MEMBER input of each control plane step, in plan order. */
     private static List<Map.Entry<String, String>> etcd(ClusterView view) {
         return steps(view).stream()
                 .filter(step -> step.host().startsWith("cp-"))

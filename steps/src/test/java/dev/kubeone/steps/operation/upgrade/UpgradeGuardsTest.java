@@ -67,8 +67,7 @@ class UpgradeGuardsTest {
         assertThat(found(UpgradeExample.at("1.34.4").controlPlane("cp-2", "1.34.9")))
                 .containsExactly(
                         "cp-2: kube-apiserver is already at 1.34.9, but the manifest specifies 1.34.4 → Kubernetes cannot"
-                                + " be downgraded; set versions.kubernetes to 1.34.9 or newer", // each of the three
-                        // parts
+                                + " be downgraded; set versions.kubernetes to 1.34.9 or newer",
                         "cp-2: kube-controller-manager is already at 1.34.9, but the manifest specifies 1.34.4 → Kubernetes cannot"
                                 + " be downgraded; set versions.kubernetes to 1.34.9 or newer",
                         "cp-2: kube-scheduler is already at 1.34.9, but the manifest specifies 1.34.4 → Kubernetes cannot be"

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the script that calls {@code kubeadm upgrade} makes of its answers. */
+/** Tests how the upgrade script handles the output of {@code kubeadm upgrade}. */
 class UpgradeScriptTest {
     private static final String LATE =
             "	[ERROR CreateJob]: Job \"upgrade-health-check-1\" in the namespace \"kube-system\" did not complete in 15s: no"
@@ -21,7 +21,7 @@ class UpgradeScriptTest {
     @TempDir
     private Path folder;
 
-    /** @param answers what kubeadm says each time, the last one again and again; "" is success */
+    /** @param answers kubeadm's output for each call, where "" means success; the last entry repeats */
     private String upgrade(String setting, String... answers) throws IOException {
         for (var n = 0; n < answers.length; n++) {
             Files.writeString(folder.resolve("answer-" + (n + 1)), answers[n]);

@@ -87,7 +87,7 @@ class UpgradeSequenceTest {
         });
     }
 
-    /** Without gates in the manifest nothing of them is in the plan: other tests of this class would see it. */
+    /** Other tests in this class verify that no gate steps are planned when the manifest defines no gates. */
     @Test
     void gatesOfTheManifestHoldBeforeAnythingMovesAndBehindEachBatch() {
         var gates = new UpgradeGates(

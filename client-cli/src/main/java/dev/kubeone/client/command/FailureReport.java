@@ -1,6 +1,7 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.manifest.ManifestRefusedException;
+import dev.kubeone.client.text.FailureText;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.connection.ServerFailures;
@@ -10,7 +11,7 @@ import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** Tells an operator why a command failed: one sentence, and a stack trace only where it was asked for. */
+/** Reports why a command failed in one line. The stack trace is printed only with {@code --debug}. */
 final class FailureReport implements IExecutionExceptionHandler {
     private final RootCommand root;
 
@@ -27,10 +28,10 @@ final class FailureReport implements IExecutionExceptionHandler {
             problem.printStackTrace(root.around().err());
         }
         if (problem instanceof ManifestRefusedException refused) {
-            return tell(String.valueOf(refused.getMessage()), FailureKind.MANIFEST);
+            return report(String.valueOf(refused.getMessage()), FailureKind.MANIFEST);
         }
         if (problem instanceof OperatorException known) {
-            return tell(known.failure().sentence(), known.failure().kind());
+            return report(FailureText.of(known.failure()), known.failure().kind());
         }
         return remote(problem);
     }
@@ -38,19 +39,19 @@ final class FailureReport implements IExecutionExceptionHandler {
     private int remote(Exception problem) {
         for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
             if (cause instanceof OperatorException ours) {
-                return tell(ours.failure().sentence(), ours.failure().kind());
+                return report(FailureText.of(ours.failure()), ours.failure().kind());
             }
             if (cause instanceof StatusRuntimeException status) {
                 var known = ServerFailures.of("", status);
-                return tell(known.failure().sentence(), known.failure().kind());
+                return report(FailureText.of(known.failure()), known.failure().kind());
             }
         }
-        return tell(
-                "unforeseen: " + problem + " → run it again with --debug and report what it prints",
+        return report(
+                "unexpected " + problem + " → rerun the command with --debug and include the output in a bug report",
                 FailureKind.UNFORESEEN);
     }
 
-    private int tell(String sentence, FailureKind kind) {
+    private int report(String sentence, FailureKind kind) {
         root.around().err().println("error: " + sentence);
         return kind.exitCode();
     }

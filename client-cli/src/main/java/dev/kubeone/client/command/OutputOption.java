@@ -4,13 +4,13 @@ import dev.kubeone.client.dialogue.Screen;
 import dev.kubeone.client.output.OutputFormat;
 import picocli.CommandLine.Option;
 
-/** {@code -o}: how the answer is written. */
+/** The {@code -o} flag, which selects the output format. */
 final class OutputOption {
     @Option(
             names = {"-o", "--output"},
             defaultValue = "text",
             paramLabel = "FORMAT",
-            description = "Answer as ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
+            description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private OutputFormat format;
 
     Screen screen(RootCommand root) {

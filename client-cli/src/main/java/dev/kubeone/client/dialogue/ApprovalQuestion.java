@@ -4,14 +4,15 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.Question;
 import dev.kubeone.model.plan.RunKind;
 
-/** Asks a person whether a plan may run. */
+/** Prompts the user to approve a plan. */
 final class ApprovalQuestion {
     private ApprovalQuestion() {}
 
-    /** What destroys a cluster asks for its name: a yes is typed too easily. */
+    /** A destructive plan requires the cluster name, because "yes" is too easy to type by habit. */
     static boolean approved(ConsoleContext around, RunKind kind, String cluster) {
         return kind.confirmedByName()
-                ? Question.confirmed(around, "Type the cluster's name to let this plan destroy it: ", cluster)
-                : Question.confirmed(around, "Let this plan run on " + cluster + "? Only 'yes' is a yes: ", "yes");
+                ? Question.confirmed(
+                        around, "This plan destroys the cluster. Enter the cluster name to confirm: ", cluster)
+                : Question.confirmed(around, "Run this plan on " + cluster + "? Only 'yes' is accepted: ", "yes");
     }
 }

@@ -15,7 +15,7 @@ import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.Names;
 import java.util.List;
 
-/** Approves a plan that waits: the one that was named by its hash, or the one that is shown and answered with yes. */
+/** Approves a pending plan, either by its hash or after showing it and prompting for confirmation. */
 public final class ApproveDialogue {
     private static final int SHORTEST_HASH = 8;
 
@@ -26,8 +26,8 @@ public final class ApproveDialogue {
     }
 
     /**
-     * @param hash beginning of the hash of the plan that the person has seen, or ""
-     * @param sure whether not to ask
+     * @param hash a prefix of the hash of the plan that the user reviewed, or ""
+     * @param sure whether to skip the prompt
      */
     public int run(String cluster, String hash, boolean sure, Server server) {
         var runs = new Runs(server);
@@ -37,7 +37,11 @@ public final class ApproveDialogue {
         if (!part.isEmpty()) {
             requireYes(part, cluster, sure);
         } else if (!agreed(plan, hash, sure)) {
-            throw failure(FailureKind.WAITING_FOR_DECISION, cluster, "the plan was not approved", "it still waits");
+            throw failure(
+                    FailureKind.WAITING_FOR_DECISION,
+                    cluster,
+                    "the plan was not approved",
+                    "the run is still waiting for approval");
         }
         var answer = runs.decisions(new RunReference(Names.clusterWorkflow(cluster), ""))
                 .approve(new ApproveRequest(plan.hash(), screen.around().who(), part));
@@ -45,17 +49,21 @@ public final class ApproveDialogue {
         return 0;
     }
 
-    /** A part of a plan that has been approved: its title says what would begin. */
+    /** Confirms one part of an approved plan. The title of the part describes what will start. */
     private void requireYes(String part, String cluster, boolean sure) {
         if (sure) {
             return;
         }
         if (!screen.around().inputIsTerminal()) {
             throw failure(
-                    FailureKind.USAGE, cluster, "standard input is no terminal, so nobody can be asked", "add -y");
+                    FailureKind.USAGE, cluster, "cannot prompt because standard input is not a terminal", "add -y");
         }
-        if (!Question.confirmed(screen.around(), part + ": let it begin? Only 'yes' is a yes: ", "yes")) {
-            throw failure(FailureKind.WAITING_FOR_DECISION, cluster, part + " was not approved", "it still waits");
+        if (!Question.confirmed(screen.around(), "Start \"" + part + "\"? Only 'yes' is accepted: ", "yes")) {
+            throw failure(
+                    FailureKind.WAITING_FOR_DECISION,
+                    cluster,
+                    part + " was not approved",
+                    "the run is still waiting for approval");
         }
     }
 
@@ -72,8 +80,8 @@ public final class ApproveDialogue {
             throw failure(
                     FailureKind.USAGE,
                     plan.cluster(),
-                    "standard input is no terminal, so nobody can be asked",
-                    "name the plan with --plan " + Words.shortHash(plan.hash()) + ", or add -y");
+                    "cannot prompt because standard input is not a terminal",
+                    "specify the plan with --plan " + Words.shortHash(plan.hash()) + ", or add -y");
         }
         return ApprovalQuestion.approved(screen.around(), plan.kind(), plan.cluster());
     }
@@ -81,14 +89,17 @@ public final class ApproveDialogue {
     private static void requireSame(Plan plan, String hash) {
         if (hash.length() < SHORTEST_HASH) {
             throw failure(
-                    FailureKind.USAGE, plan.cluster(), "a plan's hash needs " + SHORTEST_HASH + " characters", "");
+                    FailureKind.USAGE,
+                    plan.cluster(),
+                    "the plan hash must have at least " + SHORTEST_HASH + " characters",
+                    "");
         }
         if (!plan.hash().startsWith(hash)) {
             throw failure(
                     FailureKind.REFUSED_BY_GUARD,
                     plan.cluster(),
-                    "another plan waits: " + Words.shortHash(plan.hash()),
-                    "look at it: kubeone-client approve " + plan.cluster());
+                    "the pending plan has a different hash, " + Words.shortHash(plan.hash()),
+                    "review it: kubeone-client approve " + plan.cluster());
         }
     }
 
@@ -97,8 +108,8 @@ public final class ApproveDialogue {
                 .orElseThrow(() -> failure(
                         FailureKind.WAITING_FOR_DECISION,
                         cluster,
-                        "there is no plan yet, or no worker tells it",
-                        "look with: kubeone-client status " + cluster));
+                        "the plan is not ready yet, or no worker returned it",
+                        "check the run: kubeone-client status " + cluster));
     }
 
     private static OperatorException failure(FailureKind kind, String cluster, String why, String next) {

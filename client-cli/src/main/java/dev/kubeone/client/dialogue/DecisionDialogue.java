@@ -8,7 +8,7 @@ import dev.kubeone.model.messages.LimitRequest;
 import dev.kubeone.workflows.contract.Names;
 import java.util.List;
 
-/** Brings a decision to the run that holds a cluster. */
+/** Sends an operator's decision to the active run of a cluster. */
 public final class DecisionDialogue {
     private final Screen screen;
 
@@ -16,7 +16,7 @@ public final class DecisionDialogue {
         this.screen = screen;
     }
 
-    /** @param limit how many workers of each group may be worked on at once: "2", "25%" */
+    /** @param limit how many workers of each group may be unavailable at once, such as "2" or "25%" */
     public int setMaxUnavailable(String cluster, String limit, String reason, Server server) {
         var answer = new Runs(server)
                 .decisions(new RunReference(Names.clusterWorkflow(cluster), ""))
@@ -27,7 +27,7 @@ public final class DecisionDialogue {
 
     /**
      * @param verb "pause", "resume", "retry", "skip" or "cancel"
-     * @param stepId which step, or "" for what the run takes as meant
+     * @param stepId the step, or "" to let the run select it
      */
     public int run(String verb, String cluster, String stepId, String reason, Server server) {
         var request = new DecisionRequest(stepId, screen.around().who(), reason);

@@ -10,11 +10,11 @@ import dev.kubeone.model.plan.Count;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells what the difference of two manifests means for a cluster. */
+/** Shows the differences between two manifests and their effect on a cluster. */
 public final class DiffDialogue {
     private final Screen screen;
 
-    /** The differences for programs. */
+    /** The JSON and YAML form of the differences. */
     public record DifferencesDocument(boolean possible, List<ManifestDifference> differences) {
         public DifferencesDocument {
             differences = List.copyOf(differences);
@@ -25,7 +25,10 @@ public final class DiffDialogue {
         this.screen = screen;
     }
 
-    /** Returns the exit code: 0 for no difference, {@link ExitCodes#DIFFERENT}, or that of a refusal. */
+    /**
+     * Returns the exit code: 0 if the manifests are equal, {@link ExitCodes#DIFFERENT}, or the code for a refused
+     * change.
+     */
     public int run(ManifestFile before, ManifestFile after) {
         var differences = ManifestDifferences.between(before.manifest(), after.manifest());
         var possible = differences.stream().noneMatch(difference -> difference.effect() == Effect.IMPOSSIBLE);
@@ -48,7 +51,7 @@ public final class DiffDialogue {
                 some.forEach(difference -> lines.addAll(lines(difference)));
             }
         }
-        lines.add(differences.isEmpty() ? "No difference." : Count.of(differences.size(), "difference") + ".");
+        lines.add(differences.isEmpty() ? "No differences." : Count.of(differences.size(), "difference") + ".");
         return lines;
     }
 

@@ -4,7 +4,7 @@ import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.output.OutputFormat;
 import dev.kubeone.model.manifest.writing.ManifestWriter;
 
-/** Shows a manifest as it is understood. */
+/** Prints the effective manifest. */
 public final class DumpDialogue {
     private final Screen screen;
 

@@ -5,14 +5,14 @@ import dev.kubeone.client.run.ServerState;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.run.RunStatus;
 
-/** Exit codes of runs; those of failures stand with their kinds. */
+/** Maps run states to exit codes. The exit codes of failures are defined in {@link FailureKind}. */
 public final class ExitCodes {
     /** Two manifests differ. */
     public static final int DIFFERENT = 25;
 
     private ExitCodes() {}
 
-    /** The code of a client that stops watching a run in this state. */
+    /** Returns the exit code for a client that stops watching a run in this state. */
     public static int of(RunStatus status) {
         return switch (status.state()) {
             case DONE, NOTHING_TO_DO -> 0;
@@ -26,13 +26,13 @@ public final class ExitCodes {
         };
     }
 
-    /** The code for the last look at a run, which may have ended without a word. */
-    public static int of(RunSnapshot look) {
-        return look.status().map(ExitCodes::of).orElseGet(() -> withoutStatus(look));
+    /** Returns the exit code for the last snapshot of a run, which may have closed without a status. */
+    public static int of(RunSnapshot snapshot) {
+        return snapshot.status().map(ExitCodes::of).orElseGet(() -> withoutStatus(snapshot));
     }
 
-    private static int withoutStatus(RunSnapshot look) {
-        var state = look.description().map(server -> server.state()).orElse(ServerState.OPEN);
+    private static int withoutStatus(RunSnapshot snapshot) {
+        var state = snapshot.description().map(server -> server.state()).orElse(ServerState.OPEN);
         return switch (state) {
             case TERMINATED, CANCELED -> FailureKind.CANCELLED.exitCode();
             case OPEN -> FailureKind.HOST_UNREACHABLE.exitCode();

@@ -14,17 +14,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what happened to a cluster: its runs, and one of them step by step. */
+/** Lists the runs of a cluster and shows the events of one run. */
 public final class HistoryDialogue {
     private final Screen screen;
 
     /**
-     * A cluster's history for programs.
+     * The JSON and YAML form of a cluster's history.
      *
-     * @param runs the newest first; empty on a server that keeps no list
+     * @param runs newest first; empty if the server cannot list runs
      * @param silence why {@code run} is missing, or ""
-     * @param run the run that was asked for, else the latest; null if nobody tells
-     * @param laterTries of its steps, where one was not enough
+     * @param run the requested run, or the latest by default; null if its status is unavailable
+     * @param laterTries the retries of its steps
      */
     public record HistoryDocument(
             String cluster,
@@ -42,15 +42,17 @@ public final class HistoryDialogue {
         this.screen = screen;
     }
 
-    /** @param runId which run to tell, or "" for the latest */
+    /** @param runId the run to show, or "" for the latest */
     public int run(String cluster, String runId, Server server) {
         var run = new Runs(server).run(new RunReference(Names.clusterWorkflow(cluster), runId));
         var description = run.describe();
-        var look = run.look();
+        var snapshot = run.look();
         var others = server.complete() ? new RunCatalogue(server).runsOf(cluster) : List.of(description);
-        var document = new HistoryDocument(cluster, others, look.silence(), look.answer(), run.retries());
+        var document = new HistoryDocument(cluster, others, snapshot.silence(), snapshot.answer(), run.retries());
         screen.answer(document, lines(document));
-        return look.status().isPresent() || look.endedWithoutStatus() ? 0 : FailureKind.HOST_UNREACHABLE.exitCode();
+        return snapshot.status().isPresent() || snapshot.endedWithoutStatus()
+                ? 0
+                : FailureKind.HOST_UNREACHABLE.exitCode();
     }
 
     private List<String> lines(HistoryDocument document) {

@@ -13,13 +13,13 @@ public final class ImagesDialogue {
         this.screen = screen;
     }
 
-    /** Which of them. */
+    /** Selects the images to list. */
     public enum Filter {
         none,
         base,
         optional;
 
-        /** Whether an image of this part is wanted. */
+        /** Returns whether images of this part are included. */
         public boolean takes(Part part) {
             return this == none || name().equals(part.name());
         }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Begins a new cluster's folder; asks for what was not said where somebody can be asked. */
+/** Creates the directory for a new cluster. On a terminal, it prompts for the values that were not given as flags. */
 public final class InitDialogue {
     private static final String CLUSTER = "demo";
 
@@ -24,48 +24,48 @@ public final class InitDialogue {
         this.around = around;
     }
 
-    /** What was said on the command line. */
+    /** The values given on the command line. */
     public record Said(
             Optional<String> provider,
             Optional<String> cluster,
             Optional<String> version,
             Optional<Boolean> terraform) {}
 
-    public int run(Said said, Path folder) {
-        var wish = around.inputIsTerminal() ? asked(said) : taken(said);
-        var problems = Scaffold.problems(wish);
+    public int run(Said flags, Path folder) {
+        var options = around.inputIsTerminal() ? prompted(flags) : fromFlags(flags);
+        var problems = Scaffold.problems(options);
         if (!problems.isEmpty()) {
-            throw refused(String.join("; ", problems), "correct it and try again; nothing was written");
+            throw refused(String.join("; ", problems), "correct the input and try again; no files were written");
         }
-        var files = Scaffold.files(wish);
+        var files = Scaffold.files(options);
         Scaffold.write(folder, files);
         files.keySet().forEach(name -> around.out().println("wrote " + folder.resolve(name)));
-        next(wish, folder).forEach(around.out()::println);
+        next(options, folder).forEach(around.out()::println);
         return 0;
     }
 
-    private static InitOptions taken(Said said) {
+    private static InitOptions fromFlags(Said flags) {
         return new InitOptions(
-                said.provider()
+                flags.provider()
                         .orElseThrow(() -> refused(
-                                "--provider is missing, and there is nobody to ask",
-                                "name one of " + String.join(", ", CloudProvider.NAMES))),
-                said.cluster().orElse(CLUSTER),
-                plain(said.version().orElseGet(InitDialogue::defaultVersion)),
-                said.terraform().orElse(false));
+                                "--provider is required when standard input is not a terminal",
+                                "specify one of " + String.join(", ", CloudProvider.NAMES))),
+                flags.cluster().orElse(CLUSTER),
+                plain(flags.version().orElseGet(InitDialogue::defaultVersion)),
+                flags.terraform().orElse(false));
     }
 
-    private InitOptions asked(Said said) {
+    private InitOptions prompted(Said flags) {
         var providers = String.join(", ", CloudProvider.NAMES);
-        var provider =
-                said.provider().orElseGet(() -> right("Provider (" + providers + ")", "none", InitDialogue::provider));
-        var cluster = said.cluster()
-                .orElseGet(() -> right("Name of the cluster", CLUSTER, name -> with(name, defaultVersion())));
-        var version = said.version()
-                .orElseGet(() -> right("Version of Kubernetes", defaultVersion(), text -> with(CLUSTER, plain(text))));
-        var terraform = said.terraform()
+        var provider = flags.provider()
+                .orElseGet(() -> prompt("Provider (" + providers + ")", "none", InitDialogue::provider));
+        var cluster =
+                flags.cluster().orElseGet(() -> prompt("Cluster name", CLUSTER, name -> with(name, defaultVersion())));
+        var version = flags.version()
+                .orElseGet(() -> prompt("Kubernetes version", defaultVersion(), text -> with(CLUSTER, plain(text))));
+        var terraform = flags.terraform()
                 .orElseGet(() -> Scaffold.offersTerraform(provider)
-                        && right("Make the hosts with Terraform (yes, no)", "no", InitDialogue::yesOrNo)
+                        && prompt("Provision the hosts with Terraform (yes, no)", "no", InitDialogue::yesOrNo)
                                 .equals("yes"));
         return new InitOptions(provider, cluster, plain(version), terraform);
     }
@@ -79,11 +79,11 @@ public final class InitDialogue {
     }
 
     private static List<String> yesOrNo(String answer) {
-        return List.of("yes", "no").contains(answer) ? List.of() : List.of("answer yes or no");
+        return List.of("yes", "no").contains(answer) ? List.of() : List.of("enter yes or no");
     }
 
-    /** Asks until the answer is right. The end of input takes the default. */
-    private String right(String question, String byDefault, Function<String, List<String>> problems) {
+    /** Prompts until the input is valid. At the end of input, the default is used. */
+    private String prompt(String question, String byDefault, Function<String, List<String>> problems) {
         for (var given = answer(question, byDefault); ; given = answer(question, byDefault)) {
             var wrong = problems.apply(given.orElse(byDefault));
             if (wrong.isEmpty() || given.isEmpty()) {
@@ -93,7 +93,7 @@ public final class InitDialogue {
         }
     }
 
-    /** What was typed, the default for an empty line, or nothing at the end of input. */
+    /** Returns the entered text, the default for an empty line, or empty at the end of input. */
     private Optional<String> answer(String question, String byDefault) {
         around.err().print(question + " [" + byDefault + "]: ");
         around.err().flush();
@@ -101,25 +101,25 @@ public final class InitDialogue {
             var line = around.in().readLine();
             return Optional.ofNullable(line).map(text -> text.isBlank() ? byDefault : text.strip());
         } catch (IOException cause) {
-            throw new UncheckedIOException("standard input cannot be read", cause);
+            throw new UncheckedIOException("could not read standard input", cause);
         }
     }
 
-    private static List<String> next(InitOptions wish, Path folder) {
+    private static List<String> next(InitOptions options, Path folder) {
         var place = "  cd " + folder;
-        return wish.terraform()
+        return options.terraform()
                 ? List.of(
                         "",
                         "Next:",
                         place,
-                        "  look at variables.tf and give what it asks for in terraform.tfvars; README.md names the credentials",
+                        "  set the variables from variables.tf in terraform.tfvars; README.md lists the required credentials",
                         "  terraform init && terraform apply",
                         "  kubeone-client plan -t .")
                 : List.of(
                         "",
                         "Next:",
                         place,
-                        "  put your own addresses into kubeone.yaml",
+                        "  enter the addresses of your hosts in kubeone.yaml",
                         "  kubeone-client validate && kubeone-client plan");
     }
 
@@ -132,6 +132,6 @@ public final class InitDialogue {
     }
 
     private static OperatorException refused(String why, String next) {
-        return new OperatorException(FailureKind.USAGE, "begin a new cluster", "", why, next);
+        return new OperatorException(FailureKind.USAGE, "initialize the cluster directory", "", why, next);
     }
 }

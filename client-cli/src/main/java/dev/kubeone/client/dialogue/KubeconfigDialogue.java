@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Brings the admin kubeconfig to standard output, or into a file that only its owner can read. */
+/** Writes the admin kubeconfig to standard output, or to a file that only its owner can read. */
 public final class KubeconfigDialogue {
     private final Screen screen;
 
@@ -20,7 +20,7 @@ public final class KubeconfigDialogue {
         this.screen = screen;
     }
 
-    /** @param file where to write, or "" for standard output */
+    /** @param file the destination, or "" for standard output */
     public int run(KubeOneCluster manifest, String file, Server server) {
         var kubeconfig = new Kubeconfigs(server).fetch(manifest);
         if (file.isEmpty() || file.equals("-")) {
@@ -33,7 +33,7 @@ public final class KubeconfigDialogue {
         return 0;
     }
 
-    // Written beside and moved: the file is never readable by others, not even for a moment, nor half written.
+    // Write a temporary file and rename it, so that the kubeconfig is never incomplete or readable by other users.
     private static void write(Path file, byte[] content) {
         try {
             var folder = file.toAbsolutePath().getParent();
@@ -55,7 +55,7 @@ public final class KubeconfigDialogue {
                             "write the kubeconfig",
                             file.toString(),
                             cause.toString(),
-                            "name another"),
+                            "specify a writable path with -o"),
                     cause);
         }
     }

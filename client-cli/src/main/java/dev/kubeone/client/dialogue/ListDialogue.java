@@ -11,12 +11,12 @@ import dev.kubeone.client.text.UtcTime;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists clusters by their latest runs. */
+/** Lists clusters with their latest runs. */
 public final class ListDialogue {
     private final Screen screen;
 
     /**
-     * A cluster's latest run, for programs.
+     * The JSON and YAML form of a cluster's latest run.
      *
      * @param attention why the run cannot continue and how to fix that, or ""
      */
@@ -34,7 +34,7 @@ public final class ListDialogue {
                 .toList();
         var lines = new ArrayList<>(
                 runs.isEmpty()
-                        ? List.of("No cluster yet. Start one: kubeone-client start-install")
+                        ? List.of("No clusters found. To create one, run: kubeone-client start-install")
                         : table(runs, "CLUSTER", screen.nowMs()));
         clusters.stream()
                 .filter(cluster -> !cluster.attention().isEmpty())
@@ -49,7 +49,7 @@ public final class ListDialogue {
     }
 
     static List<String> table(List<RunDescription> runs, String first, long nowMs) {
-        var table = new Table(first, "STATE", "STARTED", "TOOK", "BY", "WHAT");
+        var table = new Table(first, "STATE", "STARTED", "DURATION", "USER", "SUMMARY");
         for (var run : runs) {
             var end = run.closedAtMs() == 0 ? nowMs : run.closedAtMs();
             table.row(

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/** Shows and changes what of the local mode runs. */
+/** Starts, stops and inspects the processes of local mode. */
 public final class LocalDialogue {
     private final Screen screen;
 
@@ -33,7 +33,9 @@ public final class LocalDialogue {
         var ran = local.status().server().running();
         local.stop();
         if (ran) {
-            screen.around().err().println("Stopped the local server and its workers; runs go on at the next start");
+            screen.around()
+                    .err()
+                    .println("Stopped the local server and its workers; open runs resume at the next start");
         }
         return status(local);
     }
@@ -66,8 +68,8 @@ public final class LocalDialogue {
 
     private static String part(LocalStatus.Part part) {
         return part.running()
-                ? part.kind() + (part.address().isEmpty() ? "" : " on " + part.address()) + ", process " + part.pid()
+                ? part.kind() + (part.address().isEmpty() ? "" : " on " + part.address()) + ", PID " + part.pid()
                         + ", since " + UtcTime.text(part.startedAtMs())
-                : "does not run";
+                : "not running";
     }
 }

@@ -16,35 +16,35 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a caller who holds the cluster, since when, at which step, and how to watch. */
+/** Reports which run has locked a cluster, who started it and when, its current step, and how to watch it. */
 final class LockReport {
     private LockReport() {}
 
     static int give(Screen screen, Server server, Runs runs, String cluster, RunReference holder) {
-        // The server may name the workflow only; then its latest run is the one that was met.
+        // The server may return only the workflow ID. In that case, the latest run holds the lock.
         var run = runs.run(new RunReference(holder.workflowId(), ""));
         var description = run.describe();
-        var look = new RunSnapshot(run.look().answer(), "", description);
+        var snapshot = new RunSnapshot(run.look().answer(), "", description);
         var link = server.link(description.workflowId(), description.runId()).orElse("");
         if (screen.document()) {
-            screen.answer(RunDocument.of(cluster, look, link), List.of());
+            screen.answer(RunDocument.of(cluster, snapshot, link), List.of());
         }
-        lines(cluster, description, look.answer(), link, screen.nowMs())
+        lines(cluster, description, snapshot.answer(), link, screen.nowMs())
                 .forEach(screen.around().err()::println);
         return FailureKind.HELD_BY_ANOTHER_RUN.exitCode();
     }
 
-    /** @param status null where no worker answers */
+    /** @param status null if no worker responds */
     static List<String> lines(
             String cluster, RunDescription holder, @Nullable RunStatus status, String link, long nowMs) {
         var lines = new ArrayList<String>();
-        var who = holder.requestedBy().isEmpty() ? "somebody" : holder.requestedBy();
-        lines.add("error: " + cluster + " is held by another run: " + what(holder) + ", started by " + who + " at "
+        var who = holder.requestedBy().isEmpty() ? "an unknown user" : holder.requestedBy();
+        lines.add("error: " + cluster + " is locked by another run: " + what(holder) + ", started by " + who + " at "
                 + UtcTime.text(holder.startedAtMs()) + " (" + Durations.text(nowMs - holder.startedAtMs()) + " ago)");
-        lines.add("  state:     " + (status == null ? "not known, no worker answers" : at(status, nowMs)));
-        lines.add("  watch it:  kubeone-client watch " + cluster + (link.isEmpty() ? "" : "  or " + link));
+        lines.add("  state:   " + (status == null ? "unknown (no worker is responding)" : at(status, nowMs)));
+        lines.add("  watch:   kubeone-client watch " + cluster + (link.isEmpty() ? "" : "  or " + link));
         var cancelled = status != null && status.state() == RunState.CANCELLING;
-        lines.add("  end it:    kubeone-client cancel " + cluster + (cancelled ? " --now --reason WHY" : ""));
+        lines.add("  cancel:  kubeone-client cancel " + cluster + (cancelled ? " --now --reason WHY" : ""));
         lines.add("  run " + holder.runId() + "; no second run was started");
         return lines;
     }

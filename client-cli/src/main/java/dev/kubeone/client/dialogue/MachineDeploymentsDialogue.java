@@ -8,7 +8,7 @@ import dev.kubeone.model.machines.MachineDeployments;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Prints the objects that machine-controller makes machines of. */
+/** Prints the objects from which machine-controller creates machines. */
 public final class MachineDeploymentsDialogue {
     private final Screen screen;
 
@@ -21,14 +21,14 @@ public final class MachineDeploymentsDialogue {
         file.warnings().forEach(warning -> around.err().println("warning: " + warning));
         List<JsonNode> objects = MachineDeployments.of(file.manifest());
         if (objects.isEmpty()) {
-            around.err().println("The manifest has no dynamicWorkers: there is nothing to print.");
+            around.err().println("The manifest has no dynamicWorkers, so there is nothing to print.");
         } else {
-            around.err().println("Runs apply these by themselves: kubeone-client apply.");
+            around.err().println("These objects are applied automatically by kubeone-client apply.");
         }
         MachineDeployments.withheld(file.manifest())
                 .forEach(path -> around.err()
-                        .println(
-                                "warning: " + path + " is a secret or a reference to one: put its value in its place"));
+                        .println("warning: " + path
+                                + " is a secret or a secret reference; replace it with the actual value"));
         if (screen.format() == OutputFormat.json) {
             around.out().println(DataWriter.write(objects, OutputFormat.json));
         } else {

@@ -7,9 +7,9 @@ import dev.kubeone.model.messages.MachinesAnswer;
 import dev.kubeone.model.messages.MachinesRequest.Change;
 import java.util.List;
 
-/** Tells of machines that MachineDeployments make, and changes these. */
+/** Lists machines and MachineDeployments, and modifies MachineDeployments. */
 public final class MachinesDialogue {
-    private static final List<String> NONE = List.of("The cluster has no MachineDeployment.");
+    private static final List<String> NONE = List.of("The cluster has no MachineDeployments.");
 
     private final Screen screen;
     private final String cluster;
@@ -19,18 +19,19 @@ public final class MachinesDialogue {
         this.cluster = cluster;
     }
 
-    /** One line a MachineDeployment. */
+    /** Lists the MachineDeployments. */
     public int deployments(Server server) {
         return deployments(new MachineRequests(server).ask(cluster, Change.NONE, "", 0));
     }
 
-    /** The same after a change of one. */
+    /** Modifies a MachineDeployment and then lists all of them. */
     public int change(Server server, Change change, String name, int replicas) {
         var answer = new MachineRequests(server).ask(cluster, change, name, replicas);
         if (change == Change.SCALE) {
             screen.around()
                     .err()
-                    .println("An apply brings back the number of the manifest: change dynamicWorkers[].replicas too.");
+                    .println(
+                            "The next apply restores the replica count from the manifest. Update dynamicWorkers[].replicas too.");
         }
         return deployments(answer);
     }
@@ -48,7 +49,7 @@ public final class MachinesDialogue {
         return deployment.paused() ? "paused; " + rollout : rollout;
     }
 
-    /** One line a machine. */
+    /** Lists the machines. */
     public int machines(Server server) {
         var answer = new MachineRequests(server).ask(cluster, Change.NONE, "", 0);
         var table = new Table("NAME", "MACHINEDEPLOYMENT", "KUBELET", "NODE", "STATE");

@@ -11,7 +11,10 @@ import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.manifest.reading.Problem;
 import dev.kubeone.model.plan.Count;
 
-/** Brings a manifest to a newer version: the text to standard output or into its file, words to standard error. */
+/**
+ * Migrates a manifest to a newer API version. The result is written to standard output or back to the file; messages go
+ * to standard error.
+ */
 public final class MigrateDialogue {
     private final ConsoleContext around;
 
@@ -19,7 +22,7 @@ public final class MigrateDialogue {
         this.around = around;
     }
 
-    /** Returns the exit code: 0 if there is a migrated manifest, whatever is left to do in it. */
+    /** Returns the exit code: 0 if the manifest was migrated, even if it still has validation problems. */
     public int run(String file, ManifestVersion to, boolean inPlace) {
         var text = ManifestText.read(file, around.directory());
         try {
@@ -44,12 +47,12 @@ public final class MigrateDialogue {
 
     private void tell(String file, Migrated migrated) {
         if (migrated.from() == migrated.to()) {
-            say(file + " is " + migrated.to().title() + " already; nothing was changed");
+            say(file + " is already " + migrated.to().title() + "; nothing was changed");
             return;
         }
         migrated.notes().forEach(note -> say(file + ":" + note.text()));
         if (!migrated.kept()) {
-            say("warning: " + file + " is written in a way in which its comments could not be kept");
+            say("warning: could not preserve the comments in " + file + " because of its formatting");
         }
         say(file + ": " + migrated.from().title() + " → " + migrated.to().title());
     }
@@ -61,7 +64,7 @@ public final class MigrateDialogue {
         var problems = ManifestReader.of(text).named(file).read().problems();
         problems.forEach(problem -> say("problem: " + problem.text()));
         if (!problems.isEmpty()) {
-            say(Count.of(problems.size(), "problem") + " left to solve before a cluster can be made of it");
+            say(Count.of(problems.size(), "problem") + " must be fixed before the manifest can be applied");
         }
     }
 

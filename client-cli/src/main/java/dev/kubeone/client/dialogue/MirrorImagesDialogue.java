@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Copies the images of a cluster to a registry and tells of each. */
+/** Copies the images of a cluster to a registry and reports the result for each image. */
 public final class MirrorImagesDialogue {
     private final Screen screen;
 
@@ -19,7 +19,6 @@ public final class MirrorImagesDialogue {
         this.screen = screen;
     }
 
-    /** What became of an image. */
     public enum Outcome {
         copied,
         present,
@@ -28,22 +27,22 @@ public final class MirrorImagesDialogue {
     }
 
     /**
-     * An image and what became of it.
+     * The result for one image.
      *
-     * @param problem why it was not copied, and what to do; "" if nothing is wrong
+     * @param problem why the image was not copied and how to fix that, or ""
      */
     public record Mirrored(String from, String to, Outcome outcome, String problem) {
         String line() {
             return switch (outcome) {
                 case copied -> "copied " + to;
-                case present -> "there already " + to;
+                case present -> "already present " + to;
                 case failed -> "failed " + problem;
                 case planned -> from + " -> " + to;
             };
         }
     }
 
-    /** Tells what would be copied. */
+    /** Prints the images that would be copied. */
     public int plan(List<ImageCopy> copies) {
         var planned = copies.stream()
                 .map(copy -> new Mirrored(copy.from(), copy.to(), Outcome.planned, ""))
@@ -53,10 +52,10 @@ public final class MirrorImagesDialogue {
     }
 
     /**
-     * Copies them.
+     * Copies the images.
      *
-     * @param atOnce how many are under way at any time
-     * @return 0, the code of the failure if nothing could be copied, or that of what was done in part
+     * @param atOnce the number of parallel copies
+     * @return 0 on success, the exit code of the first failure if all copies failed, or the code for partial success
      */
     public int run(List<ImageCopy> copies, ImageMirror mirror, int atOnce) {
         var workers = Executors.newFixedThreadPool(atOnce);
@@ -66,7 +65,7 @@ public final class MirrorImagesDialogue {
             Thread.currentThread().interrupt();
             return FailureKind.CANCELLED.exitCode();
         } catch (ExecutionException unforeseen) {
-            throw new IllegalStateException("what registries refuse is an answer", unforeseen.getCause());
+            throw new IllegalStateException("unexpected error while copying an image", unforeseen.getCause());
         } finally {
             workers.shutdownNow();
         }
@@ -106,7 +105,7 @@ public final class MirrorImagesDialogue {
     }
 
     private static String summary(List<Mirrored> all) {
-        return count(all, Outcome.copied) + " copied, " + count(all, Outcome.present) + " there already, "
+        return count(all, Outcome.copied) + " copied, " + count(all, Outcome.present) + " already present, "
                 + count(all, Outcome.failed) + " failed";
     }
 

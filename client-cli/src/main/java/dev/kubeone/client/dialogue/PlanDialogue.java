@@ -19,7 +19,7 @@ import dev.kubeone.model.run.RunStatus;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/** Asks for the plan only; holds nothing and changes nothing. */
+/** Requests and prints a plan without locking or changing the cluster. */
 public final class PlanDialogue {
     private final RunKind kind;
     private final Screen screen;
@@ -29,14 +29,14 @@ public final class PlanDialogue {
         this(kind, screen, false);
     }
 
-    /** @param differences whether every field of objects that would change is told */
+    /** @param differences whether to show every object field that would change */
     public PlanDialogue(RunKind kind, Screen screen, boolean differences) {
         this.kind = kind;
         this.screen = screen;
         this.differences = differences;
     }
 
-    /** Returns the exit code: 0 if the plan may run, else that of what stands in its way. */
+    /** Returns the exit code: 0 if the plan can run, otherwise the code for its blockers or findings. */
     public int run(ManifestFile file, Server server) {
         return run(
                 new RunRequest(
@@ -49,15 +49,15 @@ public final class PlanDialogue {
                 server);
     }
 
-    /** The same for a request that only plans. */
+    /** Like {@link #run(ManifestFile, Server)}, for a prepared plan-only request. */
     public int run(RunRequest request, Server server) {
         var runs = new Runs(server);
         var reference = runs.start(kind, request);
         var run = runs.run(reference);
-        var look = follow(server, run).until(status -> status.state().waitsForPerson());
+        var snapshot = follow(server, run).until(status -> status.state().waitsForPerson());
         var plan = run.plan().map(planned -> withReleaseWarnings(planned, request));
-        if (look.status().isEmpty() || plan.isEmpty()) {
-            throw noPlan(request.manifest().name(), look.status().map(RunStatus::failure), look.silence());
+        if (snapshot.status().isEmpty() || plan.isEmpty()) {
+            throw noPlan(request.manifest().name(), snapshot.status().map(RunStatus::failure), snapshot.silence());
         }
         var lines = new ArrayList<>(
                 differences
@@ -69,7 +69,7 @@ public final class PlanDialogue {
         if (!plan.get().findings().isEmpty()) {
             return FailureKind.DRIFT.exitCode();
         }
-        return plan.get().blockers().isEmpty() ? 0 : blocked(look.status().get());
+        return plan.get().blockers().isEmpty() ? 0 : blocked(snapshot.status().get());
     }
 
     private Plan withReleaseWarnings(Plan plan, RunRequest request) {
@@ -81,13 +81,13 @@ public final class PlanDialogue {
 
     private String atWork(RunDescription run) {
         return screen.ink()
-                .attention("Another run works on the cluster: " + run.summary() + ", since "
+                .attention("Another run is in progress: " + run.summary() + ", since "
                         + UtcTime.text(run.startedAtMs())
-                        + ". What the plan lists may be its work: kubeone-client status "
+                        + ". The plan may include changes that this run is already making. Check it with: kubeone-client status "
                         + run.cluster());
     }
 
-    // The plan is the answer; how it came about is said beside it.
+    // Progress goes to standard error, so that standard output contains only the plan.
     private RunFollower follow(Server server, TemporalRun run) {
         return new RunFollower(
                 screen, server, run, new PlainView(screen.around().err()));
@@ -105,7 +105,7 @@ public final class PlanDialogue {
                         FailureKind.RUNTIME,
                         "plan",
                         cluster,
-                        silence.isEmpty() ? "no worker tells the plan" : silence,
-                        "see that a worker runs: kubeone-client local status"));
+                        silence.isEmpty() ? "no worker returned the plan" : silence,
+                        "check that a worker is running: kubeone-client local status"));
     }
 }

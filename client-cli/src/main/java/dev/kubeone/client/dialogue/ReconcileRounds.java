@@ -6,6 +6,7 @@ import dev.kubeone.client.run.ClusterHeldException;
 import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.client.text.FailureText;
 import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.client.text.Words;
 import dev.kubeone.client.watch.Detach;
@@ -24,8 +25,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Reconciles again and again for as long as this process lives, one line each time: what a schedule does, for servers
- * that have none. A round that cannot be started is reported and skipped; the next one comes all the same.
+ * Reconciles a cluster periodically until the process exits, and prints one line per round. This replaces a schedule on
+ * servers that do not support schedules. A round that cannot start is reported and skipped; later rounds are not
+ * affected.
  */
 public final class ReconcileRounds {
     private static final PrintStream NOWHERE =
@@ -36,7 +38,7 @@ public final class ReconcileRounds {
     private final Duration every;
     private final RunOptions options;
 
-    /** @param every from the begin of one round to the begin of the next */
+    /** @param every the interval between the starts of two rounds */
     public ReconcileRounds(Screen screen, Server server, Duration every, RunOptions options) {
         this.screen = screen;
         this.server = server;
@@ -46,7 +48,7 @@ public final class ReconcileRounds {
 
     /** Returns the exit code when this thread is interrupted. */
     public int untilInterrupted(ManifestFile file) {
-        var goodbye = List.of("Stopped reconciling. A run that has begun continues: kubeone-client watch "
+        var goodbye = List.of("Stopped reconciling. If a run is in progress, it continues: kubeone-client watch "
                 + file.manifest().name());
         return Detach.possibleDuring(goodbye, screen.around().err(), () -> {
             while (!Thread.currentThread().isInterrupted()) {
@@ -65,21 +67,21 @@ public final class ReconcileRounds {
         var runs = new Runs(server);
         try {
             var run = runs.run(runs.start(RunKind.RECONCILE, request));
-            // The line at the end is all that is said: whoever wants to see the steps has watch.
+            // Only the result is printed. Use the watch command to see individual steps.
             var follow = new RunFollower(screen, server, run, new PlainView(NOWHERE));
             return outcome(follow.until(status -> status.state().waitsForPerson()));
         } catch (ClusterHeldException held) {
-            return "not started: another run holds " + file.manifest().name();
+            return "not started: " + file.manifest().name() + " is locked by another run";
         } catch (OperatorException known) {
             return "not started: " + known.getMessage();
         } catch (WorkflowException | StatusRuntimeException unanswered) {
             return "not started: the Temporal server at " + server.address()
-                    + " does not answer; tried again next time";
+                    + " does not respond; retrying in the next round";
         }
     }
 
-    private static String outcome(RunSnapshot look) {
-        return look.status().map(ReconcileRounds::outcome).orElseGet(look::silence);
+    private static String outcome(RunSnapshot snapshot) {
+        return snapshot.status().map(ReconcileRounds::outcome).orElseGet(snapshot::silence);
     }
 
     private static String outcome(RunStatus status) {
@@ -87,6 +89,6 @@ public final class ReconcileRounds {
             return Words.of(status.state()) + ": kubeone-client status " + status.cluster();
         }
         var failure = status.failure();
-        return Words.of(status.state()) + (failure == null ? "" : ": " + failure.sentence());
+        return Words.of(status.state()) + (failure == null ? "" : ": " + FailureText.of(failure, status.state()));
     }
 }

@@ -13,17 +13,17 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.rehearsal.Rehearsal;
 import java.util.List;
 
-/** Has a run rehearsed and tells how it went. */
+/** Requests a rehearsal and prints the result. */
 public final class RehearseDialogue {
     private final Wish wish;
     private final Screen screen;
 
     /**
-     * What is to be rehearsed.
+     * The parameters of a rehearsal.
      *
-     * @param from the version of the simulated cluster, or "" to begin as the real hosts are
-     * @param startsAtMs when it is taken to start, epoch milliseconds; 0 for now
-     * @param held workers whose pods are assumed to be kept
+     * @param from the version of the simulated cluster, or "" to start from the state of the real hosts
+     * @param startsAtMs the assumed start time in epoch milliseconds, or 0 for now
+     * @param held workers whose pods are assumed to block a drain
      */
     public record Wish(RunKind kind, RunOptions options, String from, long startsAtMs, List<String> held) {}
 
@@ -32,7 +32,7 @@ public final class RehearseDialogue {
         this.screen = screen;
     }
 
-    /** Returns the exit code: 0 if the run would come to a good end, else that of a run that ends so. */
+    /** Returns the exit code that the real run would have. */
     public int run(ManifestFile file, Server server) {
         var usual = new Runs(server).forecast(file.manifest().name()).usual();
         var request = new RehearsalRequest(
@@ -48,7 +48,7 @@ public final class RehearseDialogue {
                 wish.startsAtMs(),
                 wish.held(),
                 usual.medians());
-        screen.around().err().println("Rehearsing; the real hosts are looked at, at most.");
+        screen.around().err().println("Rehearsing. The real hosts will not be changed.");
         var rehearsal = new Rehearsals(server).rehearse(request);
         screen.answer(rehearsal, RehearsalText.lines(rehearsal, !usual.isEmpty(), screen.ink()));
         return code(rehearsal);

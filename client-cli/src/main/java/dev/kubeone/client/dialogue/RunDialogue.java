@@ -20,7 +20,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 
-/** Starts a run that changes a cluster: shows the plan, asks, lets it run, watches. */
+/** Starts a run that changes a cluster, shows its plan, prompts for approval and follows the run. */
 public final class RunDialogue {
     private final RunKind kind;
     private final Screen screen;
@@ -30,9 +30,8 @@ public final class RunDialogue {
     private String approvedHash = "";
 
     /**
-     * @param approved whether the plan may run without asking
-     * @param detach whether to leave once the plan is approved
-     * @param options what was asked of the run besides
+     * @param approved whether to run the plan without prompting
+     * @param detach whether to exit once the plan is approved
      */
     public RunDialogue(RunKind kind, Screen screen, boolean approved, boolean detach, RunOptions options) {
         this.options = options;
@@ -44,10 +43,10 @@ public final class RunDialogue {
 
     /** Returns the exit code. */
     public int run(ManifestFile file, Server server) {
-        return approved || screen.around().inputIsTerminal() ? carriedOut(file, server) : unasked(file, server);
+        return approved || screen.around().inputIsTerminal() ? execute(file, server) : planOnly(file, server);
     }
 
-    private int carriedOut(ManifestFile file, Server server) {
+    private int execute(ManifestFile file, Server server) {
         var runs = new Runs(server);
         var cluster = file.manifest().name();
         try {
@@ -57,32 +56,32 @@ public final class RunDialogue {
         }
     }
 
-    /** Where nobody can be asked, it only plans: what needs no approval is told, all else is refused. */
-    private int unasked(ManifestFile file, Server server) {
+    /** Without a terminal, only plans. A result that needs no approval is reported; a plan with changes is rejected. */
+    private int planOnly(ManifestFile file, Server server) {
         var runs = new Runs(server);
         var reference = runs.start(kind, request(file, true));
         var run = runs.run(reference);
         var follow = new RunFollower(screen, server, run);
-        var look = follow.until(status -> false);
-        showPlan(runs, run);
-        if (look.status().filter(RunDialogue::wouldChange).isPresent()) {
-            throw nobodyToAsk();
+        var snapshot = follow.until(status -> false);
+        showPlan(runs, run, follow);
+        if (snapshot.status().filter(RunDialogue::wouldChange).isPresent()) {
+            throw cannotPrompt();
         }
-        return follow.report(reference, file.manifest().name(), look);
+        return follow.report(reference, file.manifest().name(), snapshot);
     }
 
-    /** A run that only plans is done when there is a plan to carry out. */
+    /** A plan-only run finishes as DONE if the plan has steps to run. */
     private static boolean wouldChange(RunStatus planned) {
         return planned.state() == RunState.DONE;
     }
 
-    private OperatorException nobodyToAsk() {
+    private OperatorException cannotPrompt() {
         return new OperatorException(
                 FailureKind.USAGE,
-                "ask for approval",
+                "prompt for approval",
                 "",
-                "standard input is no terminal, so nobody can be asked, and nothing was changed",
-                "add -y to let the plan run without asking, or look first: kubeone-client "
+                "standard input is not a terminal; nothing was changed",
+                "add -y to run the plan without prompting, or review it first: kubeone-client "
                         + kind.names().planCommand());
     }
 
@@ -96,7 +95,7 @@ public final class RunDialogue {
                 options);
     }
 
-    /** A reset gets the cluster although another run holds it. */
+    /** A reset can take over a cluster that is locked by another run. */
     private RunReference started(Server server, Runs runs, RunRequest request) {
         try {
             return runs.start(kind, request);
@@ -114,16 +113,16 @@ public final class RunDialogue {
         var run = runs.run(reference);
         var follow = new RunFollower(screen, server, run);
         server.link(reference.workflowId(), reference.runId()).ifPresent(link -> screen.say("Web UI: " + link));
-        var look = Detach.possibleDuring(
+        var snapshot = Detach.possibleDuring(
                 approved ? NextActions.comeBack(cluster) : NextActions.comeBackAndApprove(cluster),
                 screen.around().err(),
                 () -> approval(runs, reference, run, follow));
-        if (look.status().filter(status -> status.state().over()).isPresent()
-                || look.status().isEmpty()) {
-            return report(server, follow, reference, cluster, look);
+        if (snapshot.status().filter(status -> status.state().over()).isPresent()
+                || snapshot.status().isEmpty()) {
+            return report(server, follow, reference, cluster, snapshot);
         }
         return detach
-                ? leave(server, reference, cluster, look)
+                ? leave(server, reference, cluster, snapshot)
                 : Detach.possibleDuring(
                         NextActions.comeBack(cluster),
                         screen.around().err(),
@@ -131,42 +130,45 @@ public final class RunDialogue {
     }
 
     private RunSnapshot toTheEnd(RunFollower follow, Runs runs, RunReference reference, TemporalRun run) {
-        var look = follow.toTheEnd(this::answered);
-        while (awaits(look) && screen.around().inputIsTerminal()) {
+        var snapshot = follow.toTheEnd(this::answered);
+        while (awaits(snapshot) && screen.around().inputIsTerminal()) {
             approval(runs, reference, run, follow);
-            look = follow.toTheEnd(this::answered);
+            snapshot = follow.toTheEnd(this::answered);
         }
-        return look;
+        return snapshot;
     }
 
-    private int report(Server server, RunFollower follow, RunReference reference, String cluster, RunSnapshot look) {
-        var code = follow.report(reference, cluster, look);
-        look.status().filter(status -> status.state().over()).ifPresent(new ScheduleDialogue(screen, server)::afterRun);
+    private int report(
+            Server server, RunFollower follow, RunReference reference, String cluster, RunSnapshot snapshot) {
+        var code = follow.report(reference, cluster, snapshot);
+        snapshot.status()
+                .filter(status -> status.state().over())
+                .ifPresent(new ScheduleDialogue(screen, server)::afterRun);
         return code;
     }
 
-    private int leave(Server server, RunReference reference, String cluster, RunSnapshot look) {
+    private int leave(Server server, RunReference reference, String cluster, RunSnapshot snapshot) {
         var link = server.link(reference.workflowId(), reference.runId()).orElse("");
-        screen.answer(RunDocument.of(cluster, look, link), NextActions.comeBack(cluster));
+        screen.answer(RunDocument.of(cluster, snapshot, link), NextActions.comeBack(cluster));
         return 0;
     }
 
-    // The plan that is approved is the plan that was shown: the run refuses any other hash.
+    // The approval contains the hash of the displayed plan. The run rejects any other hash.
     private RunSnapshot approval(Runs runs, RunReference reference, TemporalRun run, RunFollower follow) {
-        var look = follow.before(next -> !next.planHash().isEmpty() && !looksAgain(next));
-        showPlan(runs, run);
-        while (awaits(look)) {
-            var status = look.status().orElseThrow();
+        var snapshot = follow.before(next -> !next.planHash().isEmpty() && !isObserving(next));
+        showPlan(runs, run, follow);
+        while (awaits(snapshot)) {
+            var status = snapshot.status().orElseThrow();
             if (!confirmed(status)) {
                 return giveUp(runs, reference, follow);
             }
-            look = approve(runs, reference, follow, status);
-            if (awaits(look)) {
+            snapshot = approve(runs, reference, follow, status);
+            if (awaits(snapshot)) {
                 follow.endBlock();
-                showPlan(runs, run);
+                showPlan(runs, run, follow);
             }
         }
-        return look;
+        return snapshot;
     }
 
     private RunSnapshot approve(Runs runs, RunReference reference, RunFollower follow, RunStatus status) {
@@ -181,16 +183,16 @@ public final class RunDialogue {
             }
             screen.say(screen.ink().bad(refused.failure().why()));
         }
-        return follow.passing(next -> !answered(next) && !looksAgain(next));
+        return follow.passing(next -> !answered(next) && !isObserving(next));
     }
 
-    // After approval the run looks at the hosts once more; only then is it sure that it runs.
-    private static boolean looksAgain(RunStatus status) {
+    // After approval, the run observes the hosts again and proceeds only if the plan is unchanged.
+    private static boolean isObserving(RunStatus status) {
         return status.state() == RunState.OBSERVING || status.state() == RunState.PLANNING;
     }
 
     private RunSnapshot giveUp(Runs runs, RunReference reference, RunFollower follow) {
-        screen.say("Not approved; the run is ended and nothing was changed.");
+        screen.say("The plan was not approved. Nothing was changed.");
         runs.decisions(reference)
                 .decide("cancel", new DecisionRequest("", screen.around().who(), "not approved"));
         return follow.until(status -> false);
@@ -201,28 +203,29 @@ public final class RunDialogue {
         return ApprovalQuestion.approved(screen.around(), kind, status.cluster());
     }
 
-    private void showPlan(Runs runs, TemporalRun run) {
+    private void showPlan(Runs runs, TemporalRun run, RunFollower follow) {
         run.plan().ifPresent(plan -> {
             screen.say(PlanText.lines(plan, screen.ink(), screen.all()));
+            follow.planShown(plan);
             if (!plan.nothingToDo()) {
                 runs.forecast(plan.cluster()).whole(plan).ifPresent(screen::say);
             }
         });
     }
 
-    private boolean awaits(RunSnapshot look) {
-        return look.status()
+    private boolean awaits(RunSnapshot snapshot) {
+        return snapshot.status()
                 .filter(RunDialogue::awaitsPlan)
                 .filter(status -> !answered(status))
                 .isPresent();
     }
 
-    // The run may still show the question that was just answered.
+    // The status may still show the approval request that was just answered.
     private boolean answered(RunStatus status) {
         return awaitsPlan(status) && status.planHash().equals(approvedHash);
     }
 
-    // A part of a plan that runs is approved by whoever comes with the command for it; to refuse it ends nothing.
+    // Parts of a running plan are approved with the approve command. Declining a part does not cancel the run.
     private static boolean awaitsPlan(RunStatus status) {
         return status.state() == RunState.AWAITING_APPROVAL
                 && status.awaitedPart().isEmpty();

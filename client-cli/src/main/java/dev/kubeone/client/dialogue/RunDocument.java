@@ -7,14 +7,14 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A look at a run for programs.
+ * The JSON and YAML form of a run snapshot.
  *
- * @param percent share of steps that are over, 0 to 100
- * @param link where a browser shows the run, or ""
+ * @param percent the share of finished steps, 0 to 100
+ * @param link the URL of the run in the Web UI, or ""
  * @param silence why {@code run} is missing, or ""
- * @param run the run's own status, or null
- * @param server what the server alone knows, or null where the run itself answered
- * @param secondsLeft how long it will go on by the cluster's earlier runs, or null where that is not known or not asked
+ * @param run the status reported by the run, or null
+ * @param server the server's description of the run, or null if the run responded
+ * @param secondsLeft the remaining time estimated from earlier runs, or null if unknown or not requested
  */
 public record RunDocument(
         String cluster,
@@ -25,14 +25,14 @@ public record RunDocument(
         @Nullable RunDescription server,
         @Nullable Long secondsLeft) {
 
-    static RunDocument of(String cluster, RunSnapshot look, String link) {
+    static RunDocument of(String cluster, RunSnapshot snapshot, String link) {
         return new RunDocument(
                 cluster,
-                look.status().map(RunStatus::percent).orElse(0),
+                snapshot.status().map(RunStatus::percent).orElse(0),
                 link,
-                look.silence(),
-                look.answer(),
-                look.server(),
+                snapshot.silence(),
+                snapshot.answer(),
+                snapshot.server(),
                 null);
     }
 

@@ -10,6 +10,7 @@ import dev.kubeone.client.watch.Watch;
 import dev.kubeone.client.watch.WatchView;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.Stage;
+import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.model.run.StepStatus;
@@ -18,8 +19,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Follows a run to its end and reports it. Where the run waits for a person, it says so with the commands to answer; on
- * a terminal it stays, in a pipe it leaves.
+ * Follows a run until it finishes and reports the result. If the run needs an operator, prints the available commands;
+ * it then keeps following on a terminal, and returns otherwise.
  */
 final class RunFollower {
     private final Screen screen;
@@ -28,6 +29,7 @@ final class RunFollower {
     private final WatchView view;
     private final Watch watch;
     private String advised = "";
+    private boolean blockersShown;
 
     RunFollower(Screen screen, Server server, RunSource source) {
         this(screen, server, source, screen.view());
@@ -41,61 +43,68 @@ final class RunFollower {
         this.watch = new Watch(source, view, screen.around().clock());
     }
 
-    /** Looks until the condition holds or the run is over; what is said next stands below what was shown. */
+    /** Polls until the condition is met or the run finishes. Later output appears below the progress display. */
     RunSnapshot until(Predicate<RunStatus> enough) {
-        var look = watch.until(enough);
+        var snapshot = watch.until(enough);
         endBlock();
-        return look;
+        return snapshot;
     }
 
-    /** Looks until there is something to show before what runs: the plan. */
+    /** Like {@link #until}, but lets the caller print the plan before any progress is shown. */
     RunSnapshot before(Predicate<RunStatus> enough) {
-        var look = watch.before(enough);
+        var snapshot = watch.before(enough);
         endBlock();
-        return look;
+        return snapshot;
     }
 
-    /** The same as {@link #until} where nothing may be to say: what is shown next changes in place, unless {@link #endBlock} comes first. */
+    /**
+     * Like {@link #until}, but the next update replaces the progress display unless {@link #endBlock} is called first.
+     */
     RunSnapshot passing(Predicate<RunStatus> enough) {
         return watch.until(enough);
     }
 
-    /** Lets what was shown stand. */
+    /** Keeps the current progress display on the screen. */
     void endBlock() {
         view.end();
     }
 
     /**
-     * Follows to the end, or in a pipe to where the run waits for a person.
+     * Follows the run until it finishes or, without a terminal, until it needs an operator.
      *
-     * @param known moments of waiting that the caller deals with itself
+     * @param known matches the waiting states that the caller handles
      */
     RunSnapshot toTheEnd(Predicate<RunStatus> known) {
         while (true) {
-            var look = until(next -> waits(next) && !known.test(next));
-            var status = look.answer();
+            var snapshot = until(next -> waits(next) && !known.test(next));
+            var status = snapshot.answer();
             if (status == null || status.state().over() || !screen.live() || !waits(status)) {
-                return look;
+                return snapshot;
             }
             advised = moment(status);
             screen.say(NextActions.lines(status, screen.ink()));
         }
     }
 
-    /** Reports the last look and gives the exit code. */
-    int report(RunReference run, String cluster, RunSnapshot look) {
-        var link = server.link(run.workflowId(), run.runId()).orElse("");
-        screen.answer(RunDocument.of(cluster, look, link), lines(look, link));
-        if (look.status().isEmpty()) {
-            screen.around().err().println("error: " + cluster + ": " + look.silence());
-        }
-        return ExitCodes.of(look);
+    /** Records that the plan was printed, so that the summary does not repeat its blockers. */
+    void planShown(Plan plan) {
+        blockersShown = !plan.blockers().isEmpty();
     }
 
-    private List<String> lines(RunSnapshot look, String link) {
-        return look.status()
+    /** Reports the last snapshot and returns the exit code. */
+    int report(RunReference run, String cluster, RunSnapshot snapshot) {
+        var link = server.link(run.workflowId(), run.runId()).orElse("");
+        screen.answer(RunDocument.of(cluster, snapshot, link), lines(snapshot, link));
+        if (snapshot.status().isEmpty()) {
+            screen.around().err().println("error: " + cluster + ": " + snapshot.silence());
+        }
+        return ExitCodes.of(snapshot);
+    }
+
+    private List<String> lines(RunSnapshot snapshot, String link) {
+        return snapshot.status()
                 .map(status -> status.state().over()
-                        ? summary(status, link)
+                        ? summary(withoutShownBlocker(status), link)
                         : NextActions.lines(status, screen.ink()))
                 .orElse(List.of());
     }
@@ -113,11 +122,17 @@ final class RunFollower {
                 : source.plan().map(Plan::stages).orElse(List.of());
     }
 
+    private RunStatus withoutShownBlocker(RunStatus status) {
+        return blockersShown && status.state() == RunState.REFUSED
+                ? status.toBuilder().failure(null).build()
+                : status;
+    }
+
     private boolean waits(RunStatus status) {
         return status.state().waitsForPerson() && !moment(status).equals(advised);
     }
 
-    // The same state of waiting is told once; another parked step is another moment.
+    // Identifies a waiting state so that it is reported once. A different parked step is a new state.
     private static String moment(RunStatus status) {
         return status.state() + " " + status.planHash() + " " + status.awaitedPart() + " "
                 + status.steps().stream()

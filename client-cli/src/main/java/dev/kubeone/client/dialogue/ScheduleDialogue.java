@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Makes schedules, shows them, stops them. */
+/** Creates, shows, updates, pauses and deletes schedules. */
 public final class ScheduleDialogue {
     private final Screen screen;
     private final Schedules schedules;
@@ -29,7 +29,7 @@ public final class ScheduleDialogue {
         return show(schedules.create(run, times, screen.around().clock().instant()));
     }
 
-    /** @param keepOptions whether the schedule keeps what it fixes */
+    /** @param keepOptions whether to keep the kinds of drift that the schedule fixes */
     public int update(RunRequest run, boolean keepOptions, ScheduleTimes times) {
         return show(schedules.update(
                 run, keepOptions, times, screen.around().clock().instant()));
@@ -44,7 +44,7 @@ public final class ScheduleDialogue {
         return 0;
     }
 
-    /** Reports what a run that is over has meant for its cluster's schedule. The run's exit code does not depend on it. */
+    /** Reports how a finished run affected the schedule of its cluster. This does not change the exit code. */
     void afterRun(RunStatus run) {
         var cluster = run.cluster();
         try {
@@ -76,7 +76,7 @@ public final class ScheduleDialogue {
 
     public int list() {
         var views = schedules.list();
-        screen.answer(views, views.isEmpty() ? List.of("No schedule yet.") : table(views));
+        screen.answer(views, views.isEmpty() ? List.of("No schedules found.") : table(views));
         return 0;
     }
 
@@ -92,13 +92,13 @@ public final class ScheduleDialogue {
 
     public int trigger(String cluster) {
         schedules.with(cluster, schedule -> schedule.trigger());
-        screen.say("Fired. Watch it: kubeone-client watch " + cluster);
+        screen.say("Schedule triggered. To watch the run: kubeone-client watch " + cluster);
         return 0;
     }
 
     public int delete(String cluster) {
         schedules.with(cluster, schedule -> schedule.delete());
-        screen.say("The schedule of " + cluster + " is deleted; a run that it has started continues.");
+        screen.say("Deleted the schedule of " + cluster + ". If a scheduled run is in progress, it continues.");
         return 0;
     }
 
@@ -109,20 +109,20 @@ public final class ScheduleDialogue {
         if (!view.note().isEmpty()) {
             lines.add("  note: " + view.note());
         }
-        lines.add("  fixes " + view.fix() + ", reports the rest");
+        lines.add("  fixes " + view.fix() + "; other drift is only reported");
         var manifest = view.manifest();
-        lines.add("  manifest of " + UtcTime.text(manifest.setAtMs()) + ", "
+        lines.add("  manifest from " + UtcTime.text(manifest.setAtMs()) + ", "
                 + (manifest.signedBy().isEmpty() ? "unsigned" : "signed by " + manifest.signedBy())
                 + (manifest.outdated().isEmpty() ? "" : ", outdated: " + manifest.outdated()));
         lines.add("  last " + UtcTime.text(view.lastAtMs()) + ", next "
-                + (view.paused() ? "not before it is resumed" : next(view)));
+                + (view.paused() ? "after the schedule is resumed" : next(view)));
         var firing = view.lastFiring();
         if (firing != null) {
             lines.add("  last outcome: " + outcome(view) + (firing.message().isEmpty() ? "" : ": " + firing.message()));
         }
-        lines.add("  fired " + view.runs() + " times, " + view.skipped() + " skipped because one still ran, "
+        lines.add("  firings: " + view.runs() + " started, " + view.skipped() + " skipped (previous run still active), "
                 + view.missed() + " missed");
-        lines.add("  what they found: kubeone-client history " + view.cluster());
+        lines.add("  results: kubeone-client history " + view.cluster());
         if (!view.attention().isEmpty()) {
             lines.add(screen.ink().attention("Needs attention: ") + view.attention());
         }
@@ -161,6 +161,6 @@ public final class ScheduleDialogue {
         if (view.paused()) {
             return "paused";
         }
-        return view.attention().isEmpty() ? "on" : "needs attention";
+        return view.attention().isEmpty() ? "active" : "needs attention";
     }
 }

@@ -22,7 +22,7 @@ public final class SignDialogue {
     private final String cluster;
     private final boolean showManifest;
 
-    /** @param sign signs it and returns what to report */
+    /** @param sign signs the request and returns the message to print */
     private record Candidate(UnsignedRequest request, Supplier<String> sign) {}
 
     /** @param cluster "" for all clusters */
@@ -34,7 +34,7 @@ public final class SignDialogue {
         this.showManifest = showManifest;
     }
 
-    /** Signs nothing. */
+    /** Lists the requests without signing them. */
     public int show() {
         var candidates = candidates();
         screen.answer(requests(candidates), lines(candidates));
@@ -64,10 +64,13 @@ public final class SignDialogue {
                     "standard input is not a terminal, so nothing was signed",
                     "review the list above, then add -y");
         }
-        return Question.confirmed(screen.around(), "Sign these with your key? Only 'yes' is a yes: ", "yes");
+        return Question.confirmed(screen.around(), "Sign these with your key? Only 'yes' is accepted: ", "yes");
     }
 
-    /** Runs come first: a worker verifies their signature at once, so a key that it rejects signs no schedule. */
+    /**
+     * Runs are signed first. A worker verifies their signatures immediately, so a rejected key is never used for a
+     * schedule.
+     */
     private List<Candidate> candidates() {
         return Stream.concat(
                         runs.list().stream().map(this::candidate),

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 
-/** Tells where runs stand. Asks the server first, which needs no worker, so that it never hangs. */
+/** Shows the status of runs. It queries the server first, which requires no worker, so the command never hangs. */
 public final class StatusDialogue {
     private final Screen screen;
 
@@ -24,28 +24,30 @@ public final class StatusDialogue {
         this.screen = screen;
     }
 
-    /** One cluster; returns 14 where the worker is silent, because then only half is known. */
+    /** Shows one cluster. Returns 14 if no worker responds, because the status is then incomplete. */
     public int run(String cluster, Server server) {
         var run = new Runs(server).latest(cluster);
         var description = run.describe();
-        var look = run.lookWithHeartbeats();
-        var left = left(server, run, look);
-        var document = document(server, description, look).leaving(left);
+        var snapshot = run.lookWithHeartbeats();
+        var left = left(server, run, snapshot);
+        var document = document(server, description, snapshot).leaving(left);
         var lines = new ArrayList<>(lines(document, description));
         left.ifPresent(millis -> lines.add("  " + Forecast.leftText(millis)));
         screen.answer(document, lines);
-        return look.status().isPresent() || look.endedWithoutStatus() ? 0 : FailureKind.HOST_UNREACHABLE.exitCode();
+        return snapshot.status().isPresent() || snapshot.endedWithoutStatus()
+                ? 0
+                : FailureKind.HOST_UNREACHABLE.exitCode();
     }
 
-    private OptionalLong left(Server server, TemporalRun run, RunSnapshot look) {
-        var status = look.status().filter(seen -> !seen.state().over());
+    private OptionalLong left(Server server, TemporalRun run, RunSnapshot snapshot) {
+        var status = snapshot.status().filter(seen -> !seen.state().over());
         var plan = status.flatMap(seen -> run.plan());
         return plan.isEmpty()
                 ? OptionalLong.empty()
                 : new Runs(server).forecast(status.get().cluster()).left(plan.get(), status.get(), screen.nowMs());
     }
 
-    /** Every cluster that the server knows. */
+    /** Shows all clusters on the server. */
     public int all(Server server) {
         var runs = new Runs(server);
         var documents = new RunCatalogue(server)
@@ -54,17 +56,20 @@ public final class StatusDialogue {
                                 server, each, runs.run(each.reference()).lookWithHeartbeats()))
                         .toList();
         var lines = new ArrayList<String>();
-        documents.forEach(
-                each -> lines.addAll(lines(each, Objects.requireNonNull(each.server(), "the server told of it"))));
+        documents.forEach(each ->
+                lines.addAll(lines(each, Objects.requireNonNull(each.server(), "listed runs have a description"))));
         screen.answer(
                 documents,
-                lines.isEmpty() ? List.of("No cluster yet. Start one: kubeone-client start-install") : lines);
+                lines.isEmpty()
+                        ? List.of("No clusters found. To create one, run: kubeone-client start-install")
+                        : lines);
         return 0;
     }
 
-    private static RunDocument document(Server server, RunDescription description, RunSnapshot look) {
+    private static RunDocument document(Server server, RunDescription description, RunSnapshot snapshot) {
         var link = server.link(description.workflowId(), description.runId()).orElse("");
-        return RunDocument.of(description.cluster(), new RunSnapshot(look.answer(), look.silence(), description), link);
+        return RunDocument.of(
+                description.cluster(), new RunSnapshot(snapshot.answer(), snapshot.silence(), description), link);
     }
 
     private List<String> lines(RunDocument document, RunDescription description) {

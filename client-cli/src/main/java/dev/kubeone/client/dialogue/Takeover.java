@@ -9,8 +9,8 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 
 /**
- * Ends the run that holds a cluster which is to be reset: by the same decision as {@code cancel}, so that it is on
- * record and what has begun on hosts ends first.
+ * Cancels the active run of a cluster before a reset. It sends the same decision as {@code cancel}, so the cancellation
+ * is recorded and running steps finish first.
  */
 final class Takeover {
     private final Screen screen;
@@ -18,7 +18,7 @@ final class Takeover {
     private final Runs runs;
     private final boolean agreed;
 
-    /** @param agreed whether nobody is to be asked */
+    /** @param agreed whether to skip the prompt */
     Takeover(Screen screen, Server server, Runs runs, boolean agreed) {
         this.screen = screen;
         this.server = server;
@@ -27,26 +27,26 @@ final class Takeover {
     }
 
     /**
-     * Returns when the run is over and the cluster free, or false if it is not to be ended: a person says so, or it is a
-     * reset that gets on.
+     * Returns true once the run has finished and the cluster is unlocked. Returns false if the user declines, or if the
+     * other run is a reset that is making progress.
      */
     boolean take(RunReference holder, String cluster) {
-        // The server may name the workflow only; then its latest run is the one that was met.
+        // The server may return only the workflow ID. In that case, the latest run holds the lock.
         var run = runs.run(new RunReference(holder.workflowId(), ""));
         var description = run.describe();
         var reference = new RunReference(holder.workflowId(), description.runId());
         var status = run.look().status();
-        if (status.filter(Takeover::resetThatGetsOn).isPresent()) {
+        if (status.filter(Takeover::isActiveReset).isPresent()) {
             return false;
         }
-        screen.say(cluster + " is held by another run: " + description.summary() + ", started by "
+        screen.say(cluster + " is locked by another run: " + description.summary() + ", started by "
                 + description.requestedBy() + " (run " + description.runId() + ")");
         if (!agreed && !Question.confirmed(screen.around(), question(), "yes")) {
             return false;
         }
         if (status.filter(now -> now.state() == RunState.CANCELLING).isEmpty()) {
-            var why = new DecisionRequest("", screen.around().who(), "the cluster is to be reset");
-            screen.say("It is cancelled: "
+            var why = new DecisionRequest("", screen.around().who(), "the cluster is being reset");
+            screen.say("Cancellation requested: "
                     + runs.decisions(reference).decide("cancel", why).message());
         }
         var ending = runs.run(reference);
@@ -55,11 +55,11 @@ final class Takeover {
         return true;
     }
 
-    private static boolean resetThatGetsOn(RunStatus status) {
+    private static boolean isActiveReset(RunStatus status) {
         return status.kind().removesCluster() && !status.state().waitsForPerson();
     }
 
     private static String question() {
-        return "Cancel that run first? What has begun on hosts ends before. Only 'yes' is a yes: ";
+        return "Cancel that run? Its running steps will finish first. Only 'yes' is accepted: ";
     }
 }

@@ -10,7 +10,7 @@ import dev.kubeone.workflows.contract.Names;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 
-/** Ends a run that cannot go on: on the server alone, no worker is asked. */
+/** Terminates a stuck run on the server, without involving a worker. */
 public final class TerminateDialogue {
     private final Screen screen;
 
@@ -18,7 +18,7 @@ public final class TerminateDialogue {
         this.screen = screen;
     }
 
-    /** Names what may still run on hosts. */
+    /** Terminates the run and lists the steps that may still be running on hosts. */
     public int run(String cluster, String reason, Server server) {
         var runs = new Runs(server);
         var description = runs.latest(cluster).describe();
@@ -27,7 +27,7 @@ public final class TerminateDialogue {
                     FailureKind.REFUSED_BY_GUARD,
                     "terminate the run",
                     cluster,
-                    "run " + description.runId() + " is over (" + description.stateText() + ")",
+                    "run " + description.runId() + " has already finished (" + description.stateText() + ")",
                     ""));
         }
         var run = runs.run(new RunReference(Names.clusterWorkflow(cluster), description.runId()));
@@ -41,12 +41,12 @@ public final class TerminateDialogue {
         document.put("reason", record);
         document.put("running", running);
         var lines = new ArrayList<String>();
-        lines.add(cluster + ": run " + description.runId() + " is terminated (" + record + ")");
+        lines.add(cluster + ": run " + description.runId() + " was terminated (" + record + ")");
         lines.add(
                 running.isEmpty()
                         ? "  no step was running"
-                        : "  was running, and may go on on its host: " + String.join(", ", running));
-        lines.add("  nodes that it had drained are still cordoned; the next run starts from what it observes");
+                        : "  steps that may still be running on their hosts: " + String.join(", ", running));
+        lines.add("  drained nodes remain cordoned; the next run starts from the observed state");
         screen.answer(document, lines);
         return 0;
     }

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A schedule or an open run that is about to be signed. Everything is taken from the request that workers would execute.
+ * A schedule or an open run that is about to be signed. All fields come from the request that workers would execute.
  *
  * @param kind "schedule" or "run"
- * @param action what it does: "upgrade to 1.34.4"
- * @param requestedBy an unverified claim
- * @param addons digest of the addons directory, or ""
- * @param manifest as YAML, secrets masked
+ * @param action the operation, such as "upgrade to 1.34.4"
+ * @param requestedBy the claimed requester, which is not verified
+ * @param addons the digest of the addons directory, or ""
+ * @param manifest the manifest as YAML, with secrets masked
  */
 public record UnsignedRequest(
         String kind,
@@ -64,7 +64,7 @@ public record UnsignedRequest(
         return name.equals(host.publicAddress()) ? name : name + " (" + host.publicAddress() + ")";
     }
 
-    /** Control characters are replaced: an unsigned request must not be able to hide a part of itself. */
+    /** Replaces control characters, so that an unsigned request cannot hide part of its content. */
     List<String> lines(boolean withManifest) {
         var lines = new ArrayList<String>();
         lines.add(cluster + ": " + kind + ": " + action);

@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Checks a manifest and everything beside it that travels with it. */
+/** Validates a manifest and the files that are submitted with it. */
 public final class ValidateDialogue {
     private final Screen screen;
 
-    /** The verdict for programs. */
+    /** The JSON and YAML form of the result. */
     public record ValidationDocument(String file, boolean valid, List<Problem> problems, List<String> warnings) {
         public ValidationDocument {
             problems = List.copyOf(problems);
@@ -42,7 +42,7 @@ public final class ValidateDialogue {
         return good ? 0 : FailureKind.MANIFEST.exitCode();
     }
 
-    /** What a plan would say of fields that are not carried out yet is said here too. */
+    /** Includes the warnings that a plan would show for unsupported fields. */
     private List<String> warnings(String file, ReadResult reading) {
         var warnings = new ArrayList<>(reading.warnings());
         if (reading.good()) {
@@ -60,7 +60,7 @@ public final class ValidateDialogue {
         document.warnings().forEach(warning -> lines.add(screen.ink().attention("warning: ") + warning));
         lines.add(
                 document.valid()
-                        ? document.file() + " is good"
+                        ? document.file() + " is valid"
                         : document.file() + " has "
                                 + Count.of(document.problems().size(), "problem"));
         return lines;

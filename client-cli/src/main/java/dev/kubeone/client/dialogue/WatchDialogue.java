@@ -17,7 +17,7 @@ public final class WatchDialogue {
 
     public int run(String cluster, Server server) {
         var runs = new Runs(server);
-        // The run that is latest now is followed, even if another one starts later.
+        // Pin the current run, so that a later run is not followed instead.
         var description = runs.latest(cluster).describe();
         var reference = new RunReference(Names.clusterWorkflow(cluster), description.runId());
         var follow = new RunFollower(screen, server, runs.run(reference));

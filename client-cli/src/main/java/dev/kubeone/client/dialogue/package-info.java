@@ -1,4 +1,4 @@
-/** What a command does once its words are parsed: talks to the server, and to the person. */
+/** The logic of commands after argument parsing: requests to the server, prompts and output. */
 @NullMarked
 package dev.kubeone.client.dialogue;
 

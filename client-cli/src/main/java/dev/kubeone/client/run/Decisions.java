@@ -25,14 +25,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Carries a person's decisions to a run and brings its answer back. */
+/** Sends an operator's decisions to a run and returns its responses. */
 public final class Decisions {
     private static final long ANSWER_SECONDS = 30;
 
     private final Function<String, WorkflowStub> stubs;
     private final TemporalRun run;
 
-    /** @param stubs of the run with an id: a decision is about that run, and about none after it */
+    /** @param stubs returns the stub for a run ID, so that a decision never reaches a later run */
     Decisions(Function<String, WorkflowStub> stubs, TemporalRun run) {
         this.stubs = stubs;
         this.run = run;
@@ -62,8 +62,8 @@ public final class Decisions {
             throw failure(
                     FailureKind.HOST_UNREACHABLE,
                     verb,
-                    "the run did not answer within " + ANSWER_SECONDS + " s; it may still take the decision",
-                    "look with kubeone-client status; the same command again decides once, not twice",
+                    "the run did not respond within " + ANSWER_SECONDS + " s, but may still apply the decision",
+                    "check with kubeone-client status; it is safe to repeat the command",
                     cause);
         } catch (InterruptedException cause) {
             Thread.currentThread().interrupt();
@@ -71,13 +71,13 @@ public final class Decisions {
         }
     }
 
-    /** The same decision on the same state has the same id, so that the server takes it once however often it is sent. */
+    /** The same decision in the same state has the same update ID, so the server deduplicates repeated requests. */
     private Answer update(String verb, Object request, RunStatus seen) {
         var part = run.describe().runId();
         try {
             return update(part, verb, request, seen);
         } catch (WorkflowException | StatusRuntimeException failed) {
-            // It may have gone on in a new history just then, which takes the decision.
+            // The run may have just continued as new. If so, send the decision to the new execution.
             if (run.describe().runId().equals(part)) {
                 throw failed;
             }
@@ -103,36 +103,36 @@ public final class Decisions {
                 .toString();
     }
 
-    // An update without a worker would wait in the server and act long after the person has gone.
+    // Without a worker, an update would stay queued on the server and take effect long after the command has exited.
     private RunStatus seen(String verb) {
-        var look = run.look();
-        if (look.answer() == null) {
+        var snapshot = run.look();
+        if (snapshot.answer() == null) {
             throw failure(
                     FailureKind.HOST_UNREACHABLE,
                     verb,
-                    look.silence() + "; nothing was decided",
+                    snapshot.silence() + "; the request was not sent",
                     "start a worker (local mode: kubeone-client local start), then try again",
                     null);
         }
-        if (look.answer().state().over()) {
+        if (snapshot.answer().state().over()) {
             throw failure(
                     FailureKind.REFUSED_BY_GUARD,
                     verb,
-                    "the run is over (" + look.answer().state() + "): there is nothing to " + verb,
+                    "the run has already finished (" + snapshot.answer().state() + "), so there is nothing to " + verb,
                     "",
                     null);
         }
-        return look.answer();
+        return snapshot.answer();
     }
 
     private static RuntimeException refusal(String verb, @Nullable Throwable cause) {
-        var told = FailureCodec.decode(cause);
-        if (told.isPresent()) {
-            return new OperatorException(told.get(), cause);
+        var decoded = FailureCodec.decode(cause);
+        if (decoded.isPresent()) {
+            return new OperatorException(decoded.get(), cause);
         }
-        if (cause instanceof WorkflowUpdateException && cause.getCause() instanceof ApplicationFailure said) {
-            var kind = TemporalFailures.kind(said.getType()).orElse(FailureKind.REFUSED_BY_GUARD);
-            return failure(kind, verb, said.getOriginalMessage(), "", cause);
+        if (cause instanceof WorkflowUpdateException && cause.getCause() instanceof ApplicationFailure reported) {
+            var kind = TemporalFailures.kind(reported.getType()).orElse(FailureKind.REFUSED_BY_GUARD);
+            return failure(kind, verb, reported.getOriginalMessage(), "", cause);
         }
         return cause instanceof RuntimeException runtime ? runtime : new IllegalStateException(cause);
     }

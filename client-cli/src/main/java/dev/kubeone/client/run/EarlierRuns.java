@@ -7,14 +7,16 @@ import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Optional;
 
-/** What the server still keeps of a cluster's runs that are over. */
+/** Reads the finished runs of a cluster that the server still retains. */
 final class EarlierRuns {
-    /** Enough for medians, and few enough to be read while somebody waits. */
+    /** Enough runs to compute medians, but few enough to read interactively. */
     private static final int MOST = 8;
 
     private EarlierRuns() {}
 
-    /** Foresees nothing where the server keeps no list, or does not answer now: a plan is worth as much without. */
+    /**
+     * Returns an empty forecast if the server cannot list runs or does not respond. A plan is still useful without one.
+     */
     static Forecast forecast(Server server, String cluster) {
         return Forecast.by(server.complete() ? statuses(server, cluster) : List.of());
     }

@@ -18,12 +18,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of one firing of a schedule, read from its history. Needs no worker.
+ * The outcome of one firing of a schedule. It is read from the history and requires no worker.
  *
- * @param outcome the final state of its run (a {@link RunState}); RUNNING while it lasts, SKIPPED if another run held the
- *     cluster, UNKNOWN if the server no longer has it
+ * @param outcome the final state of the run (a {@link RunState}); RUNNING while in progress, SKIPPED if another run had
+ *     locked the cluster, or UNKNOWN if the server no longer has the history
  * @param message the details, or ""
- * @param failureKind null unless it failed or was refused
+ * @param failureKind null unless the run failed or was refused
  */
 public record Firing(
         String workflowId,
@@ -64,7 +64,7 @@ public record Firing(
             case EVENT_TYPE_WORKFLOW_EXECUTION_TERMINATED,
                     EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED,
                     EVENT_TYPE_WORKFLOW_EXECUTION_TIMED_OUT ->
-                new Firing(id, RunState.CANCELLED.name(), "it was stopped on the Temporal server", null);
+                new Firing(id, RunState.CANCELLED.name(), "the run was stopped on the Temporal server", null);
             default -> new Firing(id, RunState.RUNNING.name(), "", null);
         };
     }

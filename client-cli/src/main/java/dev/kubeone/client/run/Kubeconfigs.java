@@ -21,7 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Fetches admin kubeconfigs, sealed for a key that lives as long as this process. */
+/** Fetches admin kubeconfigs, encrypted with a key that exists only in this process. */
 public final class Kubeconfigs {
     private static final Duration LONGEST = Duration.ofMinutes(2);
 
@@ -31,12 +31,12 @@ public final class Kubeconfigs {
         this.server = server;
     }
 
-    /** The manifest that the cluster's latest run was started with. */
+    /** Returns the manifest of the cluster's latest run. */
     public KubeOneCluster manifestOf(String cluster) {
         return requestOf(cluster).manifest();
     }
 
-    /** What the cluster's latest run was started with. */
+    /** Returns the request that started the cluster's latest run. */
     public RunRequest requestOf(String cluster) {
         var client = server.client();
         new Runs(server).latest(cluster).describe();
@@ -56,7 +56,7 @@ public final class Kubeconfigs {
                 .fromPayload(input.getPayloads(0), RunRequest.class, RunRequest.class);
     }
 
-    /** The kubeconfig as bytes; it stands nowhere but in this process. */
+    /** Returns the kubeconfig. The plaintext is available only in this process. */
     public byte[] fetch(KubeOneCluster manifest) {
         var key = RecipientKey.generate();
         var workflow = server.client().newWorkflowStub(KubeconfigWorkflow.class, options(manifest.name()));
@@ -73,13 +73,13 @@ public final class Kubeconfigs {
                             FailureKind.HOST_UNREACHABLE,
                             "fetch the kubeconfig",
                             manifest.name(),
-                            "no worker answered within " + LONGEST.toSeconds() + " s",
-                            "see that a worker runs: kubeone-client local status"),
+                            "no worker responded within " + LONGEST.toSeconds() + " s",
+                            "check that a worker is running: kubeone-client local status"),
                     cause);
         }
     }
 
-    // Nobody waits longer than this client; what is asked in vain must not be done later.
+    // The workflow times out with the client, so that an abandoned request is not executed later.
     private WorkflowOptions options(String cluster) {
         return WorkflowOptions.newBuilder()
                 .setWorkflowId(

@@ -18,7 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Asks a worker for the machines of a cluster, and changes MachineDeployments. */
+/** Lists the machines of a cluster and modifies MachineDeployments through a worker. */
 public final class MachineRequests {
     private static final Duration LONGEST = Duration.ofMinutes(2);
 
@@ -28,7 +28,7 @@ public final class MachineRequests {
         this.server = server;
     }
 
-    /** @param name of the MachineDeployment that is changed, or "" */
+    /** @param name the MachineDeployment to modify, or "" */
     public MachinesAnswer ask(String cluster, Change change, String name, int replicas) {
         var manifest = new Kubeconfigs(server).manifestOf(cluster);
         var workflow = server.client().newWorkflowStub(MachinesWorkflow.class, options(cluster, change, name));
@@ -37,22 +37,22 @@ public final class MachineRequests {
         try {
             return untyped.getResult(LONGEST.toSeconds(), TimeUnit.SECONDS, MachinesAnswer.class);
         } catch (WorkflowFailedException cause) {
-            throw TemporalFailures.explain("look at the cluster's machines", cluster, cause);
+            throw TemporalFailures.explain("list machines", cluster, cause);
         } catch (TimeoutException cause) {
             throw new OperatorException(
                     new Failure(
                             FailureKind.HOST_UNREACHABLE,
-                            "look at the cluster's machines",
+                            "list machines",
                             cluster,
-                            "no worker answered within " + LONGEST.toSeconds() + " s",
-                            "see that a worker runs: kubeone-client local status"),
+                            "no worker responded within " + LONGEST.toSeconds() + " s",
+                            "check that a worker is running: kubeone-client local status"),
                     cause);
         }
     }
 
     private WorkflowOptions options(String cluster, Change change, String name) {
         var what = change == Change.NONE
-                ? "Look at the machines of " + cluster
+                ? "List the machines of " + cluster
                 : cluster + ": " + change.name().toLowerCase(Locale.ROOT) + " MachineDeployment " + name;
         return WorkflowOptions.newBuilder()
                 .setWorkflowId(Names.machinesWorkflow(cluster, UUID.randomUUID().toString()))

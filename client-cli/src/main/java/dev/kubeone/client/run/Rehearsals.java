@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Has runs rehearsed by a worker. */
+/** Runs rehearsals on a worker. */
 public final class Rehearsals {
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
@@ -27,7 +27,7 @@ public final class Rehearsals {
         this.server = server;
     }
 
-    /** Waits for the rehearsal's end. */
+    /** Starts a rehearsal and waits for its result. */
     public Rehearsal rehearse(RehearsalRequest request) {
         var cluster = request.run().manifest().name();
         var workflow = server.client().newWorkflowStub(RehearseWorkflow.class, options(request, cluster));
@@ -43,13 +43,13 @@ public final class Rehearsals {
                             FailureKind.HOST_UNREACHABLE,
                             "rehearse",
                             cluster,
-                            "no worker told its end within " + LONGEST.toMinutes() + " min",
-                            "see that a worker runs: kubeone-client local status"),
+                            "timed out after " + LONGEST.toMinutes() + " min waiting for the result",
+                            "check that a worker is running: kubeone-client local status"),
                     cause);
         }
     }
 
-    // Nobody waits longer than this client.
+    // The workflow times out with the client.
     private WorkflowOptions options(RehearsalRequest request, String cluster) {
         return WorkflowOptions.newBuilder()
                 .setWorkflowId(

@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a run's history knows of steps that did not end with their first try: a worker was lost, or a try failed. */
+/**
+ * Extracts step retries from the history of a run. A step is retried after a failed attempt or the loss of its worker.
+ */
 final class Retries {
     private static final String WORKER_ENDED = "ActivityWorkerShutdownException";
 
@@ -21,14 +23,17 @@ final class Retries {
     private final Map<String, Lost> lost = new HashMap<>();
     private final List<Retry> tries = new ArrayList<>();
 
-    /** How many workers a step has lost, and how the last one was. */
+    /** The number of workers that a step has lost, and the cause of the last loss. */
     private record Lost(int workers, String why) {}
 
     private Retries(DataConverter converter) {
         this.converter = converter;
     }
 
-    /** In the order of the history. The server keeps the last try of each activity and why the one before it ended. */
+    /**
+     * Returns the retries in history order. The server records only the last attempt of an activity and the failure of
+     * the previous one.
+     */
     static List<Retry> in(List<HistoryEvent> events, DataConverter converter) {
         var retries = new Retries(converter);
         events.forEach(retries::read);
@@ -64,7 +69,7 @@ final class Retries {
         }
     }
 
-    /** A run restarts a step whose worker was lost; after another failure a person decides. */
+    /** A run restarts a step whose worker was lost. Any other failure requires an operator's decision. */
     private void ended(long scheduled, Failure failure) {
         var step = step(scheduled);
         if (workerLost(failure)) {
@@ -87,7 +92,7 @@ final class Retries {
         return failure.hasTimeoutFailureInfo() ? "its worker's heartbeat timed out" : failure.getMessage();
     }
 
-    /** "cp-1: kubeadm init", as the Web UI calls it. */
+    /** Returns the name shown in the Web UI, such as "cp-1: kubeadm init". */
     private String name(HistoryEvent event) {
         var type = event.getActivityTaskScheduledEventAttributes()
                 .getActivityType()
@@ -98,7 +103,7 @@ final class Retries {
         try {
             return converter.fromPayload(event.getUserMetadata().getSummary(), String.class, String.class);
         } catch (DataConverterException unread) {
-            // Written by somebody else, or encrypted for others.
+            // The summary was written by another application or encrypted with a different key.
             return type;
         }
     }

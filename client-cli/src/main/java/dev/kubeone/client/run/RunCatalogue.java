@@ -14,7 +14,7 @@ public final class RunCatalogue {
     private static final Comparator<RunDescription> NEWEST_FIRST =
             Comparator.comparingLong(RunDescription::startedAtMs).reversed().thenComparing(RunDescription::runId);
 
-    /** A run that went on in a new history is listed once. */
+    /** Lists a run that continued as new only once. */
     private static final String LAST_PARTS = "ExecutionStatus != 'ContinuedAsNew'";
 
     private final Server server;
@@ -23,7 +23,7 @@ public final class RunCatalogue {
         this.server = server;
     }
 
-    /** The latest run of each cluster, by name. */
+    /** Returns the latest run of each cluster, sorted by cluster name. */
     public List<RunDescription> clusters() {
         var latest = new LinkedHashMap<String, RunDescription>();
         query("WorkflowId STARTS_WITH '" + Names.clusterWorkflow("") + "'")
@@ -33,7 +33,7 @@ public final class RunCatalogue {
                 .toList();
     }
 
-    /** Runs of a cluster that the server still keeps, the newest first. */
+    /** Returns the retained runs of a cluster, newest first. */
     public List<RunDescription> runsOf(String cluster) {
         return query("WorkflowId = '" + Names.clusterWorkflow(cluster) + "'").toList();
     }
@@ -44,8 +44,8 @@ public final class RunCatalogue {
                     FailureKind.USAGE,
                     "list runs",
                     server.address(),
-                    "this is the in-process test server, which keeps no list",
-                    "name the cluster: kubeone-client status CLUSTER; a real Temporal server lists them all");
+                    "the in-process test server cannot list runs",
+                    "specify the cluster (kubeone-client status CLUSTER), or use a real Temporal server");
         }
         return server.client()
                 .listExecutions(query + " AND " + LAST_PARTS)

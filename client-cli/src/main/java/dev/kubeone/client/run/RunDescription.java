@@ -9,13 +9,13 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * A run as the server alone knows it; needs no worker.
+ * The server's description of a run, which is available without a worker.
  *
- * @param requestedBy user@machine that started it, or "" if unknown
- * @param summary what it is about, or ""
+ * @param requestedBy the user@machine that started the run, or "" if unknown
+ * @param summary a one-line description, or ""
  * @param startedAtMs epoch milliseconds
- * @param closedAtMs epoch milliseconds, or 0 while it is open
- * @param outcome the run's own state by name, or "" on servers that do not know our search attributes
+ * @param closedAtMs epoch milliseconds, or 0 while the run is open
+ * @param outcome the name of the run state, or "" if the search attributes are not registered on the server
  */
 public record RunDescription(
         String cluster,
@@ -45,10 +45,10 @@ public record RunDescription(
                 outcome(data));
     }
 
-    /** "drift found": how the run itself says that it ended, where the server knows it; else the server's word. */
+    /** Returns the final state reported by the run, such as "drift found", or the server's state if there is none. */
     public String stateText() {
         return Arrays.stream(RunState.values())
-                // What is open may have no worker, and what was terminated never said how it ended.
+                // An open run may have no worker, and a terminated run never reported a final state.
                 .filter(known -> known.name().equals(outcome) && known.over() && closedAtMs > 0)
                 .findFirst()
                 .map(Words::of)
@@ -64,10 +64,10 @@ public record RunDescription(
         return new RunReference(workflowId, runId);
     }
 
-    /** A run that went on in a new history began before that. */
+    /** A run that continued as new started before its current execution. */
     private static long started(WorkflowExecutionMetadata data) {
-        var told = data.getMemo(RunAttributes.STARTED, Long.class);
-        return told == null ? millis(data.getStartTime()) : Long.parseLong(told.toString());
+        var decoded = data.getMemo(RunAttributes.STARTED, Long.class);
+        return decoded == null ? millis(data.getStartTime()) : Long.parseLong(decoded.toString());
     }
 
     private static String clusterOf(WorkflowExecutionMetadata data) {

@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Long runs go on in new histories: to a person they are one run, to the server a chain. */
+/** Follows the chain of executions of a long run that continued as new. Users see the chain as one run. */
 final class RunParts {
     private RunParts() {}
 
-    /** The part after this one; empty if the server knows of none. */
+    /** Returns the next execution in the chain, if there is one. */
     static Optional<WorkflowStub> next(WorkflowClient client, WorkflowExecution part) {
         return client
                 .getWorkflowServiceStubs()
@@ -41,7 +41,7 @@ final class RunParts {
                 .findFirst();
     }
 
-    /** The events of each part up to this one, the first part first, as far back as the server keeps them. */
+    /** Returns the events of each retained execution up to the given one, oldest first. */
     static List<List<HistoryEvent>> histories(WorkflowClient client, WorkflowExecution last) {
         var parts = new ArrayList<List<HistoryEvent>>();
         for (var run = last.getRunId(); parts.isEmpty() || !run.isEmpty(); ) {

@@ -1,8 +1,8 @@
 package dev.kubeone.client.run;
 
 /**
- * One run of a workflow.
+ * Identifies one run of a workflow.
  *
- * @param runId the run's id, or "" for the latest
+ * @param runId the run ID, or "" for the latest run
  */
 public record RunReference(String workflowId, String runId) {}

@@ -5,11 +5,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One look at a run: its status, or why there is none.
+ * The result of polling a run: its status, or the reason why the status is unavailable.
  *
- * @param answer the status, or null if nobody could tell
- * @param silence who did not answer and why; "" when there is an answer
- * @param server what the server knows; null when it was not asked because the worker had answered
+ * @param answer the status, or null if unavailable
+ * @param silence why the status is unavailable, or ""
+ * @param server the server's description, or null if it was not needed because a worker responded
  */
 public record RunSnapshot(
         @Nullable RunStatus answer,
@@ -32,7 +32,7 @@ public record RunSnapshot(
         return Optional.ofNullable(server);
     }
 
-    /** Whether the run has ended without a last word: terminated, timed out or broken. */
+    /** Returns whether the run closed without a final status because it was terminated, timed out or crashed. */
     public boolean endedWithoutStatus() {
         return answer == null && server != null && !server.state().open();
     }

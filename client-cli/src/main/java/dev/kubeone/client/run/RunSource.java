@@ -4,15 +4,15 @@ import dev.kubeone.model.plan.Plan;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Where a watcher gets its news from. */
+/** Provides the status of a run to a watcher. */
 public interface RunSource {
 
-    /** Looks once; takes a few seconds at most, and never throws because a worker or the server is away. */
+    /** Polls once. Returns within a few seconds and does not throw if the worker or the server is unavailable. */
     RunSnapshot look();
 
-    /** Lets time pass until the next look: as long as asked, or until the run is over. An interrupt ends it early, too. */
+    /** Waits for the given duration, or until the run finishes or the thread is interrupted. */
     void rest(Duration longest);
 
-    /** The plan that is shown or runs, if there is one by now and somebody answers. */
+    /** Returns the current plan, or empty if there is none yet or no worker responds. */
     Optional<Plan> plan();
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Starts runs and finds them again. */
+/** Starts and looks up runs. */
 public final class Runs {
     private final Server server;
 
@@ -31,9 +31,9 @@ public final class Runs {
     }
 
     /**
-     * Starts a run that holds the cluster; with {@code planOnly} one that holds nothing.
+     * Starts a run that locks the cluster. A {@code planOnly} run takes no lock.
      *
-     * @throws ClusterHeldException if another run holds the cluster
+     * @throws ClusterHeldException if the cluster is locked by another run
      */
     public RunReference start(RunKind kind, RunRequest request) {
         var cluster = request.manifest().name();
@@ -50,13 +50,14 @@ public final class Runs {
     }
 
     private RunReference startWithAttributes(RunKind kind, String id, RunRequest request) {
-        teachTestServer();
+        registerOnTestServer();
         return SearchColumns.start(
                 options(kind, id, request), kind, request.manifest(), options -> start(kind, request, options));
     }
 
-    // The test server keeps the id of a start that it refused, so that a second try would meet a run that is none.
-    private void teachTestServer() {
+    // Register the attributes first: the test server keeps the ID of a rejected start, so a retry would conflict with a
+    // run that does not exist.
+    private void registerOnTestServer() {
         if (!server.complete()) {
             var client = server.client();
             var operator = OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()
@@ -77,17 +78,17 @@ public final class Runs {
         return new TemporalRun(server.client(), stub(reference));
     }
 
-    /** What the cluster's earlier runs let expect of the next one. */
+    /** Returns duration estimates based on the cluster's earlier runs. */
     public Forecast forecast(String cluster) {
         return EarlierRuns.forecast(server, cluster);
     }
 
-    /** The latest run of the cluster, whatever its state. */
+    /** Returns the latest run of the cluster, in any state. */
     public TemporalRun latest(String cluster) {
         return run(new RunReference(Names.clusterWorkflow(cluster), ""));
     }
 
-    /** The run that holds the cluster just now. */
+    /** Returns the run that currently locks the cluster. */
     public Optional<RunDescription> atWork(String cluster) {
         try {
             return Optional.of(RunDescription.of(stub(new RunReference(Names.clusterWorkflow(cluster), ""))

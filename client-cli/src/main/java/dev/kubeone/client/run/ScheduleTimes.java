@@ -8,9 +8,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes to when a schedule fires. What is null stays as it is.
+ * Changes to the timing of a schedule. Null components are left unchanged.
  *
- * @param catchUp how late a firing may still be started after the server was down
+ * @param catchUp how late a firing may start after a server outage
  */
 public record ScheduleTimes(
         @Nullable Rhythm rhythm,

@@ -3,18 +3,18 @@ package dev.kubeone.client.run;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster's schedule as people and programs see it. Moments are milliseconds since 1970.
+ * The state of a cluster's schedule, for text and JSON output. Times are epoch milliseconds.
  *
- * @param rhythm "every 10m"
- * @param fix kinds of drift that it fixes, or "nothing"
- * @param note why it is paused, or ""
- * @param runs how often it has fired
- * @param missed firings that came too late to be made up for, because the server was down
- * @param skipped firings that were skipped because the one before still ran
- * @param lastAtMs when it fired last, or 0
- * @param nextAtMs when it fires next, or 0
- * @param lastFiring null if it has not fired yet
- * @param attention why its firings are refused and how to fix that, or ""
+ * @param rhythm for example, "every 10m"
+ * @param fix the kinds of drift that the schedule fixes, or "nothing"
+ * @param note why the schedule is paused, or ""
+ * @param runs the number of firings
+ * @param missed firings that were missed during a server outage
+ * @param skipped firings that were skipped because the previous one was still running
+ * @param lastAtMs the time of the last firing, or 0
+ * @param nextAtMs the time of the next firing, or 0
+ * @param lastFiring null if the schedule has not fired yet
+ * @param attention why firings are refused and how to fix that, or ""
  */
 public record ScheduleView(
         String cluster,

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds out how a schedule is doing. */
+/** Builds the {@link ScheduleView} of a stored schedule. */
 final class ScheduleViews {
     private final Server server;
 
@@ -46,14 +46,14 @@ final class ScheduleViews {
                 attention(schedule, manifest.outdated(), firing));
     }
 
-    /** Whether it is unsigned, or a worker has rejected the signature that it has. */
+    /** Returns whether the schedule is unsigned or a worker has rejected its current signature. */
     boolean needsSignature(StoredSchedule schedule) {
         return unsigned(schedule) || rejected(schedule, lastFiring(schedule));
     }
 
     private String attention(StoredSchedule schedule, String outdated, Optional<Firing> firing) {
         var sign = " → kubeone-client sign " + schedule.cluster();
-        // While the run lasts, it may yet succeed and update the schedule.
+        // An active run may still succeed and update the schedule.
         if (!outdated.isEmpty() && new Runs(server).atWork(schedule.cluster()).isEmpty()) {
             return "the schedule's manifest is outdated, so its firings change nothing → " + OutdatedSchedule.REMEDY;
         }

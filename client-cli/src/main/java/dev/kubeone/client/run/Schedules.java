@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The schedules of clusters: one each, under an id made of the cluster's name. */
+/** Manages schedules. Each cluster has at most one, with an ID derived from the cluster name. */
 public final class Schedules {
     private final Server server;
     private final ScheduleStore store;
@@ -35,7 +35,7 @@ public final class Schedules {
         this.views = new ScheduleViews(server);
     }
 
-    /** @throws OperatorException of kind USAGE if the cluster has a schedule already, or the server refuses it */
+    /** @throws OperatorException of kind USAGE if the cluster already has a schedule or the server rejects it */
     public ScheduleView create(RunRequest run, ScheduleTimes times, Instant now) {
         var cluster = run.manifest().name();
         var converter = server.client().getOptions().getDataConverter();
@@ -44,9 +44,9 @@ public final class Schedules {
     }
 
     /**
-     * Replaces the manifest of a cluster's schedule, and signs the schedule with this user's key.
+     * Replaces the manifest of a cluster's schedule and signs the schedule with this user's key.
      *
-     * @param keepOptions whether the schedule keeps what it fixes, instead of taking that from the request
+     * @param keepOptions whether to keep the stored options instead of using those in the request
      */
     public ScheduleView update(RunRequest run, boolean keepOptions, ScheduleTimes times, Instant now) {
         var cluster = run.manifest().name();
@@ -72,12 +72,12 @@ public final class Schedules {
                     "update the schedule",
                     schedule.cluster(),
                     "it belongs to task queue " + schedule.taskQueue() + ", and this client uses " + server.taskQueue(),
-                    "set KUBEONE_HOSTS as it was when the schedule was created");
+                    "set KUBEONE_HOSTS to the value it had when the schedule was created");
         }
         return schedule;
     }
 
-    /** Those that are unsigned, or whose signature a worker has rejected. */
+    /** Returns the schedules that are unsigned or whose signature a worker has rejected. */
     public List<StoredSchedule> needingSignature() {
         return of(
                 "",
@@ -87,10 +87,10 @@ public final class Schedules {
     }
 
     /**
-     * Signs a schedule as it is.
+     * Signs a schedule without changing its request.
      *
-     * @param shown the schedule as the user has seen it
-     * @throws OperatorException of kind USAGE if its request has changed since
+     * @param shown the schedule that the user reviewed
+     * @throws OperatorException of kind USAGE if the request has changed since then
      */
     public ScheduleView sign(StoredSchedule shown) {
         var cluster = shown.cluster();
@@ -119,12 +119,12 @@ public final class Schedules {
                 .orElse(schedule);
     }
 
-    /** All of them, by cluster. */
+    /** Returns all schedules, sorted by cluster. */
     public List<ScheduleView> list() {
         return of("", () -> all().map(views::of).toList());
     }
 
-    /** The server's list lags behind deletions. */
+    /** Reads each schedule, because the server's list may still contain deleted ones. */
     private Stream<StoredSchedule> all() {
         return client().listSchedules()
                 .map(one -> Names.clusterOfSchedule(one.getScheduleId()))
@@ -133,7 +133,7 @@ public final class Schedules {
                 .flatMap(cluster -> store.find(cluster).stream());
     }
 
-    /** One of them, with what it did last. */
+    /** Returns the schedule of a cluster with the outcome of its last firing. */
     public ScheduleView describe(String cluster) {
         return of(cluster, () -> views.of(store.read(cluster)));
     }
@@ -143,7 +143,7 @@ public final class Schedules {
         return of(cluster, () -> store.find(cluster, server.taskQueue()).map(views::of));
     }
 
-    /** Does something with a cluster's schedule. */
+    /** Applies an action to the schedule of a cluster. */
     public void with(String cluster, Consumer<ScheduleHandle> action) {
         of(cluster, () -> {
             action.accept(client().getHandle(Names.schedule(cluster)));
@@ -174,25 +174,32 @@ public final class Schedules {
         return switch (status.getCode()) {
             case NOT_FOUND ->
                 explained(
-                        cluster, "it has none", "make one: kubeone-client schedule create -m FILE --every 10m", failed);
+                        cluster,
+                        "the cluster has no schedule",
+                        "create one: kubeone-client schedule create -m FILE --every 10m",
+                        failed);
             case ALREADY_EXISTS ->
-                explained(cluster, "there is one already", "change it: kubeone-client schedule update -m FILE", failed);
+                explained(
+                        cluster,
+                        "the cluster already has a schedule",
+                        "update it: kubeone-client schedule update -m FILE",
+                        failed);
             case UNIMPLEMENTED ->
                 explained(
                         cluster,
-                        "the Temporal server at " + server.address() + " has no schedules",
-                        "use a server that has, or keep `kubeone-client reconcile -y --every 30m -m FILE` running",
+                        "the Temporal server at " + server.address() + " does not support schedules",
+                        "use a server that does, or keep `kubeone-client reconcile -y --every 30m -m FILE` running",
                         failed);
             default ->
                 explained(
                         cluster,
-                        "the server refuses: " + status.getDescription(),
-                        "fix what it names, then retry",
+                        "the server rejected the request: " + status.getDescription(),
+                        "fix the reported problem and try again",
                         failed);
         };
     }
 
     private static OperatorException explained(String cluster, String why, String next, RuntimeException cause) {
-        return new OperatorException(new Failure(FailureKind.USAGE, "see to the schedule", cluster, why, next), cause);
+        return new OperatorException(new Failure(FailureKind.USAGE, "manage the schedule", cluster, why, next), cause);
     }
 }

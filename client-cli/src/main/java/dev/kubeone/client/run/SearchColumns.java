@@ -8,13 +8,13 @@ import io.temporal.client.WorkflowOptions;
 import io.temporal.failure.TemporalException;
 import java.util.function.Function;
 
-/** Search attributes of runs, on servers that know them. */
+/** Sets the search attributes of runs on servers that support them. */
 final class SearchColumns {
     private SearchColumns() {}
 
     /**
-     * Starts something with search attributes, and once more without if the server was never taught them: the run matters
-     * more than its columns in lists.
+     * Starts a workflow with search attributes, and retries without them if they are not registered on the server. They
+     * are only needed for listing runs.
      *
      * @param plain options without search attributes
      */

@@ -2,7 +2,7 @@ package dev.kubeone.client.run;
 
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 
-/** What the server knows about a run without asking a worker. */
+/** The state of a run according to the server, which is available without a worker. */
 public enum ServerState {
     OPEN,
     COMPLETED,

@@ -14,19 +14,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Adds to a status what its running steps say of themselves; the server knows it from their heartbeats. */
+/** Adds the progress of running steps to a status. The server provides it from activity heartbeats. */
 final class StepHeartbeats {
     private static final String ATTEMPT = "attempt ";
-    private static final Said NOTHING = new Said("", false);
+    private static final Progress NOTHING = new Progress("", false);
 
-    private final Map<String, Said> saidByStep = new HashMap<>();
+    private final Map<String, Progress> progressByStep = new HashMap<>();
 
-    /** @param telling whether it is worth the run's own line: the step waits, or is tried again */
-    private record Said(String text, boolean telling) {}
+    /**
+     * @param notable whether to show the text in the status line of the run, because the step is waiting or retrying
+     */
+    private record Progress(String text, boolean notable) {}
 
     StepHeartbeats(List<PendingActivityInfo> activities, DataConverter converter) {
         activities.forEach(activity ->
-                sign(activity, converter).ifPresent(sign -> saidByStep.put(sign.step(), said(activity, sign))));
+                sign(activity, converter).ifPresent(sign -> progressByStep.put(sign.step(), progress(activity, sign))));
     }
 
     RunStatus into(RunStatus status) {
@@ -36,29 +38,29 @@ final class StepHeartbeats {
     }
 
     private StepStatus into(StepStatus step) {
-        var said = said(step);
-        return said.text().isEmpty() ? step : step.saying(said.text());
+        var progress = progress(step);
+        return progress.text().isEmpty() ? step : step.saying(progress.text());
     }
 
-    private Said said(StepStatus step) {
-        return step.state() == StepState.RUNNING ? saidByStep.getOrDefault(step.id(), NOTHING) : NOTHING;
+    private Progress progress(StepStatus step) {
+        return step.state() == StepState.RUNNING ? progressByStep.getOrDefault(step.id(), NOTHING) : NOTHING;
     }
 
-    /** Steps that wait for something, or are tried again, say so; of the others it is enough that they run. */
+    /** Describes the steps that are waiting or retrying. Other running steps are omitted. */
     private String waiting(String otherwise, List<StepStatus> steps) {
         var waits = steps.stream()
-                .filter(step -> said(step).telling())
+                .filter(step -> progress(step).notable())
                 .map(step ->
                         step.host() + ": " + step.title() + (step.message().isEmpty() ? "" : ": " + step.message()))
                 .collect(Collectors.joining("; "));
         return waits.isEmpty() ? otherwise : waits;
     }
 
-    private static Said said(PendingActivityInfo activity, StepHeartbeat sign) {
-        return new Said(text(activity, sign), !sign.waitsFor().isEmpty() || activity.getAttempt() > 1);
+    private static Progress progress(PendingActivityInfo activity, StepHeartbeat sign) {
+        return new Progress(text(activity, sign), !sign.waitsFor().isEmpty() || activity.getAttempt() > 1);
     }
 
-    /** Of a later attempt, which it is; and why the one before failed, until this one says something itself. */
+    /** For a retry, includes the attempt number, and the previous failure until the new attempt reports progress. */
     private static String text(PendingActivityInfo activity, StepHeartbeat sign) {
         if (activity.getAttempt() <= 1) {
             return sign.says();
@@ -71,7 +73,7 @@ final class StepHeartbeats {
         return failure.isEmpty() ? attempt : attempt + " after \"" + failure + "\"";
     }
 
-    /** The id of the step that an activity carries out, once it has said so. */
+    /** Returns the ID of the step that an activity executes, once it has sent a heartbeat. */
     static Optional<String> step(PendingActivityInfo activity, DataConverter converter) {
         return sign(activity, converter).map(StepHeartbeat::step);
     }
@@ -83,7 +85,7 @@ final class StepHeartbeats {
                     : Optional.ofNullable(converter.fromPayloads(
                             0, Optional.of(activity.getHeartbeatDetails()), StepHeartbeat.class, StepHeartbeat.class));
         } catch (DataConverterException unread) {
-            // Heartbeats of activities that are no steps, or of workers of another version.
+            // The heartbeat is from an activity that is not a step, or from a different worker version.
             return Optional.empty();
         }
     }

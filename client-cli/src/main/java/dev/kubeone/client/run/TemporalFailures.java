@@ -9,18 +9,18 @@ import io.temporal.failure.TimeoutFailure;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Turns a workflow's failure back into the one vocabulary of failures. */
+/** Converts a workflow failure to an {@link OperatorException}. */
 final class TemporalFailures {
     private TemporalFailures() {}
 
     static OperatorException explain(String what, String where, Throwable failed) {
-        var told = FailureCodec.decode(failed);
-        if (told.isPresent()) {
-            return new OperatorException(told.get(), failed);
+        var decoded = FailureCodec.decode(failed);
+        if (decoded.isPresent()) {
+            return new OperatorException(decoded.get(), failed);
         }
         for (var cause = failed; cause != null; cause = cause.getCause()) {
-            if (cause instanceof ApplicationFailure said) {
-                return new OperatorException(failure(what, where, said), failed);
+            if (cause instanceof ApplicationFailure reported) {
+                return new OperatorException(failure(what, where, reported), failed);
             }
             if (cause instanceof TimeoutFailure) {
                 return new OperatorException(
@@ -28,8 +28,8 @@ final class TemporalFailures {
                                 FailureKind.HOST_UNREACHABLE,
                                 what,
                                 where,
-                                "no worker finished it in time",
-                                "see that a worker runs: kubeone-client local status"),
+                                "timed out waiting for a worker to finish",
+                                "check that a worker is running: kubeone-client local status"),
                         failed);
             }
         }
@@ -37,15 +37,15 @@ final class TemporalFailures {
                 new Failure(FailureKind.RUNTIME, what, where, String.valueOf(failed.getMessage()), ""), failed);
     }
 
-    /** The kind that a failure type names, if it names one. */
+    /** Returns the failure kind with the given name, if there is one. */
     static Optional<FailureKind> kind(String type) {
         return Arrays.stream(FailureKind.values())
                 .filter(kind -> kind.name().equals(type))
                 .findFirst();
     }
 
-    private static Failure failure(String what, String where, ApplicationFailure said) {
+    private static Failure failure(String what, String where, ApplicationFailure reported) {
         return new Failure(
-                kind(said.getType()).orElse(FailureKind.RUNTIME), what, where, said.getOriginalMessage(), "");
+                kind(reported.getType()).orElse(FailureKind.RUNTIME), what, where, reported.getOriginalMessage(), "");
     }
 }

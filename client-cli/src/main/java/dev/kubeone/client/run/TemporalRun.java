@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A run on a Temporal server. */
 public final class TemporalRun implements RunSource {
-    private static final String NO_WORKER = "no worker answers";
+    private static final String NO_WORKER = "no worker is responding";
     private static final long RESULT_SECONDS = 3;
     private static final long CLOSING_SECONDS = 60;
     private static final long LONG_MS = 10_000;
@@ -47,12 +47,14 @@ public final class TemporalRun implements RunSource {
         this.stub = stub;
     }
 
-    /** Steps that take long say how far they are; that is one question more. */
+    /** Includes the progress of long-running steps, which takes one additional request. */
     @Override
     public RunSnapshot look() {
-        var look = lookAtState();
+        var snapshot = lookAtState();
         var longAgo = System.currentTimeMillis() - LONG_MS;
-        return look.status().filter(status -> isBusySince(status, longAgo)).isPresent() ? withHeartbeats(look) : look;
+        return snapshot.status().filter(status -> isBusySince(status, longAgo)).isPresent()
+                ? withHeartbeats(snapshot)
+                : snapshot;
     }
 
     private static boolean isBusySince(RunStatus status, long atMs) {
@@ -62,7 +64,7 @@ public final class TemporalRun implements RunSource {
     private RunSnapshot lookAtState() {
         try {
             var status = stub.query("status", RunStatus.class);
-            return status.continued() && wentOn() ? lookAtState() : RunSnapshot.answered(status);
+            return status.continued() && followContinuation() ? lookAtState() : RunSnapshot.answered(status);
         } catch (WorkflowNotFoundException cause) {
             throw noSuchRun(cause);
         } catch (WorkflowException | StatusRuntimeException unanswered) {
@@ -70,30 +72,30 @@ public final class TemporalRun implements RunSource {
         }
     }
 
-    /** Follows a run that went on in a new history; false if the server does not know of that. */
-    private boolean wentOn() {
+    /** Switches to the next execution of a run that continued as new. Returns false if there is none. */
+    private boolean followContinuation() {
         var next = RunParts.next(client, stub.getExecution());
         next.ifPresent(found -> stub = found);
         return next.isPresent();
     }
 
-    /** A look that also tells what running steps say of themselves; asks the server one question more. */
+    /** Returns a snapshot that includes the progress of running steps, which takes one additional request. */
     public RunSnapshot lookWithHeartbeats() {
         return withHeartbeats(lookAtState());
     }
 
-    private RunSnapshot withHeartbeats(RunSnapshot look) {
-        return look.status()
+    private RunSnapshot withHeartbeats(RunSnapshot snapshot) {
+        return snapshot.status()
                 .filter(status -> status.state() == RunState.RUNNING)
                 .map(status -> RunSnapshot.answered(heartbeats().into(status)))
-                .orElse(look);
+                .orElse(snapshot);
     }
 
     private StepHeartbeats heartbeats() {
         try {
             return new StepHeartbeats(stub.describe().getRawDescription().getPendingActivitiesList(), converter());
         } catch (WorkflowException | StatusRuntimeException unanswered) {
-            // The status is known; that steps are silent is no reason to withhold it.
+            // Return the status even if the heartbeats are unavailable.
             return new StepHeartbeats(List.of(), converter());
         }
     }
@@ -102,7 +104,7 @@ public final class TemporalRun implements RunSource {
         return client.getOptions().getDataConverter();
     }
 
-    // Where the run has ended and its worker still tells another state, the looks must keep their distance.
+    // Keep the polling interval even if the run has closed while its worker still reports an earlier state.
     @Override
     public void rest(Duration longest) {
         if (end == null) {
@@ -115,7 +117,7 @@ public final class TemporalRun implements RunSource {
         try {
             end.get(longest.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException next) {
-            // The next look tells what became of the run.
+            // The next poll reports the outcome of the run.
             return;
         } catch (InterruptedException woken) {
             Thread.currentThread().interrupt();
@@ -131,26 +133,26 @@ public final class TemporalRun implements RunSource {
         }
     }
 
-    /** Returns when the server knows that the run is over, so that another may start; it has come to its end already. */
+    /** Waits until the server has closed a run that already reported a final state, so that another run can start. */
     public void awaitClosed() {
         try {
             stub.getResult(CLOSING_SECONDS, TimeUnit.SECONDS, RunStatus.class);
         } catch (WorkflowFailedException closed) {
-            // It ended in another way than by its own result: over it is.
+            // The run closed without a result, which also releases the lock.
             return;
         } catch (TimeoutException cause) {
             throw new OperatorException(
                     new Failure(
                             FailureKind.HELD_BY_ANOTHER_RUN,
-                            "end the run",
+                            "wait for the run to finish",
                             "",
-                            "it is not over after " + CLOSING_SECONDS + " s",
-                            "see that a worker runs (kubeone-client local status), then try again"),
+                            "timed out after " + CLOSING_SECONDS + " s",
+                            "check that a worker is running (kubeone-client local status), then try again"),
                     cause);
         }
     }
 
-    /** What a run that is over gave back; the server keeps it, no worker is asked. Empty if there is none to be had. */
+    /** Reads the result of a finished run from the server, without a worker. Returns empty if it is unavailable. */
     Optional<RunStatus> result() {
         try {
             return Optional.ofNullable(stub.getResult(RESULT_SECONDS, TimeUnit.SECONDS, RunStatus.class));
@@ -161,7 +163,7 @@ public final class TemporalRun implements RunSource {
         }
     }
 
-    /** Ids of steps that workers are carrying out, as far as they have said so; by type where they have not. */
+    /** Returns the IDs of running steps. An activity that has not sent a heartbeat is listed by its type. */
     public List<String> runningSteps() {
         return stub.describe().getRawDescription().getPendingActivitiesList().stream()
                 .map(activity -> StepHeartbeats.step(activity, converter())
@@ -171,32 +173,32 @@ public final class TemporalRun implements RunSource {
     }
 
     /**
-     * Ends the run on the server, whatever its worker does.
+     * Terminates the run on the server, regardless of the state of its worker.
      *
-     * @param reason who, and why: it stays in the history
+     * @param reason the user and the reason, which are recorded in the history
      */
     public void terminate(String reason) {
         stub.terminate(reason);
     }
 
-    /** Which steps were tried again, and why; empty where the server does not answer. */
+    /** Returns the step retries and their causes, or an empty list if the server does not respond. */
     public List<Retry> retries() {
         try {
             return RunParts.histories(client, stub.getExecution()).stream()
                     .flatMap(events -> Retries.in(events, converter()).stream())
                     .toList();
         } catch (WorkflowException | StatusRuntimeException unanswered) {
-            // The steps themselves are known; that nobody tells of their tries is no reason to withhold them.
+            // The steps can still be shown without their retries.
             return List.of();
         }
     }
 
-    /** What the server knows; throws if it does not answer or knows no such run. */
+    /** Returns the server's description. Throws if the server does not respond or the run does not exist. */
     public RunDescription describe() {
         try {
             var described = stub.describe();
             return described.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_CONTINUED_AS_NEW
-                            && wentOn()
+                            && followContinuation()
                     ? describe()
                     : RunDescription.of(described);
         } catch (WorkflowNotFoundException cause) {
@@ -204,7 +206,7 @@ public final class TemporalRun implements RunSource {
         }
     }
 
-    // The server keeps the result of a run that is over; no worker is needed to read it.
+    // The server retains the result of a finished run, so no worker is needed to read it.
     private RunSnapshot withoutWorker() {
         try {
             var server = describe();
@@ -213,20 +215,20 @@ public final class TemporalRun implements RunSource {
             }
             return result().map(RunSnapshot::answered).orElseGet(() -> RunSnapshot.silent(ending(server), server));
         } catch (WorkflowException | StatusRuntimeException unanswered) {
-            return RunSnapshot.silent("the Temporal server does not answer", null);
+            return RunSnapshot.silent("the Temporal server is not responding", null);
         }
     }
 
     private String ending(RunDescription server) {
         return switch (server.state()) {
             case TERMINATED -> "the run was terminated" + reason();
-            case TIMED_OUT -> "the run ran out of time";
-            case CANCELED -> "the run was cancelled from outside";
-            default -> "the run broke off";
+            case TIMED_OUT -> "the run timed out";
+            case CANCELED -> "the run was cancelled on the Temporal server";
+            default -> "the run failed unexpectedly";
         };
     }
 
-    /** Why somebody terminated it, as the last event of its history says. */
+    /** Returns the termination reason from the last history event. */
     private String reason() {
         var reason = client
                 .getWorkflowServiceStubs()
@@ -248,16 +250,16 @@ public final class TemporalRun implements RunSource {
     }
 
     private OperatorException noSuchRun(WorkflowNotFoundException cause) {
-        if (cause.getCause() instanceof StatusRuntimeException said && ServerFailures.noSuchNamespace(said)) {
-            return ServerFailures.of("", said);
+        if (cause.getCause() instanceof StatusRuntimeException reported && ServerFailures.noSuchNamespace(reported)) {
+            return ServerFailures.of("", reported);
         }
         return new OperatorException(
                 new Failure(
                         FailureKind.USAGE,
                         "find the run",
                         cause.getExecution().getWorkflowId(),
-                        "the Temporal server knows no such run",
-                        "see which there are: kubeone-client list"),
+                        "the run does not exist on the Temporal server",
+                        "list the existing runs: kubeone-client list"),
                 cause);
     }
 }

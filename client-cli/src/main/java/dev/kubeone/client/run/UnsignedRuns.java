@@ -15,7 +15,7 @@ public final class UnsignedRuns {
         this.server = server;
     }
 
-    /** Those of all clusters, by cluster. */
+    /** Returns the unsigned runs of all clusters, sorted by cluster. */
     public List<RunDescription> list() {
         return new RunCatalogue(server)
                 .clusters().stream().filter(this::contains).toList();
@@ -25,7 +25,7 @@ public final class UnsignedRuns {
         return run.state().open() && new LateSignatures(server.client()).unsigned(run.workflowId(), run.runId());
     }
 
-    /** What the run was started with. Its memo and summary are only claims. */
+    /** Returns the start event of the run. Its memo and summary are unverified. */
     public RunStart start(RunDescription run) {
         return RunStart.read(server.client(), run.workflowId(), run.runId());
     }

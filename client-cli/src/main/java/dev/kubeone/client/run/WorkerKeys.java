@@ -19,14 +19,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the public key that secrets are sealed for: in a file that somebody trusts, else the worker is asked. */
+/** Obtains the public key used to encrypt secrets, either from a trusted file or from a worker. */
 public final class WorkerKeys {
     private static final Duration LONGEST = Duration.ofMinutes(2);
-    private static final String ACTION = "ask the worker for its public key";
+    private static final String ACTION = "request the worker's public key";
 
     private WorkerKeys() {}
 
-    /** The public keyset in a file, such as the worker's {@code worker-key.pub.json}. */
+    /** Reads a public keyset from a file, such as the worker's {@code worker-key.pub.json}. */
     public static String read(Path file) {
         try {
             return Files.readString(file);
@@ -36,13 +36,13 @@ public final class WorkerKeys {
                             FailureKind.CREDENTIALS,
                             "read the worker's public key",
                             file.toString(),
-                            "it cannot be read (" + cause.getClass().getSimpleName() + ")",
-                            "name the worker's worker-key.pub.json with --worker-key, or leave it away"),
+                            "the file is not readable (" + cause.getClass().getSimpleName() + ")",
+                            "set --worker-key to the worker's worker-key.pub.json, or omit the flag"),
                     cause);
         }
     }
 
-    /** The public keyset that a worker of this server tells. */
+    /** Requests the public keyset from a worker. */
     public static String ask(Server server) {
         var workflow =
                 WorkflowStub.fromTyped(server.client().newWorkflowStub(WorkerKeyWorkflow.class, options(server)));
@@ -50,15 +50,18 @@ public final class WorkerKeys {
         try {
             var facts = workflow.getResult(LONGEST.toSeconds(), TimeUnit.SECONDS, WorkerFacts.class);
             if (facts.publicKeyset().isEmpty()) {
-                throw failure("the worker is an old one and has no key", "run a worker of this client's version", null);
+                throw failure(
+                        "the worker is an older version that has no key",
+                        "upgrade the worker to the version of this client",
+                        null);
             }
             return facts.publicKeyset();
         } catch (WorkflowFailedException cause) {
             throw TemporalFailures.explain(ACTION, "", cause);
         } catch (TimeoutException cause) {
             throw failure(
-                    "no worker answered within " + LONGEST.toSeconds() + " s",
-                    "see that a worker runs: kubeone-client local status",
+                    "no worker responded within " + LONGEST.toSeconds() + " s",
+                    "check that a worker is running: kubeone-client local status",
                     cause);
         }
     }
@@ -72,7 +75,7 @@ public final class WorkerKeys {
                 .setWorkflowId(Names.workerKeyWorkflow(UUID.randomUUID().toString()))
                 .setTaskQueue(server.taskQueue())
                 .setWorkflowExecutionTimeout(LONGEST)
-                .setStaticSummary("Tell the public key that secrets are sealed for")
+                .setStaticSummary("Get the public key for encrypting secrets")
                 .build();
     }
 }

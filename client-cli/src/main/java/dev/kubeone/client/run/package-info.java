@@ -1,4 +1,4 @@
-/** Runs of clusters as the client handles them: start, look, decide, list. */
+/** Client-side access to runs: starting, polling, listing and sending decisions. */
 @NullMarked
 package dev.kubeone.client.run;
 

@@ -2,7 +2,7 @@ package dev.kubeone.client.text;
 
 import java.util.Locale;
 
-/** Lengths of time as people read them. */
+/** Formats durations for display. */
 public final class Durations {
     private Durations() {}
 
@@ -22,7 +22,7 @@ public final class Durations {
                 : pair(minutes / 60 / 24, "d", minutes / 60 % 24, "h");
     }
 
-    /** As exact as a forecast is: "10 s", "50 s", "6 m", "1 h 10 m". */
+    /** Rounds to the precision of an estimate: "10 s", "50 s", "6 m", "1 h 10 m". */
     public static String rough(long millis) {
         var seconds = Math.max(0, millis) / 1000.0;
         if (seconds < 95) {
@@ -36,13 +36,13 @@ public final class Durations {
         return pair(tens / 60, "h", tens % 60, "m");
     }
 
-    /** The same without parts of a second: "14 s". */
+    /** Like {@link #text}, but rounded to whole seconds: "14 s". */
     public static String whole(long millis) {
         var seconds = Math.round(Math.max(0, millis) / 1000.0);
         return seconds < 60 ? seconds + " s" : text(seconds * 1000);
     }
 
-    /** A running clock: "00:31", "1:02:03". */
+    /** Formats elapsed time: "00:31", "1:02:03". */
     public static String clock(long millis) {
         var seconds = Math.max(0, millis) / 1000;
         var minutes = seconds / 60;

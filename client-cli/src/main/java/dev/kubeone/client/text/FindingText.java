@@ -5,16 +5,16 @@ import dev.kubeone.model.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What was found and is left as it is: what is, since when, what would fix it. */
+/** Formats drift that the plan does not fix: the finding, when it was first seen, and the remediation. */
 public final class FindingText {
     private FindingText() {}
 
-    /** Nothing where nothing was found. */
+    /** Returns no lines if there are no findings. */
     public static List<String> lines(List<Finding> findings, Colors ink) {
         if (findings.isEmpty()) {
             return List.of();
         }
-        var lines = new ArrayList<>(List.of("", ink.attention("Found, and left as it is")));
+        var lines = new ArrayList<>(List.of("", ink.attention("Drift that this plan does not fix")));
         for (var finding : findings) {
             var since = finding.sinceMs() == 0 ? "" : ink.faint(" (since " + UtcTime.text(finding.sinceMs()) + ")");
             lines.add("  ? " + finding.host() + ": " + finding.what() + since);

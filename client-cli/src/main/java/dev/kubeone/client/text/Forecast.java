@@ -17,17 +17,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a run will take, by what the same steps took in this cluster's earlier runs: the median of each step on
- * hosts of the same role, along the longest way through stages, lanes and steps that start after others. What a person is waited for is not in it.
+ * Estimates the duration of a run from the cluster's earlier runs. It uses the median duration of each step on hosts of
+ * the same role, summed along the critical path. Time spent waiting for an operator is excluded.
  */
 public final class Forecast {
-    /** Of the steps that are left so many may be unknown, in percent; more, and nothing is said. */
+    /** The maximum percentage of remaining steps with an unknown duration. Above it, no estimate is given. */
     private static final int UNKNOWN = 10;
 
-    /** A step that has taken so many times as long as usual says nothing of when it ends: it waits, or is tried again. */
+    /** A step that exceeds its usual duration by this factor is waiting or retrying, so its end cannot be estimated. */
     private static final int LATE = 2;
 
-    private static final String SOURCE = ", by this cluster's earlier runs";
+    private static final String SOURCE = ", based on this cluster's earlier runs";
 
     private final StepTimes usual;
 
@@ -35,17 +35,17 @@ public final class Forecast {
         this.usual = usual;
     }
 
-    /** @param earlier runs of the cluster that are over, whatever they were for */
+    /** @param earlier finished runs of the cluster, of any kind */
     public static Forecast by(Collection<RunStatus> earlier) {
         return new Forecast(StepTimes.of(earlier));
     }
 
-    /** How long steps usually take. */
+    /** Returns the typical duration of each step. */
     public StepTimes usual() {
         return usual;
     }
 
-    /** "about 6 m, by this cluster's earlier runs"; empty where too little is known. */
+    /** Returns the estimate for a whole plan as text, or empty if there is not enough data. */
     public Optional<String> whole(Plan plan) {
         var millis = left(plan, Map.of(), 0);
         return millis.isEmpty()
@@ -53,7 +53,9 @@ public final class Forecast {
                 : Optional.of("about " + Durations.rough(millis.getAsLong()) + SOURCE);
     }
 
-    /** The same for what is left of a run, in milliseconds; empty as well when the run does not move. */
+    /**
+     * Returns the remaining time in milliseconds, or empty if there is not enough data or the run is not progressing.
+     */
     public OptionalLong left(Plan plan, RunStatus status, long nowMs) {
         var moves = status.state() == RunState.RUNNING || status.state() == RunState.NEEDS_ATTENTION;
         var steps = status.steps().stream()
@@ -61,7 +63,7 @@ public final class Forecast {
         return moves ? left(plan, steps, nowMs) : OptionalLong.empty();
     }
 
-    /** "about 2 m left, by this cluster's earlier runs". */
+    /** Formats the remaining time: "about 2 m left, based on this cluster's earlier runs". */
     public static String leftText(long millis) {
         return "about " + Durations.rough(millis) + " left" + SOURCE;
     }

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A run told in the order in which things happened: steps and people's decisions. */
+/** Formats the steps and operator decisions of a run in chronological order. */
 public final class HistoryText {
     private record Event(long atMs, String text) {}
 
     private HistoryText() {}
 
-    /** @param tries of steps that did not end with their first one */
+    /** @param tries the retries of steps */
     public static List<String> lines(RunStatus status, List<Retry> tries) {
         var events = new ArrayList<Event>();
         events.add(new Event(
@@ -52,13 +52,13 @@ public final class HistoryText {
             var took = step.startedAtMs() > 0 ? " after " + Durations.text(step.endedAtMs() - step.startedAtMs()) : "";
             events.add(new Event(step.endedAtMs(), what + " " + Words.of(step.state()) + took + message));
         } else if (step.state() == StepState.PARKED) {
-            events.add(new Event(step.startedAtMs(), what + " waits for a decision: " + step.message()));
+            events.add(new Event(step.startedAtMs(), what + " is waiting for a decision: " + step.message()));
         }
         return events;
     }
 
     private static String text(Retry again) {
-        var why = again.before().isEmpty() ? "" : ", after: " + again.before();
+        var why = again.before().isEmpty() ? "" : ", previous failure: " + again.before();
         return again.what() + ": attempt " + again.attempt() + why;
     }
 
@@ -68,6 +68,6 @@ public final class HistoryText {
     }
 
     private static String failure(RunStatus status) {
-        return status.failure() == null ? "" : ": " + status.failure().sentence();
+        return status.failure() == null ? "" : ": " + FailureText.of(status.failure(), status.state());
     }
 }

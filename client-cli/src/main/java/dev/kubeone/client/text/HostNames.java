@@ -2,7 +2,7 @@ package dev.kubeone.client.text;
 
 import java.util.List;
 
-/** Names of hosts in one line, however many there are. */
+/** Formats any number of host names on one line. */
 final class HostNames {
     private static final int MOST = 8;
 
@@ -13,7 +13,12 @@ final class HostNames {
         return text(hosts, ", ", MOST, "hosts");
     }
 
-    /** The first and the last of more than so many. */
+    /** Returns the hosts followed by a colon, or "" if there are none. With {@code all}, the list is not abbreviated. */
+    static String prefix(List<String> hosts, boolean all) {
+        return hosts.isEmpty() ? "" : text(hosts, ", ", all ? hosts.size() : MOST, "hosts") + ": ";
+    }
+
+    /** Abbreviates a list of more than {@code most} names to the first three and the last. */
     static String text(List<String> names, String between, int most, String what) {
         return names.size() <= most
                 ? String.join(between, names)

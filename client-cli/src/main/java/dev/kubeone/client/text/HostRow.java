@@ -8,14 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * One host's share of a run.
+ * The progress of one host in a run.
  *
- * @param done steps that count as progress
- * @param current the step to show: parked before running before cancelled before held back before last done before next
+ * @param done the number of steps that count as progress
+ * @param current the step to show, in order of precedence: parked, running, cancelled, blocked, last finished, next
  */
 public record HostRow(String host, int done, int total, StepStatus current) {
 
-    /** One row a host, in the order in which hosts appear in the run. */
+    /** Returns one row per host, in the order in which the hosts appear in the run. */
     public static List<HostRow> of(RunStatus status) {
         var byHost = new LinkedHashMap<String, List<StepStatus>>();
         status.steps()
@@ -26,7 +26,7 @@ public record HostRow(String host, int done, int total, StepStatus current) {
                 .toList();
     }
 
-    /** Since when the current step runs or waits, epoch milliseconds, or 0. */
+    /** Returns the start time of the current step in epoch milliseconds, or 0. */
     public long sinceMs() {
         return current.startedAtMs();
     }
@@ -39,7 +39,7 @@ public record HostRow(String host, int done, int total, StepStatus current) {
     private static StepStatus current(List<StepStatus> steps) {
         var shown = steps.stream().reduce((first, second) -> rank(second) >= rank(first) ? second : first);
         var next = steps.stream().filter(step -> !counts(step)).findFirst();
-        // What holds a host back tells more than what it did last.
+        // The step that blocks a host is more informative than its last finished step.
         return next.filter(HostRow::heldBack)
                 .filter(step -> shown.filter(HostRow::counts).isPresent())
                 .or(() -> shown)
@@ -54,7 +54,7 @@ public record HostRow(String host, int done, int total, StepStatus current) {
         return step.state().counts();
     }
 
-    // Of equals the later one counts: the step that ended last.
+    // Among steps of equal rank, the later one is shown.
     private static int rank(StepStatus step) {
         return switch (step.state()) {
             case PARKED -> 4;

@@ -8,7 +8,7 @@ import dev.kubeone.model.run.StepStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a person can do about a run that waits for one, as commands to copy. */
+/** Lists the commands that an operator can use when a run is waiting for a decision. */
 public final class NextActions {
     private static final String PROGRAM = "kubeone-client ";
 
@@ -16,18 +16,19 @@ public final class NextActions {
 
     public static List<String> lines(RunStatus status, Colors ink) {
         var lines = new ArrayList<String>();
-        if (status.failure() != null) {
-            lines.add(ink.bad(status.failure().sentence()));
+        var failure = status.failure();
+        if (failure != null && parked(status).stream().noneMatch(step -> failure.equals(step.failure()))) {
+            lines.add(ink.bad(FailureText.of(failure, status.state())));
         }
         lines.addAll(change(status, ink));
         parked(status).forEach(step -> lines.addAll(step(status.cluster(), step, ink)));
         if (status.state() == RunState.NEEDS_ATTENTION) {
-            lines.add("  cancel the run: " + PROGRAM + "cancel " + status.cluster());
+            lines.add("  cancel the run:  " + PROGRAM + "cancel " + status.cluster());
         } else if (status.state() == RunState.AWAITING_APPROVAL) {
             lines.addAll(approval(status, ink));
-            lines.add("  cancel the run: " + PROGRAM + "cancel " + status.cluster());
+            lines.add("  cancel the run:  " + PROGRAM + "cancel " + status.cluster());
         } else if (status.state() == RunState.PAUSED) {
-            lines.add("  resume it:      " + PROGRAM + "resume " + status.cluster());
+            lines.add("  resume the run:  " + PROGRAM + "resume " + status.cluster());
         }
         return List.copyOf(lines);
     }
@@ -35,13 +36,13 @@ public final class NextActions {
     private static List<String> approval(RunStatus status, Colors ink) {
         var command = PROGRAM + "approve " + status.cluster();
         return status.awaitedPart().isEmpty()
-                ? List.of("  approve it:     " + command)
+                ? List.of("  approve:         " + command)
                 : List.of(
-                        ink.attention("Waits for approval to begin: ") + status.awaitedPart(),
-                        "  approve it:     " + command);
+                        ink.attention("Waiting for approval to start: ") + status.awaitedPart(),
+                        "  approve:         " + command);
     }
 
-    /** How the hosts changed after the plan was shown; nothing if it did not. */
+    /** Describes how the hosts changed after the plan was shown. Returns no lines if the plan is unchanged. */
     public static List<String> change(RunStatus status, Colors ink) {
         var lines = new ArrayList<String>();
         if (!status.planChange().isEmpty()) {
@@ -51,22 +52,22 @@ public final class NextActions {
         return lines;
     }
 
-    /** How to come back to a run that waits for approval. */
+    /** Lists the commands for a detached run that is waiting for approval. */
     public static List<String> comeBackAndApprove(String cluster) {
         return List.of(
-                "Detached; nobody approved the plan of " + cluster + ", and its run waits.",
-                "  approve it: " + PROGRAM + "approve " + cluster,
-                "  watch it:   " + PROGRAM + "watch " + cluster,
-                "  cancel it:  " + PROGRAM + "cancel " + cluster);
+                "Detached. The run of " + cluster + " is still waiting for approval.",
+                "  approve: " + PROGRAM + "approve " + cluster,
+                "  watch:   " + PROGRAM + "watch " + cluster,
+                "  cancel:  " + PROGRAM + "cancel " + cluster);
     }
 
-    /** How to come back to a run that continues without this client. */
+    /** Lists the commands for a detached run that is in progress. */
     public static List<String> comeBack(String cluster) {
         return List.of(
-                "Detached; the run of " + cluster + " continues without this client.",
-                "  watch it:   " + PROGRAM + "watch " + cluster,
-                "  pause it:   " + PROGRAM + "pause " + cluster,
-                "  cancel it:  " + PROGRAM + "cancel " + cluster);
+                "Detached. The run of " + cluster + " continues without this client.",
+                "  watch:   " + PROGRAM + "watch " + cluster,
+                "  pause:   " + PROGRAM + "pause " + cluster,
+                "  cancel:  " + PROGRAM + "cancel " + cluster);
     }
 
     private static List<StepStatus> parked(RunStatus status) {
@@ -77,11 +78,13 @@ public final class NextActions {
 
     private static List<String> step(String cluster, StepStatus step, Colors ink) {
         var lines = new ArrayList<String>();
-        var why = step.failure() == null ? step.message() : step.failure().sentence();
-        lines.add(ink.attention("Needs a decision: ") + step.host() + ": " + step.title() + " stopped. " + why);
-        lines.add("  retry it:       " + PROGRAM + "retry " + cluster + " --step " + step.id());
+        var why =
+                step.failure() == null ? step.message() : FailureText.ofStep(step.failure(), step.host(), step.title());
+        lines.add(ink.attention("Needs a decision: ") + "step \"" + step.title() + "\" stopped on " + step.host());
+        lines.add("  " + why);
+        lines.add("  retry the step:  " + PROGRAM + "retry " + cluster + " --step " + step.id());
         if (step.skippable()) {
-            lines.add("  skip it:        " + PROGRAM + "skip " + cluster + " --step " + step.id());
+            lines.add("  skip the step:   " + PROGRAM + "skip " + cluster + " --step " + step.id());
         }
         return lines;
     }

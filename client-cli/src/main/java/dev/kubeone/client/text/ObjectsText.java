@@ -8,28 +8,27 @@ import dev.kubeone.model.plan.PlannedStep;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a plan says of a step that applies objects: how many there are, and which of their fields change. */
+/** Describes a step that applies Kubernetes objects: the number of objects and the fields that change. */
 final class ObjectsText {
-    /** Of objects that are deleted, so many are named. */
+    /** The maximum number of deleted objects that are listed in full. */
     private static final int NAMED = 8;
 
     private ObjectsText() {}
 
-    /** Whether its inputs name objects. */
+    /** Returns whether the step applies objects. */
     static boolean applies(PlannedStep step) {
         return !step.inputs().getOrDefault(ObjectSource.OBJECTS, "").isEmpty();
     }
 
     /**
-     * In one line: "metrics-server is not applied yet; 9 objects", "2 of 9 objects differ: …; and 3 more". What is deleted is
-     * named whatever else changes.
+     * Returns a one-line summary, such as "2 of 9 objects differ: …; and 3 more". Deleted objects are always listed.
      */
     static String reason(PlannedStep step) {
         var differences = step.differences();
         var leaving = differences.stream().filter(ObjectsText::leaves).toList();
         var changes = differences.stream().filter(each -> !leaves(each)).toList();
         var all = objects(step).size() + leaving.size();
-        // Fields of a step's only object stand without its name.
+        // If a step has only one object, its field paths omit the object name.
         var differing = Math.min(
                 all,
                 differences.stream()
@@ -40,26 +39,26 @@ final class ObjectsText {
         if (differing == 0) {
             return step.reason() + "; " + Count.of(all, "object");
         }
-        var told = new ArrayList<String>();
+        var parts = new ArrayList<String>();
         if (!leaving.isEmpty()) {
-            told.add("deletes "
+            parts.add("deletes "
                     + HostNames.text(leaving.stream().map(Difference::path).toList(), ", ", NAMED, "objects"));
         }
         if (!changes.isEmpty()) {
-            told.add(changes.get(0).sentence());
+            parts.add(changes.get(0).sentence());
         }
         if (changes.size() > 1) {
-            told.add("and " + (changes.size() - 1) + " more");
+            parts.add("and " + (changes.size() - 1) + " more");
         }
         return differing + " of " + Count.of(all, "object") + (differing == 1 ? " differs: " : " differ: ")
-                + String.join("; ", told);
+                + String.join("; ", parts);
     }
 
     private static boolean leaves(Difference difference) {
         return difference.equals(Difference.unwanted(object(difference)));
     }
 
-    /** A line for each field that changes, and for each object that comes or goes. */
+    /** Returns one line for each changed field and for each created or deleted object. */
     static List<String> differences(PlannedStep step, Colors ink) {
         var known =
                 step.differences().stream().filter(each -> !step.reason().equals(each.sentence()) || isOfObject(each));
@@ -88,7 +87,10 @@ final class ObjectsText {
                 : difference.path() + ": " + difference.is() + " → " + difference.should();
     }
 
-    /** "Deployment kube-system/coredns: spec.replicas"; that of a whole set has a digest. */
+    /**
+     * A difference in an object has a path such as "Deployment kube-system/coredns: spec.replicas". A difference in a
+     * whole set has a digest.
+     */
     private static boolean isOfObject(Difference difference) {
         return !difference.path().isEmpty() && !difference.is().startsWith("sha256:");
     }

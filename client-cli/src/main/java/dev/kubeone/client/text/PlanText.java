@@ -8,19 +8,18 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** A plan as an operator reads it: per host what and why, what is already right, and what stands in the way. */
+/** Formats a plan: the steps of each host with their reasons, the steps that are up to date, warnings and blockers. */
 public final class PlanText {
-    /** From so many hosts on, those of which the same is told share an entry. */
-    private static final int MANY_HOSTS = 10;
+    /** The maximum number of batches that are listed in full. */
+    private static final int BATCHES_NAMED = 10;
 
-    /** Of a host's steps that are already right, so many are named. */
+    /** The maximum number of up-to-date steps that are listed by name for a host. */
     private static final int KEPT_NAMED = 3;
 
     private final Plan plan;
@@ -41,12 +40,12 @@ public final class PlanText {
                         Plan.Kept::host, Collectors.mapping(Plan.Kept::title, Collectors.toList())));
     }
 
-    /** @param all whether every host has an entry of its own, and every step that is already right is named */
+    /** @param all whether to print a separate block for every host and list every up-to-date step */
     public static List<String> lines(Plan plan, Colors ink, boolean all) {
         return new PlanText(plan, ink, all, false).lines();
     }
 
-    /** The same with every field of objects that changes. */
+    /** Like {@link #lines(Plan, Colors, boolean)}, and also lists every object field that changes. */
     public static List<String> withDifferences(Plan plan, Colors ink, boolean all) {
         return new PlanText(plan, ink, all, true).lines();
     }
@@ -54,9 +53,11 @@ public final class PlanText {
     private List<String> lines() {
         var lines = new ArrayList<String>();
         lines.add(ink.strong("Plan for " + plan.cluster() + ": " + verb() + "Kubernetes " + plan.kubernetesVersion()));
-        alike().forEach(entry -> {
-            lines.addAll(List.of("", ink.strong(HostNames.text(entry.hosts()))));
-            lines.addAll(entry.told());
+        blocks().forEach(block -> {
+            lines.addAll(List.of(
+                    "",
+                    ink.strong(HostNames.text(block.hosts())) + (block.continued() ? ink.faint(" (continued)") : "")));
+            lines.addAll(render(block.entries()));
         });
         if (resets() && plan.steps().findAny().isPresent()) {
             lines.addAll(ResetText.lines(plan, ink));
@@ -70,33 +71,38 @@ public final class PlanText {
         return List.copyOf(lines);
     }
 
-    /** The plan of an install also brings a running cluster to its manifest: there nothing is installed that is not named. */
+    /** An install plan for an existing cluster only applies the manifest, so its heading omits "install". */
     private String verb() {
         var running = plan.kind() == RunKind.INSTALL
                 && plan.steps().noneMatch(step -> step.name().equals("KubeadmInit"));
         return running ? "" : plan.kind().verb() + " ";
     }
 
-    private record Entry(List<String> hosts, List<String> told) {}
-
-    /** What is told of hosts; together where it is the same, and nothing is to do or there are many. */
-    private Collection<Entry> alike() {
-        var many = plan.hosts().size() >= MANY_HOSTS;
-        var entries = new LinkedHashMap<Object, Entry>();
-        hostNames().forEach((host, ofHost) -> {
-            var told = host(host, ofHost);
-            var together = !all && (many || (ofHost.isEmpty() && !host.equals(PlannedStep.CLUSTER)));
-            if (!told.isEmpty()) {
-                entries.computeIfAbsent(together ? told : host, any -> new Entry(new ArrayList<>(), told))
-                        .hosts()
-                        .add(host);
-            }
-        });
-        return entries.values();
+    /** One step, or a note about a host if the title is empty. */
+    private record Entry(String mark, String title, String detail, List<String> differences) {
+        static Entry note(String text) {
+            return new Entry("", "", text, List.of());
+        }
     }
 
-    // Hosts in the manifest's order, then the cluster as a whole; a host without steps is shown if it has something
-    // kept.
+    /** Hosts share blocks unless {@code all} is set. Cluster-wide steps always have a separate block. */
+    private List<HostBlocks.Block<Entry>> blocks() {
+        var shared = new LinkedHashMap<String, List<Entry>>();
+        var separate = new ArrayList<HostBlocks.Block<Entry>>();
+        hostNames().forEach((host, ofHost) -> {
+            if (all || host.equals(PlannedStep.CLUSTER)) {
+                separate.addAll(HostBlocks.of(Map.of(host, host(host, ofHost))));
+            } else {
+                shared.put(host, host(host, ofHost));
+            }
+        });
+        var blocks = new ArrayList<>(HostBlocks.of(shared));
+        blocks.addAll(separate);
+        return blocks;
+    }
+
+    // Hosts are in manifest order, followed by the cluster. A host without steps is included if it has up-to-date
+    // steps.
     private Map<String, List<PlannedStep>> hostNames() {
         var byHost = new LinkedHashMap<String, List<PlannedStep>>();
         plan.hosts().forEach(host -> byHost.put(host, new ArrayList<>()));
@@ -107,38 +113,48 @@ public final class PlanText {
         return byHost;
     }
 
-    private List<String> host(String host, List<PlannedStep> steps) {
+    private List<Entry> host(String host, List<PlannedStep> steps) {
         if (steps.isEmpty() && plan.kind().repairsDrift()) {
-            return List.of(); // of a host that was reconciled only what is not right is of interest
+            return List.of(); // A reconcile plan shows only the hosts that need changes.
         }
-        var lines = new ArrayList<String>();
-        var width = steps.stream().mapToInt(step -> step.title().length()).max().orElse(0);
-        for (var step : steps) {
-            lines.add(step(step, width));
-            if (differences && ObjectsText.applies(step)) {
-                lines.addAll(ObjectsText.differences(step, ink));
-            }
-        }
+        var entries = new ArrayList<>(steps.stream().map(this::step).toList());
         if (kept.containsKey(host)) {
-            lines.add(ink.faint("  = already right: " + kept(kept.get(host))));
+            entries.add(Entry.note(kept(kept.get(host))));
         } else if (steps.isEmpty()
                 && plan.blockers().isEmpty()
                 && plan.findings().isEmpty()) {
-            lines.add(ink.faint("  = nothing to do"));
+            entries.add(Entry.note("nothing to do"));
         }
-        return List.copyOf(lines);
+        return entries;
+    }
+
+    private List<String> render(List<Entry> entries) {
+        var width =
+                entries.stream().mapToInt(entry -> entry.title().length()).max().orElse(0);
+        var lines = new ArrayList<String>();
+        for (var entry : entries) {
+            var title = entry.title() + " ".repeat(width - entry.title().length());
+            lines.add(
+                    entry.title().isEmpty()
+                            ? ink.faint("  = " + entry.detail())
+                            : "  " + entry.mark() + " " + title + "  " + ink.faint(entry.detail()));
+            lines.addAll(entry.differences());
+        }
+        return lines;
     }
 
     private String kept(List<String> titles) {
-        return all || titles.size() <= KEPT_NAMED ? String.join(", ", titles) : titles.size() + " steps";
+        return all || titles.size() <= KEPT_NAMED
+                ? "up to date: " + String.join(", ", titles)
+                : titles.size() + " steps up to date";
     }
 
-    private String step(PlannedStep step, int width) {
+    private Entry step(PlannedStep step) {
         var mark = step.mayInterrupt() ? ink.attention("!") : ink.good("+");
-        var title = step.title() + " ".repeat(width - step.title().length());
+        var fields = differences && ObjectsText.applies(step) ? ObjectsText.differences(step, ink) : List.<String>of();
         var interrupts = step.mayInterrupt() ? " (may interrupt services on the host)" : "";
         var reason = ObjectsText.applies(step) ? ObjectsText.reason(step) : step.reason();
-        return "  " + mark + " " + title + "  " + ink.faint(reason + interrupts + after(step));
+        return new Entry(mark, step.title(), reason + interrupts + after(step), fields);
     }
 
     private String after(PlannedStep step) {
@@ -150,7 +166,9 @@ public final class PlanText {
         return names.isEmpty() ? "" : ", after " + names;
     }
 
-    /** Which workers are away at the same time; a person may still change it while it runs. */
+    /**
+     * Lists the workers that are unavailable at the same time. An operator can change the batch size during the run.
+     */
     private List<String> batches() {
         var works = new LinkedHashMap<String, List<String>>();
         plan.stages().stream()
@@ -162,7 +180,7 @@ public final class PlanText {
         works.forEach((work, batches) -> {
             lines.addAll(List.of(
                     "", ink.strong(work + ", in " + batches.size() + (batches.size() == 1 ? " batch" : " batches"))));
-            lines.add("  " + HostNames.text(batches, " | ", all ? batches.size() : MANY_HOSTS, "batches"));
+            lines.add("  " + HostNames.text(batches, " | ", all ? batches.size() : BATCHES_NAMED, "batches"));
         });
         return lines;
     }
@@ -172,7 +190,7 @@ public final class PlanText {
             return List.of();
         }
         var lines = new ArrayList<>(List.of("", ink.attention("Warnings")));
-        plan.warnings().forEach(warning -> lines.add("  - " + warning));
+        WarningText.merged(plan.warnings(), plan.hosts(), all).forEach(warning -> lines.add("  - " + warning));
         return lines;
     }
 
@@ -180,8 +198,8 @@ public final class PlanText {
         if (plan.blockers().isEmpty()) {
             return List.of();
         }
-        var lines = new ArrayList<>(List.of("", ink.bad("This plan must not run")));
-        lines.addAll(BlockerText.lines(plan.blockers()));
+        var lines = new ArrayList<>(List.of("", ink.bad("This plan is blocked")));
+        lines.addAll(BlockerText.lines(plan.blockers(), all));
         return lines;
     }
 
@@ -191,7 +209,7 @@ public final class PlanText {
 
     private String summary() {
         if (plan.nothingToDo() && !plan.findings().isEmpty()) {
-            return Count.of(plan.findings().size(), "finding") + ", and no steps.";
+            return Count.of(plan.findings().size(), "finding") + ", no steps.";
         }
         if (plan.nothingToDo() && !plan.quarantined().isEmpty()) {
             return "Nothing to do on the other hosts. Quarantined: "
@@ -201,8 +219,8 @@ public final class PlanText {
         if (plan.nothingToDo()) {
             return "Nothing to do: "
                     + (resets()
-                            ? "nothing of " + plan.cluster() + " is on its hosts."
-                            : plan.cluster() + " is as the manifest wants it.");
+                            ? plan.cluster() + " is not installed on any of its hosts."
+                            : plan.cluster() + " matches the manifest.");
         }
         var steps = plan.steps().count();
         var hosts = plan.steps()
@@ -211,7 +229,7 @@ public final class PlanText {
                 .distinct()
                 .count();
         return Count.of(steps, "step") + " on " + Count.of(hosts, "host") + ", "
-                + Count.of(plan.kept().size(), "thing") + " already right"
+                + plan.kept().size() + " up to date"
                 + (plan.blockers().isEmpty()
                         ? ""
                         : ", " + Count.of(plan.blockers().size(), "blocker"))

@@ -11,7 +11,9 @@ import dev.kubeone.model.run.StepState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A rehearsal as an operator reads it: the order, the waits, the questions, how long. Times are from its start. */
+/**
+ * Formats a rehearsal: the order of steps, waits, operator decisions and the duration. Times are relative to its start.
+ */
 public final class RehearsalText {
     private final Rehearsal rehearsal;
     private final boolean usual;
@@ -23,7 +25,7 @@ public final class RehearsalText {
         this.ink = ink;
     }
 
-    /** @param usual whether times are those of the cluster's earlier runs, as far as there are any */
+    /** @param usual whether durations come from the cluster's earlier runs, where available */
     public static List<String> lines(Rehearsal rehearsal, boolean usual, Colors ink) {
         return new RehearsalText(rehearsal, usual, ink).lines();
     }
@@ -32,8 +34,8 @@ public final class RehearsalText {
         var lines = new ArrayList<String>();
         lines.add(ink.strong(
                 "Rehearsal for " + rehearsal.cluster() + ": " + rehearsal.kind().verb() + versions()));
-        lines.add("On simulated hosts, as if started " + UtcTime.text(rehearsal.startsAtMs()) + "; they begin as: "
-                + rehearsal.basis() + ".");
+        lines.add("Simulated start time: " + UtcTime.text(rehearsal.startsAtMs())
+                + ". Initial state of the simulated hosts: " + rehearsal.basis() + ".");
         lines.addAll(order());
         lines.addAll(waits());
         lines.addAll(questions());
@@ -53,7 +55,7 @@ public final class RehearsalText {
     private List<String> order() {
         var lines = new ArrayList<String>();
         rehearsal.stages().forEach(stage -> lines.addAll(stage(stage)));
-        return lines.isEmpty() ? lines : headed("What would happen, and when", lines);
+        return lines.isEmpty() ? lines : headed("Timeline", lines);
     }
 
     private List<String> stage(RehearsedStage stage) {
@@ -76,9 +78,7 @@ public final class RehearsalText {
     }
 
     private List<String> waits() {
-        return headed(
-                "What it would wait for",
-                rehearsal.waits().stream().map(this::wait).toList());
+        return headed("Waits", rehearsal.waits().stream().map(this::wait).toList());
     }
 
     private String wait(Wait wait) {
@@ -89,23 +89,30 @@ public final class RehearsalText {
     private List<String> questions() {
         var lines = new ArrayList<String>();
         rehearsal.questions().forEach(question -> lines.addAll(question(question)));
-        return headed("What a person would be asked", lines);
+        return headed("Operator decisions", lines);
     }
 
     private List<String> question(Question question) {
         return List.of(
                 "  " + at(question.atMs()) + "  " + question.asks(),
-                "      → " + question.answer() + ink.faint("  (here: " + question.assumed() + ")"));
+                "      → " + question.answer() + ink.faint("  (assumed: " + question.assumed() + ")"));
     }
 
     private List<String> warnings() {
+        var hosts = rehearsal.stages().stream()
+                .flatMap(stage -> stage.steps().stream())
+                .map(RehearsedStep::host)
+                .distinct()
+                .toList();
         return headed(
                 "Warnings",
-                rehearsal.warnings().stream().map(warning -> "  - " + warning).toList());
+                WarningText.merged(rehearsal.warnings(), hosts, false).stream()
+                        .map(warning -> "  - " + warning)
+                        .toList());
     }
 
     private List<String> blockers() {
-        return headed("It would be refused", BlockerText.lines(rehearsal.blockers()));
+        return headed("The run would be refused", BlockerText.lines(rehearsal.blockers(), false));
     }
 
     private List<String> headed(String title, List<String> lines) {
@@ -119,30 +126,31 @@ public final class RehearsalText {
 
     private String end() {
         return switch (rehearsal.end()) {
-            case NOTHING_TO_DO -> "Nothing to do: " + rehearsal.cluster() + " is as the manifest wants it.";
-            case REFUSED -> "Nothing would happen.";
+            case NOTHING_TO_DO -> "Nothing to do: " + rehearsal.cluster() + " matches the manifest.";
+            case REFUSED -> "No changes would be made.";
             case DONE -> duration() + ".";
-            case NEEDS_ATTENTION -> ink.bad("It would stand still after " + length(rehearsal.durationMs()) + why());
+            case NEEDS_ATTENTION ->
+                ink.bad("The run would stop for a decision after " + length(rehearsal.durationMs()) + why());
             default ->
-                ink.bad("It would end as " + Words.of(rehearsal.end()) + " after " + length(rehearsal.durationMs())
-                        + why());
+                ink.bad("The run would finish as " + Words.of(rehearsal.end()) + " after "
+                        + length(rehearsal.durationMs()) + why());
         };
     }
 
     private String why() {
-        return rehearsal.failure() == null ? "." : ": " + rehearsal.failure().sentence();
+        return rehearsal.failure() == null ? "." : ": " + FailureText.of(rehearsal.failure());
     }
 
     private String duration() {
-        var by = usual ? "by this cluster's earlier runs" : "by the times of the models";
+        var by = usual ? "based on this cluster's earlier runs" : "based on simulated step durations";
         var windows = rehearsal.windowMs() == 0
                 ? ""
-                : ", and " + length(rehearsal.windowMs()) + " in which no maintenance window is open";
-        return "It would take about " + length(rehearsal.workMs()) + " (" + by + ")" + windows
-                + "; what people take to answer comes on top";
+                : ", plus " + length(rehearsal.windowMs()) + " waiting for a maintenance window";
+        return "The run would take about " + length(rehearsal.workMs()) + " (" + by + ")" + windows
+                + ", excluding time spent waiting for an operator";
     }
 
-    /** As wide as any other of the same length. */
+    /** Formats an offset from the start. A missing time is shown as dashes of the same width. */
     private String at(long moment) {
         var clock = Durations.clock(Math.max(moment, rehearsal.startsAtMs()) - rehearsal.startsAtMs());
         return moment == 0 ? "-".repeat(clock.length() + 1) : "+" + clock;

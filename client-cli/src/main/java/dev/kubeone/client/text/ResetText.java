@@ -4,22 +4,22 @@ import dev.kubeone.client.console.Colors;
 import dev.kubeone.model.plan.Plan;
 import java.util.List;
 
-/** What a reset destroys and what it leaves, as part of its plan. */
+/** The section of a reset plan that lists what is deleted and what is kept. */
 final class ResetText {
     private ResetText() {}
 
     static List<String> lines(Plan plan, Colors ink) {
         return List.of(
                 "",
-                ink.bad("This destroys " + plan.cluster() + ". What is destroyed cannot be brought back:"),
-                "  - all its workloads, on every host above",
-                "  - etcd with everything the cluster knows, and the cluster's certificates and keys",
-                "  - volumes that pods kept below /var/lib/kubelet; containers, images and their logs",
+                ink.bad("This destroys " + plan.cluster() + ". The following will be permanently deleted:"),
+                "  - all workloads on the hosts listed above",
+                "  - all etcd data, and the cluster's certificates and keys",
+                "  - pod volumes under /var/lib/kubelet; containers, images and their logs",
                 removesBinaries(plan)
-                        ? "  - the packages of Kubernetes and containerd, their repositories and holds"
-                        : "It leaves the packages of Kubernetes and containerd; --remove-binaries takes them too.",
-                "It leaves: volumes, load balancers and machines at a provider; what pods wrote to other paths of their",
-                "  hosts; snapshots of etcd that the worker keeps.");
+                        ? "  - the Kubernetes and containerd packages, their repositories and package holds"
+                        : "The Kubernetes and containerd packages are kept. Use --remove-binaries to remove them.",
+                "Not deleted: volumes, load balancers and machines at the cloud provider; data that pods wrote to other",
+                "  host paths; etcd snapshots stored by the worker.");
     }
 
     private static boolean removesBinaries(Plan plan) {

@@ -1,11 +1,11 @@
 package dev.kubeone.client.text;
 
 /**
- * A try of a step that was not its first.
+ * A repeated attempt of a step.
  *
- * @param atMs when it began, epoch milliseconds
- * @param what host and step
- * @param attempt which try it was, from 2 on
- * @param before why the one before it ended, or "" if nobody knows
+ * @param atMs the start time in epoch milliseconds
+ * @param what the host and the step
+ * @param attempt the attempt number, starting at 2
+ * @param before why the previous attempt failed, or "" if unknown
  */
 public record Retry(long atMs, String what, int attempt, String before) {}

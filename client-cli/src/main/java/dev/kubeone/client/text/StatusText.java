@@ -9,21 +9,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A run at one moment, as an operator reads it. */
+/** Formats the current status of a run. */
 public final class StatusText {
-    /** Beyond this a person wants to know the time of day. */
+    /** For waits longer than this, the end time is also shown. */
     private static final long LONG_MS = 3_600_000;
 
     private static final long FAR_MS = 600_000;
 
-    /** From so many hosts on, only those are named on which something happens. */
+    /** With this many hosts or more, only active hosts are listed. */
     private static final int MANY_HOSTS = 30;
 
     private StatusText() {}
 
     /**
-     * @param nowMs the moment, epoch milliseconds
-     * @param all whether every host is named, however many there are
+     * @param nowMs the current time in epoch milliseconds
+     * @param all whether to list every host, regardless of their number
      */
     public static List<String> lines(RunStatus status, long nowMs, Colors ink, boolean all) {
         var lines = new ArrayList<String>();
@@ -32,7 +32,7 @@ public final class StatusText {
         lines.add("  started " + UtcTime.text(status.startedAtMs()) + " by " + status.requestedBy() + ", run "
                 + status.runId());
         if (status.simulated()) {
-            lines.add("  the hosts are simulated: no machine is touched");
+            lines.add("  the hosts are simulated; no real machine is changed");
         }
         waiting(status, nowMs).ifPresent(text -> lines.add("  waiting for " + text));
         lines.addAll(hosts(status, nowMs, all));
@@ -45,7 +45,7 @@ public final class StatusText {
         return status.cluster() + ": " + status.kind().verb() + " " + status.kubernetesVersion();
     }
 
-    /** What is being waited for, since when, until when. */
+    /** Describes what the run is waiting for, the time elapsed and the deadline. */
     public static Optional<String> waiting(RunStatus status, long nowMs) {
         if (status.waitingFor().isEmpty()) {
             return Optional.empty();
@@ -59,7 +59,7 @@ public final class StatusText {
         return Optional.of(status.waitingFor() + since + until);
     }
 
-    /** The end of all attempts of a step that runs tells nobody anything while it is far. */
+    /** The overall deadline of a running step is not useful until it is close. */
     private static boolean isFar(RunStatus status, long leftMs) {
         return leftMs > FAR_MS
                 && status.steps().stream()
@@ -94,7 +94,7 @@ public final class StatusText {
         if (status.steps().isEmpty() || planAwaits) {
             return List.of();
         }
-        var table = new Table("HOST", "STEPS", "AT", "STATE", "FOR");
+        var table = new Table("HOST", "STEPS", "CURRENT STEP", "STATE", "ELAPSED");
         var rows = HostRow.of(status);
         var shown = all || rows.size() < MANY_HOSTS
                 ? rows
@@ -127,11 +127,11 @@ public final class StatusText {
         return state == StepState.RUNNING || state == StepState.PARKED;
     }
 
-    /** "and 470 hosts: 300 done, 170 not (--all names them)". */
+    /** Summarizes the hosts that are not listed. */
     private static String others(List<HostRow> rows, List<HostRow> shown) {
         var others = rows.stream().filter(row -> !shown.contains(row)).toList();
         var done = others.stream().filter(row -> row.done() == row.total()).count();
         return (shown.isEmpty() ? "" : "and ") + Count.of(others.size(), "host") + ": " + done + " done, "
-                + (others.size() - done) + " not (--all names them)";
+                + (others.size() - done) + " remaining (use --all to list them)";
     }
 }

@@ -8,10 +8,8 @@ import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
-/** The last words about a run: how it ended, where the time went, what to do next, where to look. */
+/** Formats the summary of a finished run: the result, warnings, the next command and the link to the Web UI. */
 public final class SummaryText {
     private SummaryText() {}
 
@@ -32,12 +30,16 @@ public final class SummaryText {
         var lines = new ArrayList<String>();
         lines.add("");
         lines.add(sentence(status, ink));
-        status.steps().stream()
+        var hosts = hosts(status);
+        var warnings = status.steps().stream()
                 .flatMap(step -> step.warnings().stream())
-                .distinct()
+                .toList();
+        WarningText.merged(warnings, hosts, false)
                 .forEach(warning -> lines.add(ink.attention("warning:") + " " + warning));
         lines.addAll(NextActions.lines(status, ink));
-        hosts(status).ifPresent(text -> lines.add("hosts: " + text));
+        if (!hosts.isEmpty()) {
+            lines.add("hosts: " + HostNames.text(hosts));
+        }
         lines.addAll(next(status));
         lines.add("run " + status.runId() + (link.isEmpty() ? "" : "  " + link));
         return List.copyOf(lines);
@@ -50,13 +52,12 @@ public final class SummaryText {
                 + simulated;
     }
 
-    private static Optional<String> hosts(RunStatus status) {
-        var names = status.steps().stream()
+    private static List<String> hosts(RunStatus status) {
+        return status.steps().stream()
                 .map(StepStatus::host)
                 .filter(host -> !host.equals(PlannedStep.CLUSTER))
                 .distinct()
-                .collect(Collectors.joining(", "));
-        return names.isEmpty() ? Optional.empty() : Optional.of(names);
+                .toList();
     }
 
     private static List<String> next(RunStatus status) {

@@ -3,7 +3,7 @@ package dev.kubeone.client.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Columns as wide as their widest cell; cells must be free of control codes. */
+/** A text table whose columns fit their widest cell. Cells must not contain control codes. */
 public final class Table {
     private final List<List<String>> rows = new ArrayList<>();
 
@@ -20,7 +20,7 @@ public final class Table {
         return rows.size() == 1;
     }
 
-    /** The head and the rows, each a line without blanks at its end. */
+    /** Returns the header and the rows, without trailing spaces. */
     public List<String> lines() {
         return rows.stream().map(this::line).toList();
     }

@@ -15,10 +15,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Where the time of a run went.
+ * The timing table of a run.
  *
- * <p>A stage's critical path is the longest host time of steps that follow on each other, in a lane or because a step
- * starts after one of another lane; what its wall time has on top is the engine's overhead: scheduling, queues, polling.
+ * <p>The critical path of a stage is the longest total host time of steps that run in sequence, either within a lane or
+ * through a dependency on another lane. Wall time beyond the critical path is engine overhead: scheduling, queuing and
+ * polling.
  */
 public final class TimeReport {
     private final RunStatus status;
@@ -35,7 +36,7 @@ public final class TimeReport {
         this.parts = parts;
     }
 
-    /** @param stages the plan's stages; empty if the plan could not be read, then steps stand on their own */
+    /** @param stages the stages of the plan; if empty because the plan could not be read, steps are listed ungrouped */
     public static List<String> lines(RunStatus status, List<Stage> stages) {
         return new TimeReport(status, parts(status, stages)).lines();
     }
@@ -50,7 +51,7 @@ public final class TimeReport {
         return parts.isEmpty() ? 0 : Math.max(0, wallMs(parts) - criticalMs(parts));
     }
 
-    // Pauses between stages are the engine's too.
+    // Gaps between stages count as overhead.
     private static long wallMs(List<Part> parts) {
         var all = parts.stream().flatMap(part -> part.steps().stream()).toList();
         return end(all) - begin(all);
@@ -64,7 +65,7 @@ public final class TimeReport {
         if (parts.isEmpty()) {
             return List.of();
         }
-        var table = new Table("WHERE THE TIME WENT", "HOST", "WALL", "HOST TIME", "OVERHEAD");
+        var table = new Table("STAGE / STEP", "HOST", "WALL", "HOST TIME", "OVERHEAD");
         parts.forEach(part -> {
             row(table, part.title(), "", part.wallMs(), part.criticalMs());
             part.steps().forEach(step -> row(table, "  " + step.title(), step.host(), wall(step), step.hostMs()));
@@ -117,7 +118,7 @@ public final class TimeReport {
                 .toList();
     }
 
-    // Without a plan the host with the most work is the best guess at the critical path.
+    // Without a plan, the host with the most work approximates the critical path.
     private static long longest(List<StepStatus> steps) {
         return steps.stream()
                 .collect(Collectors.groupingBy(StepStatus::host, Collectors.summingLong(StepStatus::hostMs)))

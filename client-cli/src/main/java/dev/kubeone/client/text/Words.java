@@ -4,11 +4,11 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
 import java.util.Locale;
 
-/** Small words that several texts share. */
+/** Display names of states, and abbreviated hashes. */
 public final class Words {
     private Words() {}
 
-    /** Enough of a digest for people to tell two apart. */
+    /** Abbreviates a digest for display. */
     public static String shortHash(String hash) {
         return hash.length() > 12 ? hash.substring(0, 12) : hash;
     }

@@ -1,4 +1,4 @@
-/** Plans, states and reports as a person reads them; pure functions from data to lines. */
+/** Pure functions that format plans, statuses and reports as lines of text. */
 @NullMarked
 package dev.kubeone.client.text;
 

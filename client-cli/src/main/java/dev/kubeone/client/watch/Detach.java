@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
-/** Ctrl-C leaves the run alone: the client says how to come back and goes away with {@link #EXIT_CODE}. */
+/** Handles Ctrl-C without affecting the run. The client prints how to reattach and exits with {@link #EXIT_CODE}. */
 public final class Detach {
-    /** 128 + SIGINT, as shells know it. */
+    /** 128 + SIGINT, by shell convention. */
     public static final int EXIT_CODE = 130;
 
     private Detach() {}
 
-    /** Does the work; Ctrl-C in the meantime prints the lines and ends the process. */
+    /** Runs {@code work}. If the user presses Ctrl-C in the meantime, prints {@code comeBack} and exits. */
     public static <T> T possibleDuring(List<String> comeBack, PrintStream err, Supplier<T> work) {
         var hook = new Thread(
                 () -> goAway(comeBack, err, status -> Runtime.getRuntime().halt(status)), "detach");
@@ -35,7 +35,7 @@ public final class Detach {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException goingDown) {
-            // Ctrl-C came first: the hook runs already and ends the process.
+            // The shutdown hook is already running and will exit the process.
             Thread.currentThread().interrupt();
         }
     }

@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** One line per host that changes in place: for terminals. */
+/** The progress display for terminals: one line per host, updated in place. */
 public final class LiveView implements WatchView {
     private static final int FRAME = 4;
 
@@ -38,9 +38,9 @@ public final class LiveView implements WatchView {
     }
 
     @Override
-    public void silent(String why, long sinceMs, long nowMs) {
+    public void silent(String component, long sinceMs, long nowMs) {
         var lines = new ArrayList<>(block);
-        lines.add(ink.attention(cut(why + " since " + Durations.text(nowMs - sinceMs) + ", still waiting")));
+        lines.add(ink.attention(cut("waiting for " + component + " (" + Durations.text(nowMs - sinceMs) + ")")));
         draw(lines);
     }
 
@@ -78,7 +78,7 @@ public final class LiveView implements WatchView {
         if (rows.size() <= room) {
             return rows.stream().map(row -> line(row, width, nowMs)).toList();
         }
-        // More hosts than lines: those that work or wait are worth seeing.
+        // If the hosts do not fit on the screen, prefer those that are running or need a decision.
         var shown = rows.stream()
                 .sorted(Comparator.comparingInt(LiveView::interest))
                 .limit(room - 1L)
@@ -111,9 +111,9 @@ public final class LiveView implements WatchView {
                 step.title() + "  " + Durations.clock(nowMs - step.startedAtMs())
                         + (step.message().isEmpty() ? "" : "  " + step.message());
             case PARKED -> step.title() + "  needs a decision";
-            case PENDING -> step.message().isEmpty() ? "waits" : step.message();
+            case PENDING -> step.message().isEmpty() ? "waiting" : step.message();
             case CANCELLED -> "cancelled";
-            case DONE, SKIPPED -> row.done() == row.total() ? "done" : "waits after " + step.title();
+            case DONE, SKIPPED -> row.done() == row.total() ? "done" : "waiting after " + step.title();
         };
     }
 
@@ -131,7 +131,7 @@ public final class LiveView implements WatchView {
         return row.current().state() == StepState.PARKED ? ink.attention(line) : line;
     }
 
-    // A line that wraps would be two lines to the cursor and leave rubbish behind.
+    // A wrapped line would break the cursor movement and leave stale text on the screen.
     private String cut(String line) {
         var room = size.columns() - 1;
         return line.codePointCount(0, line.length()) <= room

@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Appends a line for whatever is new: for pipes and log files. Every line says the time since the run's start. */
+/** The progress display for pipes and log files. It appends one line per event, with the time since the run started. */
 public final class PlainView implements WatchView {
     private static final long REMIND_MS = 30_000;
 
-    /** Between two lines about waiting: a step may say every second how far it is. */
+    /** The minimum interval between two "waiting" lines. A step may report progress every second. */
     private static final long LEAST_MS = 5_000;
 
     private record Line(long atMs, String text) {}
@@ -33,9 +33,9 @@ public final class PlainView implements WatchView {
     private @Nullable RunState state;
     private String cluster = "";
     private String waitingFor = "";
-    private long saidMs;
-    private long waitingSaidMs;
-    private long silenceSaidMs;
+    private long printedMs;
+    private long waitingPrintedMs;
+    private long silencePrintedMs;
 
     public PlainView(PrintStream out) {
         this.out = out;
@@ -44,7 +44,7 @@ public final class PlainView implements WatchView {
     @Override
     public void show(RunStatus status, long nowMs) {
         cluster = status.cluster();
-        silenceSaidMs = 0;
+        silencePrintedMs = 0;
         var lines = new ArrayList<Line>();
         decisions(status, lines);
         status.steps().forEach(step -> step(step, nowMs, lines));
@@ -58,11 +58,12 @@ public final class PlainView implements WatchView {
     }
 
     @Override
-    public void silent(String why, long sinceMs, long nowMs) {
-        if (silenceSaidMs == 0 || nowMs - silenceSaidMs >= REMIND_MS) {
-            silenceSaidMs = nowMs;
+    public void silent(String component, long sinceMs, long nowMs) {
+        if (silencePrintedMs == 0 || nowMs - silencePrintedMs >= REMIND_MS) {
+            silencePrintedMs = nowMs;
             var name = cluster.isEmpty() ? "" : cluster + ": ";
-            out.println(name + why + " since " + Durations.text(nowMs - sinceMs) + ", still waiting");
+            out.println(name + "waiting for " + component
+                    + (nowMs == sinceMs ? "" : " (" + Durations.text(nowMs - sinceMs) + ")"));
         }
     }
 
@@ -87,7 +88,7 @@ public final class PlainView implements WatchView {
         if ((before == null || before == StepState.PENDING) && step.startedAtMs() > 0) {
             lines.add(new Line(step.startedAtMs(), what + "started"));
         } else if (step.state() == StepState.RUNNING) {
-            lines.add(new Line(nowMs, what + "trying again"));
+            lines.add(new Line(nowMs, what + "retrying"));
         }
         if (step.state() != StepState.RUNNING) {
             lines.add(new Line(step.endedAtMs() > 0 ? step.endedAtMs() : nowMs, what + ending(step)));
@@ -100,19 +101,19 @@ public final class PlainView implements WatchView {
                 : "";
         var message = step.message().isEmpty() ? "" : ", " + step.message();
         return step.state() == StepState.PARKED
-                ? "stopped and waits for a decision" + message
+                ? "stopped, waiting for a decision" + message
                 : Words.of(step.state()) + took + message;
     }
 
     private void state(RunStatus status, long nowMs, List<Line> lines) {
         if (status.state() != state) {
             state = status.state();
-            saidMs = nowMs;
+            printedMs = nowMs;
             lines.add(new Line(moment(status, nowMs), Words.of(state) + (state.over() ? "" : percent(status))));
         }
     }
 
-    // What ended while nobody looked ended then, not now.
+    // Use the actual end time of a finished run, not the time at which it was polled.
     private static long moment(RunStatus status, long nowMs) {
         if (status.state().over() && status.endedAtMs() > 0) {
             return status.endedAtMs();
@@ -122,10 +123,10 @@ public final class PlainView implements WatchView {
 
     private void waiting(RunStatus status, long nowMs, List<Line> lines) {
         var changed = !status.waitingFor().equals(waitingFor);
-        if ((changed && nowMs - waitingSaidMs >= LEAST_MS) || nowMs - saidMs >= REMIND_MS) {
+        if ((changed && nowMs - waitingPrintedMs >= LEAST_MS) || nowMs - printedMs >= REMIND_MS) {
             waitingFor = status.waitingFor();
-            saidMs = nowMs;
-            waitingSaidMs = nowMs;
+            printedMs = nowMs;
+            waitingPrintedMs = nowMs;
             StatusText.waiting(status, nowMs)
                     .ifPresent(text -> lines.add(new Line(nowMs, "waiting for " + text + percent(status))));
         }

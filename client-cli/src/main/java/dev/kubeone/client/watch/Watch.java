@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a run by looking at it, often while it moves and less often while it rests. Worker and server may be away in
- * between: that is shown, and the watch goes on.
+ * Follows a run by polling, and backs off while the status is unchanged. If the worker or the server is unavailable, it
+ * reports that and keeps polling.
  */
 public final class Watch {
     private static final Duration QUICK = Duration.ofMillis(250);
@@ -30,54 +30,58 @@ public final class Watch {
     }
 
     /**
-     * Looks until the run is over, or the condition holds, or this thread is interrupted.
+     * Polls until the run finishes, the condition is met or the thread is interrupted.
      *
-     * @return the last look; without a status only if the run ended without one, or nobody answered before the interrupt
+     * @return the last snapshot; it has no status only if the run closed without one or nothing responded before the
+     *     interrupt
      */
     public RunSnapshot until(Predicate<RunStatus> enough) {
-        var look = next(enough);
-        show(look);
-        return look;
+        var snapshot = next(enough);
+        show(snapshot);
+        return snapshot;
     }
 
-    /** The same, and what then runs is shown by the next look only: the caller has something to say before. */
+    /**
+     * Like {@link #until}, but does not display the last status of an unfinished run, so that the caller can print
+     * first.
+     */
     public RunSnapshot before(Predicate<RunStatus> enough) {
-        var look = next(enough);
-        if (look.status().filter(status -> !status.state().over()).isEmpty()) {
-            show(look);
+        var snapshot = next(enough);
+        if (snapshot.status().filter(status -> !status.state().over()).isEmpty()) {
+            show(snapshot);
         }
-        return look;
+        return snapshot;
     }
 
     private RunSnapshot next(Predicate<RunStatus> enough) {
-        var look = source.look();
-        while (!finished(look, enough) && !Thread.currentThread().isInterrupted()) {
-            show(look);
+        var snapshot = source.look();
+        while (!finished(snapshot, enough) && !Thread.currentThread().isInterrupted()) {
+            show(snapshot);
             source.rest(rest);
-            look = source.look();
+            snapshot = source.look();
         }
-        return look;
+        return snapshot;
     }
 
-    private static boolean finished(RunSnapshot look, Predicate<RunStatus> enough) {
-        return look.endedWithoutStatus()
-                || look.status()
+    private static boolean finished(RunSnapshot snapshot, Predicate<RunStatus> enough) {
+        return snapshot.endedWithoutStatus()
+                || snapshot.status()
                         .filter(status -> status.state().over() || enough.test(status))
                         .isPresent();
     }
 
-    private void show(RunSnapshot look) {
+    private void show(RunSnapshot snapshot) {
         var now = clock.millis();
-        if (look.status().isPresent()) {
+        if (snapshot.status().isPresent()) {
             silentSinceMs = 0;
-            var status = look.status().get();
+            var status = snapshot.status().get();
             rest = status.equals(last) ? slower(rest) : QUICK;
             last = status;
             view.show(status, now);
-        } else if (!look.endedWithoutStatus()) {
+        } else if (!snapshot.endedWithoutStatus()) {
             silentSinceMs = silentSinceMs == 0 ? now : silentSinceMs;
             rest = slower(rest);
-            view.silent(look.silence(), silentSinceMs, now);
+            view.silent(snapshot.description().isPresent() ? "a worker" : "the Temporal server", silentSinceMs, now);
         }
     }
 

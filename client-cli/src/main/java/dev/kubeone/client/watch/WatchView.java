@@ -2,26 +2,26 @@ package dev.kubeone.client.watch;
 
 import dev.kubeone.model.run.RunStatus;
 
-/** Shows what a watcher learns. */
+/** Displays the progress of a run. */
 public interface WatchView {
 
-    /** Shows the run as it stands. */
+    /** Shows the current status. */
     void show(RunStatus status, long nowMs);
 
-    /** Shows that nobody answers, since when; the watch goes on. */
-    void silent(String why, long sinceMs, long nowMs);
+    /** Shows that a component, such as "a worker", has not responded since the given time. */
+    void silent(String component, long sinceMs, long nowMs);
 
-    /** Leaves the place so that others can print below. */
+    /** Ends the display, so that other output can be printed below it. */
     void end();
 
-    /** Shows nothing: for callers whose output is a document. */
+    /** Returns a view that shows nothing, for JSON and YAML output. */
     static WatchView none() {
         return new WatchView() {
             @Override
             public void show(RunStatus status, long nowMs) {}
 
             @Override
-            public void silent(String why, long sinceMs, long nowMs) {}
+            public void silent(String component, long sinceMs, long nowMs) {}
 
             @Override
             public void end() {}

@@ -1,4 +1,4 @@
-/** Following a run until it is over or needs a person. */
+/** Follows a run until it finishes or needs an operator. */
 @NullMarked
 package dev.kubeone.client.watch;
 

@@ -104,12 +104,12 @@ final class LocalModeIT {
         var began = System.nanoTime();
 
         assertThat(run("status", "prod")).isEqualTo(14);
-        assertThat(out()).contains("Install prod 1.34.4", "no worker answers", "by ana@desk");
+        assertThat(out()).contains("Install prod 1.34.4", "no worker is responding", "by ana@desk");
         assertThat(run("pause", "prod")).isEqualTo(14);
-        assertThat(err()).contains("no worker answers; nothing was decided");
+        assertThat(err()).contains("no worker is responding; the request was not sent");
         forget();
         assertThat(run("start-install", "-y")).isEqualTo(22);
-        assertThat(err()).contains("prod is held by another run", "started by ana@desk", "no second run was started");
+        assertThat(err()).contains("prod is locked by another run", "started by ana@desk", "no second run was started");
 
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(60));
     }

@@ -27,7 +27,7 @@ final class NoTerminalTest extends CommandCase {
         cluster.plans(Samples.nothingToDo());
 
         assertThat(run(command)).isZero();
-        assertThat(out()).contains("Nothing to do: prod is as the manifest wants it.");
+        assertThat(out()).contains("Nothing to do: prod matches the manifest.");
     }
 
     @Test

@@ -18,7 +18,7 @@ final class ReconcileTest extends CommandCase {
                 .contains(
                         "w-1: label rack is b2, not a1 (since 2023-11-14 22:13:20Z)",
                         "a fix would set labels, annotations and taints  [labels]",
-                        "1 finding, and no steps.");
+                        "1 finding, no steps.");
         assertThat(cluster.remembered).isEmpty();
     }
 
@@ -64,7 +64,7 @@ final class ReconcileTest extends CommandCase {
     @Test
     void aScheduleNeedsAServerThatHasThemAndTimesThatMakeSense() {
         assertThat(run("schedule", "create", "--every", "10m")).isEqualTo(2);
-        assertThat(err()).contains("has no schedules", "kubeone-client reconcile -y --every 30m");
+        assertThat(err()).contains("does not support schedules", "kubeone-client reconcile -y --every 30m");
         assertThat(run("schedule", "create", "--every", "5s")).isEqualTo(2);
         assertThat(err()).contains("is shorter than the minimum of 30s");
         assertThat(run("schedule", "create", "--cron", "0 3 * * *", "--time-zone", "Mars/Base"))

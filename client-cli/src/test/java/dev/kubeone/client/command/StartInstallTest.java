@@ -18,7 +18,7 @@ final class StartInstallTest extends CommandCase {
         assertThat(out()).contains("Plan for prod: install Kubernetes 1.34.4", "! kubeadm init");
         assertThat(out()).contains("http://ui/namespaces/default/workflows/cluster%2Fprod/");
         assertThat(out().split("Plan for prod", -1)).hasSize(2);
-        assertThat(err()).contains("Only 'yes' is a yes");
+        assertThat(err()).contains("Only 'yes' is accepted");
         assertThat(cluster.ran).containsExactly("PrepareOs", "PrepareOs", "KubeadmInit");
     }
 
@@ -45,7 +45,7 @@ final class StartInstallTest extends CommandCase {
 
         assertThat(run("start-install")).isEqualTo(24);
 
-        assertThat(out()).contains("Not approved; the run is ended and nothing was changed.");
+        assertThat(out()).contains("The plan was not approved. Nothing was changed.");
         assertThat(cluster.ran).isEmpty();
     }
 
@@ -74,7 +74,7 @@ final class StartInstallTest extends CommandCase {
         cluster.plans(Samples.nothingToDo());
 
         assertThat(run("start-install", "-y")).isZero();
-        assertThat(out()).contains("Nothing to do: prod is as the manifest wants it.");
+        assertThat(out()).contains("Nothing to do: prod matches the manifest.");
     }
 
     @Test
@@ -83,6 +83,11 @@ final class StartInstallTest extends CommandCase {
 
         assertThat(run("start-install", "-y")).isEqualTo(21);
         assertThat(out()).contains("x cp-1: 1 CPU, 2 are needed [EnoughResources]", "→ give the host 2 CPUs");
+        assertThat(out()).containsOnlyOnce("1 CPU, 2 are needed").contains("refused after");
+        forget();
+
+        assertThat(run("watch", "prod")).isEqualTo(21);
+        assertThat(out()).containsOnlyOnce("cp-1: 1 CPU, 2 are needed → give the host 2 CPUs");
     }
 
     @Test
@@ -106,7 +111,7 @@ final class StartInstallTest extends CommandCase {
         assertThat(run("start-install", "-y")).isEqualTo(22);
 
         assertThat(err())
-                .contains("error: prod is held by another run: Install prod 1.34.4 on 1 control plane, 1 worker")
+                .contains("error: prod is locked by another run: Install prod 1.34.4 on 1 control plane, 1 worker")
                 .contains("started by " + System.getProperty("user.name") + "@desk")
                 .contains("needs attention, 0%")
                 .contains("kubeone-client watch prod")

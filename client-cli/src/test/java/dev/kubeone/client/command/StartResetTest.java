@@ -51,7 +51,7 @@ final class StartResetTest extends CommandCase {
 
         assertThat(run("start-reset", "-y")).isZero();
 
-        assertThat(out()).contains("prod is held by another run: Install prod 1.34.4", "It is cancelled");
+        assertThat(out()).contains("prod is locked by another run: Install prod 1.34.4", "It is cancelled");
         assertThat(cluster.ran).containsExactly("ResetHost", "ResetHost");
         var ended = stuck.look().answer();
         assertThat(ended.state()).isEqualTo(RunState.CANCELLED);

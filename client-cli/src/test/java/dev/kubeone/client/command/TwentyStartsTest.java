@@ -87,7 +87,7 @@ final class TwentyStartsTest {
                             .hasSize(STARTS - 1)
                             .allSatisfy(each -> assertThat(each.error())
                                     .containsPattern(
-                                            "error: prod is held by another run: Upgrade prod .*, started by \\S+@"
+                                            "error: prod is locked by another run: Upgrade prod .*, started by \\S+@"
                                                     + winner.desk() + " at \\d{4}-\\d\\d-\\d\\d \\S+.* \\(.* ago\\)")
                                     .contains("  state:     ", "kubeone-client watch prod", "no second run was started")
                                     .doesNotContain("not known")));

@@ -19,7 +19,7 @@ class ForecastTest {
         var forecast = Forecast.by(List.of(run(2 * MINUTE, MINUTE), run(3 * MINUTE, MINUTE), run(90 * MINUTE, MINUTE)));
 
         // cp-1 prepares, then initialises; w-1 prepares beside it.
-        assertThat(forecast.whole(Samples.plan())).contains("about 4 m, by this cluster's earlier runs");
+        assertThat(forecast.whole(Samples.plan())).contains("about 4 m, based on this cluster's earlier runs");
     }
 
     @Test
@@ -33,7 +33,7 @@ class ForecastTest {
                         Samples.done(Samples.prepare("w-1"), 0, MINUTE, MINUTE)));
 
         assertThat(forecast.left(Samples.plan(), running, now)).hasValue(2 * MINUTE);
-        assertThat(Forecast.leftText(2 * MINUTE)).isEqualTo("about 2 m left, by this cluster's earlier runs");
+        assertThat(Forecast.leftText(2 * MINUTE)).isEqualTo("about 2 m left, based on this cluster's earlier runs");
     }
 
     @Test
@@ -62,7 +62,8 @@ class ForecastTest {
                 List.of(),
                 "77");
 
-        assertThat(Forecast.by(List.of(earlier)).whole(worker)).contains("about 60 s, by this cluster's earlier runs");
+        assertThat(Forecast.by(List.of(earlier)).whole(worker))
+                .contains("about 60 s, based on this cluster's earlier runs");
     }
 
     @Test

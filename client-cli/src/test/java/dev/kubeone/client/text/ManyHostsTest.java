@@ -39,9 +39,9 @@ class ManyHostsTest {
                         .toList())
                 .build();
 
-        assertThat(PlanText.lines(plan, Colors.PLAIN, false)).contains("cp-1, w-1", "  = already right: 4 steps");
+        assertThat(PlanText.lines(plan, Colors.PLAIN, false)).contains("cp-1, w-1", "  = 4 steps up to date");
         assertThat(PlanText.lines(plan, Colors.PLAIN, true))
-                .contains("cp-1", "w-1", "  = already right: time, containerd, kubelet, files");
+                .contains("cp-1", "w-1", "  = up to date: time, containerd, kubelet, files");
     }
 
     @Test
@@ -50,7 +50,8 @@ class ManyHostsTest {
         assertThat(StatusText.lines(status, status.startedAtMs() + 1, Colors.PLAIN, false))
                 .hasSizeLessThan(15)
                 .anySatisfy(line -> assertThat(line).contains("w-7"))
-                .anySatisfy(line -> assertThat(line).contains("and 499 hosts: 499 done, 0 not (--all names them)"));
+                .anySatisfy(line ->
+                        assertThat(line).contains("and 499 hosts: 499 done, 0 remaining (use --all to list them)"));
         assertThat(StatusText.lines(status, status.startedAtMs() + 1, Colors.PLAIN, true))
                 .hasSizeGreaterThan(500);
     }

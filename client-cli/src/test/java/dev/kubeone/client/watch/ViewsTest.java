@@ -23,8 +23,8 @@ final class ViewsTest {
         view.show(Samples.status(RunState.OBSERVING, List.of()), Samples.ZERO + 100);
         view.show(Samples.running(), Samples.ZERO + 16_000);
         view.show(Samples.running(), Samples.ZERO + 16_250);
-        view.silent("no worker answers", Samples.ZERO + 17_000, Samples.ZERO + 22_000);
-        view.silent("no worker answers", Samples.ZERO + 17_000, Samples.ZERO + 23_000);
+        view.silent("a worker", Samples.ZERO + 17_000, Samples.ZERO + 22_000);
+        view.silent("a worker", Samples.ZERO + 17_000, Samples.ZERO + 23_000);
         view.show(Samples.parked(), Samples.ZERO + 24_000);
         view.show(Samples.done(), Samples.ZERO + 76_000);
 

@@ -82,7 +82,7 @@ final class WatchTest {
     }
 
     private static RunSnapshot silent() {
-        return new RunSnapshot(null, "no worker answers", null);
+        return new RunSnapshot(null, "no worker is responding", null);
     }
 
     private Watch watch() {

@@ -113,7 +113,7 @@ final class ConfigCommandsTest {
         assertThat(run("config", "migrate")).isZero();
 
         assertThat(out()).contains("kubernetes: 1.14.2 # of 2019", "  aws: {}");
-        assertThat(err()).contains("Kubernetes 1.14.2 is not supported", "left to solve");
+        assertThat(err()).contains("Kubernetes 1.14.2 is not supported", "must be fixed before");
     }
 
     @Test
@@ -137,7 +137,7 @@ final class ConfigCommandsTest {
 
         assertThat(run("validate")).isZero();
 
-        assertThat(out()).contains("kubeone.yaml is good").contains("this is kubeone.io/v1alpha1, read as if it were");
+        assertThat(out()).contains("kubeone.yaml is valid").contains("this is kubeone.io/v1alpha1, read as if it were");
         assertThat(out()).contains("not carried over: credentials").doesNotContain("hunter2");
     }
 
@@ -193,7 +193,7 @@ final class ConfigCommandsTest {
         write("subnet.yaml", CommandCase.MANIFEST.replace("cni:", "podSubnet: 10.7.0.0/16\n  cni:"));
 
         assertThat(run("config", "diff", "old.yaml", "old.yaml")).isZero();
-        assertThat(out()).contains("No difference.");
+        assertThat(out()).contains("No differences.");
         assertThat(run("config", "diff", "old.yaml", "version.yaml")).isEqualTo(25);
         assertThat(out()).contains("Upgrades:", "versions.kubernetes: 1.34.4 → 1.34.9");
         assertThat(run("config", "diff", "old.yaml", "subnet.yaml")).isEqualTo(21);
@@ -375,9 +375,9 @@ final class ConfigCommandsTest {
         assertThat(run("config", "machinedeployments")).isZero();
         Golden.check("machinedeployments.txt", out());
         assertThat(err())
-                .contains("Runs apply these by themselves")
+                .contains("These objects are applied automatically")
                 .contains("dynamicWorkers[0].providerSpec.cloudProviderSpec.accessKeyId is a secret")
-                .contains("dynamicWorkers[1].providerSpec.overwriteCloudConfig is a secret or a reference")
+                .contains("dynamicWorkers[1].providerSpec.overwriteCloudConfig is a secret or a secret reference")
                 .doesNotContain("hunter2");
         forget();
         assertThat(run("config", "machinedeployments", "-o", "json")).isZero();

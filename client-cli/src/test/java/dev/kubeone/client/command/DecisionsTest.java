@@ -34,7 +34,7 @@ final class DecisionsTest extends CommandCase {
 
         assertThat(run("start-upgrade", "-y", "--approve-each", "batch")).isEqualTo(23);
         assertThat(out())
-                .contains("Waits for approval to begin: Upgrade workers, batch 1 of 1")
+                .contains("Waiting for approval to start: Upgrade workers, batch 1 of 1")
                 .contains("kubeone-client approve prod");
         assertThat(cluster.ran).isEmpty();
         forget();
@@ -80,7 +80,7 @@ final class DecisionsTest extends CommandCase {
         startUnapproved();
 
         assertThat(run("approve", "prod", "--plan", "ffffffff")).isEqualTo(21);
-        assertThat(err()).contains("another plan waits: 5f2d9c0a1b3e");
+        assertThat(err()).contains("the pending plan has a different hash, 5f2d9c0a1b3e");
         assertThat(run("approve", "prod")).isEqualTo(2);
         assertThat(run("approve", "prod", "--plan", "5f2d9c0a1b3e")).isZero();
         assertThat(run("watch", "prod")).isZero();

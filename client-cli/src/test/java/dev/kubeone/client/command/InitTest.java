@@ -131,8 +131,7 @@ final class InitTest {
     void onATerminalItAsksForWhatWasNotSaid() {
         assertThat(run("hetzner\n\n1.34.4\nyes\n", "init", "new")).isZero();
 
-        assertThat(err())
-                .contains("Provider (aws, ", "[none]: ", "Name of the cluster [demo]: ", "Terraform (yes, no)");
+        assertThat(err()).contains("Provider (aws, ", "[none]: ", "Cluster name [demo]: ", "Terraform (yes, no)");
         assertThat(folder.resolve("new/kubeone.yaml"))
                 .content()
                 .contains("name: demo", "kubernetes: 1.34.4", "hetzner: {}", "-t .");
@@ -144,7 +143,7 @@ final class InitTest {
         assertThat(run("hetznr\nhetzner\nNot_A_Name\nblue\n1.2.3\nv1.34.4\nmaybe\nno\n", "init", "new"))
                 .isZero();
 
-        assertThat(err()).contains("\"hetznr\" is not a supported provider", "Not_A_Name", "1.2.3", "answer yes or no");
+        assertThat(err()).contains("\"hetznr\" is not a supported provider", "Not_A_Name", "1.2.3", "enter yes or no");
         assertThat(folder.resolve("new/kubeone.yaml")).content().contains("name: blue", "hetzner: {}", "1.34.4");
     }
 
@@ -153,13 +152,14 @@ final class InitTest {
         assertThat(run("\n", "init", "--provider", "aws", "--cluster-name", "blue", "--no-terraform"))
                 .isZero();
 
-        assertThat(err()).contains("Version of Kubernetes").doesNotContain("Provider", "Name of", "Terraform");
+        assertThat(err()).contains("Kubernetes version").doesNotContain("Provider", "Name of", "Terraform");
     }
 
     @Test
     void withoutAProviderAndWithoutSomebodyToAskItSaysSo() {
         assertThat(run("", "init")).isEqualTo(2);
-        assertThat(err()).contains("--provider is missing, and there is nobody to ask", "name one of aws, azure");
+        assertThat(err())
+                .contains("--provider is required when standard input is not a terminal", "specify one of aws, azure");
     }
 
     @Test

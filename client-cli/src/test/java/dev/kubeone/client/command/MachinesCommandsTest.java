@@ -26,7 +26,7 @@ class MachinesCommandsTest extends CommandCase {
     void aMachineDeploymentIsScaledAndPaused() {
         assertThat(run("machinedeployments", "scale", "prod", "pool-a", "5")).isZero();
         assertThat(out()).contains("1 of 5 machines at v1.34.4");
-        assertThat(err()).contains("An apply brings back the number of the manifest");
+        assertThat(err()).contains("The next apply restores the replica count");
 
         assertThat(run("machinedeployments", "pause", "prod", "pool-a")).isZero();
         assertThat(out()).contains("paused");

@@ -16,7 +16,7 @@ final class NoTerminalTest extends CommandCase {
         assertThat(run("start-install")).isEqualTo(2);
 
         assertThat(out()).contains("Plan for prod: install Kubernetes 1.34.4");
-        assertThat(err()).contains("standard input is no terminal").contains("add -y");
+        assertThat(err()).contains("standard input is not a terminal").contains("add -y");
         assertThat(cluster.ran).isEmpty();
         assertThat(run("status", "prod")).isEqualTo(2);
     }
@@ -35,7 +35,7 @@ final class NoTerminalTest extends CommandCase {
         cluster.plans(Samples.reset());
 
         assertThat(run("start-reset")).isZero();
-        assertThat(out()).contains("Nothing to do: nothing of prod is on its hosts.");
+        assertThat(out()).contains("Nothing to do: prod is not installed on any of its hosts.");
     }
 
     @Test

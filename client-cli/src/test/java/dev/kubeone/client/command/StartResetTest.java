@@ -19,9 +19,10 @@ final class StartResetTest extends CommandCase {
         assertThat(run("start-reset")).isZero();
 
         assertThat(out())
-                .contains("This destroys prod.", "--remove-binaries takes them too", "prod: reset 1.34.4 done after");
+                .contains(
+                        "This destroys prod.", "Use --remove-binaries to remove them", "prod: reset 1.34.4 done after");
         assertThat(out()).doesNotContain("kubectl --kubeconfig");
-        assertThat(err()).contains("Type the cluster's name");
+        assertThat(err()).contains("Enter the cluster name");
         assertThat(cluster.ran).containsExactly("ResetHost", "ResetHost");
     }
 
@@ -39,7 +40,7 @@ final class StartResetTest extends CommandCase {
         cluster.plans(Samples.reset());
 
         assertThat(run("start-reset", "-y")).isZero();
-        assertThat(out()).contains("Nothing to do: nothing of prod is on its hosts.");
+        assertThat(out()).contains("Nothing to do: prod is not installed on any of its hosts.");
     }
 
     @Test
@@ -51,14 +52,14 @@ final class StartResetTest extends CommandCase {
 
         assertThat(run("start-reset", "-y")).isZero();
 
-        assertThat(out()).contains("prod is locked by another run: Install prod 1.34.4", "It is cancelled");
+        assertThat(out()).contains("prod is locked by another run: Install prod 1.34.4", "Cancellation requested");
         assertThat(cluster.ran).containsExactly("ResetHost", "ResetHost");
         var ended = stuck.look().answer();
         assertThat(ended.state()).isEqualTo(RunState.CANCELLED);
         assertThat(ended.decisions())
                 .last()
                 .satisfies(decision -> assertThat(decision.what()).isEqualTo("cancel"))
-                .satisfies(decision -> assertThat(decision.about()).isEqualTo("the cluster is to be reset"));
+                .satisfies(decision -> assertThat(decision.about()).isEqualTo("the cluster is being reset"));
     }
 
     @Test
@@ -71,7 +72,7 @@ final class StartResetTest extends CommandCase {
 
         assertThat(run("start-reset")).isEqualTo(22);
 
-        assertThat(err()).contains("Cancel that run first?", "no second run was started");
+        assertThat(err()).contains("Cancel that run?", "no second run was started");
         assertThat(stuck.look().answer().state()).isEqualTo(RunState.NEEDS_ATTENTION);
         assertThat(cluster.ran).isEmpty();
     }

@@ -31,7 +31,7 @@ final class StatusAndKubeconfigTest extends CommandCase {
     @Test
     void theTestServerSaysThatItKeepsNoList() {
         assertThat(run("list")).isEqualTo(2);
-        assertThat(err()).contains("keeps no list").contains("kubeone-client status CLUSTER");
+        assertThat(err()).contains("cannot list runs").contains("kubeone-client status CLUSTER");
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Compares a text with a file under {@code src/test/resources/golden}; {@code -Dgolden.write=true} writes it again. */
+/** Compares text with a file in {@code src/test/resources/golden}. {@code -Dgolden.write=true} updates the file. */
 public final class Golden {
     private static final Path FOLDER = Path.of("src/test/resources/golden");
 

@@ -17,14 +17,14 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
 import java.util.List;
 
-/** Rehearsals for tests of what is shown of them. */
+/** Sample rehearsals for output tests. */
 public final class SampleRehearsals {
     private static final long START = Samples.ZERO;
     private static final long HOUR = 3_600_000;
 
     private SampleRehearsals() {}
 
-    /** An upgrade that waits for a window, for a gate and for people, and leaves a worker out. */
+    /** An upgrade that waits for a maintenance window, a gate and operator input, and skips a worker. */
     public static Rehearsal eventful() {
         var stages = List.of(
                 new RehearsedStage(

@@ -27,7 +27,7 @@ import dev.kubeone.model.run.StepStatusBuilder;
 import java.util.List;
 import java.util.Map;
 
-/** Plans and runs that tests share. Time zero is 2026-11-01 12:00:00Z. */
+/** Plans and runs shared between tests. Time zero is 2026-11-01 12:00:00Z. */
 public final class Samples {
     public static final long ZERO = 1_793_534_400_000L;
     private static final StepPolicy ONCE = new StepPolicy(30, 1, true, false);
@@ -47,7 +47,7 @@ public final class Samples {
                 "5f2d9c0a1b3e4d5f6a7b8c9d0e1f2a3b");
     }
 
-    /** A component that is new and one of which objects differ. */
+    /** A plan with one new component and one whose objects have changed. */
     public static Plan objects() {
         return plan(
                 List.of(Stage.of(
@@ -97,7 +97,7 @@ public final class Samples {
                 "bbbbbbbbcccccccc");
     }
 
-    /** Another plan than {@link #plan}: one host was prepared in between. */
+    /** A variant of {@link #plan} in which one host has since been prepared. */
     public static Plan changed() {
         return plan(
                 List.of(Stage.of("Control plane", List.of(new Lane("cp-1", List.of(init()))))),
@@ -105,7 +105,7 @@ public final class Samples {
                 "77777777dddddddd");
     }
 
-    /** Of a reset of one host, or of one that finds nothing if there is no host. */
+    /** A reset plan for the given hosts, which is empty if there are none. */
     public static Plan reset(String... hosts) {
         var lanes = List.of(hosts).stream()
                 .map(host -> new Lane(host, List.of(resetHost(host))))
@@ -123,7 +123,7 @@ public final class Samples {
                 .build();
     }
 
-    /** A reconcile that reports a label since a moment, and brings nothing back. */
+    /** A reconcile plan that reports label drift without repairing it. */
     public static Plan drift() {
         var finding = Finding.of(
                 "w-1/SetNodeMetadata",
@@ -146,12 +146,12 @@ public final class Samples {
                 .build();
     }
 
-    /** An upgrade of three workers, one a batch. */
+    /** An upgrade of three workers, one per batch. */
     public static Plan batches() {
         return upgrade(List.of("w-1", "w-2", "w-3"));
     }
 
-    /** An upgrade of the only worker that the sample's manifest has. */
+    /** An upgrade of the only worker in the sample manifest. */
     public static Plan oneBatch() {
         return upgrade(List.of("w-1"));
     }

@@ -11,7 +11,7 @@ import dev.kubeone.model.messages.RunRequest;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** A person's decisions about a run: approve, retry, set, and those that do not fit. */
+/** Tests operator decisions on a run: approve, retry and set, including invalid ones. */
 final class DecisionsTest extends CommandCase {
     @Test
     void aParkedRunInAPipeLeavesWithTheCommandsToAnswerAndRetryFinishesIt() {
@@ -95,7 +95,7 @@ final class DecisionsTest extends CommandCase {
         assertThat(err()).contains("error: resume: the run is over");
     }
 
-    /** Starts an install whose client went away before anybody answered. */
+    /** Starts an install whose client exits before the plan is approved. */
     private void startUnapproved() {
         var request = new RunRequest(
                 ManifestSource.of("kubeone.yaml", folder).load().manifest(),

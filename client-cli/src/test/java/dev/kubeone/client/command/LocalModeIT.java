@@ -181,7 +181,7 @@ final class LocalModeIT {
 
     private static List<String> awaitClosed(WorkflowClient client, int count) {
         return Awaitility.await(count + " closed runs")
-                .atMost(Duration.ofMinutes(3)) // a server deletes when it gets to it
+                .atMost(Duration.ofMinutes(3)) // the server deletes runs asynchronously
                 .until(
                         () -> client.listExecutions("ExecutionStatus != 'Running'")
                                 .map(run -> run.getExecution().getWorkflowId())

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/** Manifests that commands read: problems, warnings, sources, and what config prints. */
+/** Tests how commands load manifests: errors, warnings, sources and the output of the config commands. */
 final class ManifestCommandsTest extends CommandCase {
     @Test
     void allProblemsOfAManifestAreToldAtOnceAndNothingIsAsked() throws IOException {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands that start a run where nobody can be asked. */
+/** Tests commands that start a run without a terminal to prompt on. */
 final class NoTerminalTest extends CommandCase {
     @Test
     void withoutATerminalAndWithoutYesNothingIsStarted() {

@@ -6,7 +6,7 @@ import dev.kubeone.client.Samples;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Plans that hold nothing. */
+/** Tests the plan command, which does not lock the cluster. */
 final class PlanCommandTest extends CommandCase {
     @Test
     void aPlanIsOfOneKind() {

@@ -118,7 +118,7 @@ final class PlantedSecrets {
         Files.writeString(folder.resolve("encryption.yaml"), "secret: mark3r-encryption\n");
     }
 
-    /** Everything in the manifest that is sealed. */
+    /** Collects all sealed values in the manifest. */
     static void collect(KubeOneCluster manifest, List<String> sealed) {
         var json = JsonMapper.builder()
                 .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)

@@ -7,7 +7,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Drift, reconciliation and its schedule. */
+/** Tests drift detection, reconciliation and reconcile schedules. */
 final class ReconcileTest extends CommandCase {
     @Test
     void driftTellsWhatIsAndWhatShouldBeAndSinceWhen() {

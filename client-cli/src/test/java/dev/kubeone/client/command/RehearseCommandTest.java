@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** Rehearsals. */
 final class RehearseCommandTest extends CommandCase {
     @Test
     void aRehearsalIsToldAndEndsAsItsRunWould() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands warn about an unsupported Kubernetes release, and still succeed. */
+/** Verifies that commands warn about an unsupported Kubernetes release but still succeed. */
 final class ReleaseWarningsTest extends CommandCase {
     private static final String SUPPORTED = "2026-10-01T12:00:00Z";
     private static final String UNSUPPORTED = "2026-11-01T12:00:00Z";
@@ -46,7 +46,7 @@ final class ReleaseWarningsTest extends CommandCase {
 
     @Test
     void aRunWarnsAndContinues() {
-        // After the first plan: the one that is approved, and the final check.
+        // These follow the first plan: the plan to approve, then the final check.
         cluster.plans(Samples.plan(), Samples.nothingToDo());
 
         assertThat(runAt(UNSUPPORTED, "start-install -y")).isZero();

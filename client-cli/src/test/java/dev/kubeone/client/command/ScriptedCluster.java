@@ -35,7 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Activities that play a cluster after a script: the workflow over them is the real one. */
+/** Scripted activities that simulate a cluster for the real workflow. */
 final class ScriptedCluster implements ObservationActivities {
     static final String SECRET = "client-key-data: c2VjcmV0";
 
@@ -46,12 +46,12 @@ final class ScriptedCluster implements ObservationActivities {
     final List<String> ran = new CopyOnWriteArrayList<>();
     final List<List<String>> remembered = new CopyOnWriteArrayList<>();
 
-    /** Plans to be answered, one after another; the last one stays. */
+    /** Sets the plans to return, in order. The last one is repeated. */
     void plans(Plan... answers) {
         plans.addAll(List.of(answers));
     }
 
-    /** Steps wait until {@link #letStepsGo}. */
+    /** Blocks steps until {@link #letStepsGo} is called. */
     void holdSteps() {
         gate = new CountDownLatch(1);
     }
@@ -104,7 +104,7 @@ final class ScriptedCluster implements ObservationActivities {
         throw new AssertionError("this worker tells nobody");
     }
 
-    /** One MachineDeployment, which is as large as it was last asked to be. */
+    /** Simulates one MachineDeployment that always has the most recently requested size. */
     @Override
     public MachinesAnswer machines(MachinesRequest request) {
         var machine = new MachinesAnswer.Machine("pool-a-x2x", "1.34.4", "node-7", "Ready");
@@ -126,7 +126,7 @@ final class ScriptedCluster implements ObservationActivities {
                 request.manifest().name()));
     }
 
-    /** The steps' activities; an object that takes any type of activity can be nothing else beside. */
+    /** The step activities. They need a separate object because a dynamic activity cannot also be a typed one. */
     DynamicActivity steps() {
         return this::step;
     }

@@ -6,7 +6,7 @@ import dev.kubeone.client.Samples;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Installs: the plan, its approval, the run, and who else comes. */
+/** Tests install planning, approval, execution and concurrent clients. */
 final class StartInstallTest extends CommandCase {
     @Test
     void anInstallShowsItsPlanAndRunsAfterYes() {

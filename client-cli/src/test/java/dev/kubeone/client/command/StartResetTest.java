@@ -9,7 +9,7 @@ import dev.kubeone.client.run.TemporalRun;
 import dev.kubeone.model.run.RunState;
 import org.junit.jupiter.api.Test;
 
-/** Resets: what they destroy, and whose run they end. */
+/** Tests what a reset destroys and which runs it terminates. */
 final class StartResetTest extends CommandCase {
     @Test
     void aResetSaysWhatItDestroysAndRunsAfterTheClustersName() {
@@ -89,7 +89,7 @@ final class StartResetTest extends CommandCase {
         assertThat(run("watch", "prod")).isZero();
     }
 
-    /** The run that is latest now, also when another one is later. */
+    /** Returns the latest run, pinned by run ID so that later runs do not replace it. */
     private TemporalRun latestRun() {
         var runs = new Runs(server());
         var now = runs.latest("prod").describe();

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 
-/** What a command asks of a run that is over. */
+/** Tests commands that query a finished run. */
 final class StatusAndKubeconfigTest extends CommandCase {
     @Test
     void statusAnswersFromTheRunAsTextJsonAndYaml() throws IOException {

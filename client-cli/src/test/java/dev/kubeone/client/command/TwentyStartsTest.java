@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Twenty people upgrade the same cluster at once: one of them does. */
+/** Verifies that exactly one of twenty concurrent upgrades of the same cluster runs. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 final class TwentyStartsTest {
     private static final int STARTS = 20;
@@ -95,7 +95,7 @@ final class TwentyStartsTest {
             people.shutdownNow();
         }
 
-        // Whoever comes when a step runs is told which.
+        // A client that is rejected while a step is running reports that step.
         Awaitility.await("the refusal to name the step")
                 .atMost(20, TimeUnit.SECONDS)
                 .until(() -> startUpgrade("late").error(), error -> error.contains("running, 0%, waiting for w-1: "));
@@ -123,7 +123,7 @@ final class TwentyStartsTest {
                 folder,
                 Clock.systemUTC());
         var code = Program.run(new String[] {"start-upgrade", "-y", "--detach"}, around, (flags, purpose) -> server());
-        // Surefire keeps it with the test; without it a wrong exit code has no reason.
+        // Surefire records this output, which helps diagnose an unexpected exit code.
         System.out.println(desk + " → " + code + "\n" + out.toString(UTF_8) + err.toString(UTF_8));
         return new Said(desk, code, err.toString(UTF_8));
     }

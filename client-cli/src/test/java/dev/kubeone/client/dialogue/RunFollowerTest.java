@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** On a terminal the lines of a run change in place as long as nothing else is said. */
+/** Verifies that a terminal updates progress lines in place until other output is printed. */
 final class RunFollowerTest {
     private static final String IN_PLACE = "\u001b[";
 
@@ -77,7 +77,7 @@ final class RunFollowerTest {
         return new RunFollower(screen, null, new Told(new ArrayDeque<>(List.of(looks))), view);
     }
 
-    /** A run that is looked at as often as there are looks. */
+    /** A fake run that returns the next queued status on each poll. */
     private record Told(Deque<RunStatus> looks) implements RunSource {
         @Override
         public RunSnapshot look() {

@@ -18,7 +18,7 @@ class ForecastTest {
     void theMedianOfEachStepAlongTheLongestWay() {
         var forecast = Forecast.by(List.of(run(2 * MINUTE, MINUTE), run(3 * MINUTE, MINUTE), run(90 * MINUTE, MINUTE)));
 
-        // cp-1 prepares, then initialises; w-1 prepares beside it.
+        // cp-1 prepares and then initializes; w-1 prepares in parallel.
         assertThat(forecast.whole(Samples.plan())).contains("about 4 m, based on this cluster's earlier runs");
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Five hundred hosts on a screen: the same is said once, and what happens is not lost among what does not. */
+/** Verifies that output for 500 hosts groups identical lines and keeps active hosts visible among idle ones. */
 class ManyHostsTest {
     private static final List<String> HOSTS =
             IntStream.rangeClosed(1, 500).mapToObj(n -> "w-" + n).toList();

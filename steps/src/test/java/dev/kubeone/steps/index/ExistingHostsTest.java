@@ -206,7 +206,8 @@ class ExistingHostsTest {
 
         assertThat(blockers(Planner.plan(RunKind.INSTALL, Example.wanted(unnamed, facts))))
                 .singleElement()
-                .satisfies(sentence -> assertThat(sentence).contains("\" is not a valid node name", "characters other than"));
+                .satisfies(sentence ->
+                        assertThat(sentence).contains("\" is not a valid node name", "characters other than"));
     }
 
     @Test

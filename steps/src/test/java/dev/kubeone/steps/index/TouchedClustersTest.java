@@ -87,8 +87,9 @@ class TouchedClustersTest {
         assertThat(new SameNames().blockers(cluster("w-1", facts -> node(facts, "w-2"))))
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.sentence())
-                        .isEqualTo("w-1: the host at 192.0.2.14 is the node w-2, but its hostname in the manifest is w-1 → set"
-                                + " hostname: w-2 in the manifest; a node cannot be renamed without a reset"));
+                        .isEqualTo(
+                                "w-1: the host at 192.0.2.14 is the node w-2, but its hostname in the manifest is w-1 → set"
+                                        + " hostname: w-2 in the manifest; a node cannot be renamed without a reset"));
         assertThat(new SameNames().blockers(cluster("w-1", facts -> node(facts, "W-1"))))
                 .as("the API knows lower case only")
                 .isEmpty();

@@ -160,7 +160,8 @@ class ReadingCasesTest {
 
         assertThat(both.problems())
                 .extracting(Problem::text)
-                .anyMatch(line -> line.startsWith("kubeone.yaml:5") && line.contains("cloudProvider.csiConfig: is also set"))
+                .anyMatch(line ->
+                        line.startsWith("kubeone.yaml:5") && line.contains("cloudProvider.csiConfig: is also set"))
                 .anyMatch(line -> line.startsWith("credentials:") && line.contains("registriesAuth"))
                 .noneMatch(line -> line.contains("hunter2"));
     }

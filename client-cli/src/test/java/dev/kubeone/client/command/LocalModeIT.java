@@ -123,7 +123,7 @@ final class LocalModeIT {
 
         assertThat(run("cancel", "prod", "--now", "--reason", "its worker is gone"))
                 .isZero();
-        assertThat(out()).contains("is terminated", "its worker is gone", "no step was running");
+        assertThat(out()).contains("was terminated", "its worker is gone", "no step was running");
         forget();
 
         run("status", "prod");
@@ -205,7 +205,7 @@ final class LocalModeIT {
         assertThat(run("--address", "127.0.0.1:1", "status", "prod")).isEqualTo(14);
 
         assertThat(err().lines()).hasSize(1);
-        assertThat(err()).startsWith("error: 127.0.0.1:1: ask the Temporal server:");
+        assertThat(err()).startsWith("error: 127.0.0.1:1: contact the Temporal server:");
     }
 
     private void startWithoutWorker() {

@@ -26,7 +26,7 @@ final class JobWatch {
         var told = 0;
         var lastSign = clock.nowMs();
         for (var now = lastSign; !current().over(now); now = clock.nowMs()) {
-            var heard = tell(output, told, now);
+            var heard = emit(output, told, now);
             if (heard > told || now - lastSign >= SIGN_OF_LIFE_MS) {
                 lastSign = now;
                 if (heard == told) {
@@ -40,7 +40,7 @@ final class JobWatch {
             }
             SimulatedSession.requireReachable(host, address);
         }
-        tell(output, told, Long.MAX_VALUE);
+        emit(output, told, Long.MAX_VALUE);
         return host.locked(() -> {
             host.settle();
             return current();
@@ -52,7 +52,7 @@ final class JobWatch {
         return host.job(entry.id()).orElse(entry);
     }
 
-    private int tell(OutputListener output, int told, long nowMs) {
+    private int emit(OutputListener output, int told, long nowMs) {
         var next = told;
         while (next < entry.lines().size() && entry.lineAtMs(next) <= nowMs) {
             output.line(entry.lines().get(next++));

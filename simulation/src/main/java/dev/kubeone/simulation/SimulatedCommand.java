@@ -23,28 +23,28 @@ final class SimulatedCommand {
         return switch (command.name()) {
             case "observe" -> observe();
             // Simulated hosts have no firewalls between them.
-            case "serves-on" -> said("yes");
-            case "hello", "listen", "connect" -> said("");
+            case "serves-on" -> success("yes");
+            case "hello", "listen", "connect" -> success("");
             case "RemoveLedger" -> removeLedger();
-            case "read-kubeconfig" -> said(host.model().controlPlane() ? kubeconfig(host.model()) : "");
+            case "read-kubeconfig" -> success(host.model().controlPlane() ? kubeconfig(host.model()) : "");
             case "pki/read-ca.sh" ->
                 host.model().membership().isPresent()
-                        ? said(SimulatedCa.pem())
+                        ? success(SimulatedCa.pem())
                         : failed("cat: /etc/kubernetes/pki/ca.crt: No such file or directory");
             case "pki/read-pki.sh" ->
                 host.model().controlPlane()
-                        ? said(sharedCertificates())
+                        ? success(sharedCertificates())
                         : failed("tar: /etc/kubernetes/pki: Cannot open: No such file or directory");
             case "etcd-health" ->
                 host.model().controlPlane()
-                        ? said(etcdHealth())
+                        ? success(etcdHealth())
                         : failed("curl: (7) Failed to connect to 127.0.0.1 port 2379");
-            case "component-health" -> said("kube-apiserver ok\nkube-controller-manager ok\nkube-scheduler ok\n");
-            case "policy-probe" -> said(policyBlocks() ? "silent" : "responds");
-            case "control-plane-state" -> said(controlPlaneState());
-            case "etcd-snapshot" -> said(SimulatedSnapshot.taken(revision()));
-            case "read-snapshot" -> said(SimulatedSnapshot.content(revision()));
-            case "remove-snapshot" -> said("");
+            case "component-health" -> success("kube-apiserver ok\nkube-controller-manager ok\nkube-scheduler ok\n");
+            case "policy-probe" -> success(policyBlocks() ? "silent" : "responds");
+            case "control-plane-state" -> success(controlPlaneState());
+            case "etcd-snapshot" -> success(SimulatedSnapshot.taken(revision()));
+            case "read-snapshot" -> success(SimulatedSnapshot.content(revision()));
+            case "remove-snapshot" -> success("");
             default -> throw new IllegalArgumentException("command " + command.name() + " is not simulated");
         };
     }
@@ -59,7 +59,7 @@ final class SimulatedCommand {
                     ClusterRecord.change(world.folder(), scope, record -> ClusterRecord.EMPTY);
                     DrainRecord.change(world.folder(), scope, record -> DrainRecord.EMPTY);
                 });
-        return said("");
+        return success("");
     }
 
     private CommandResult observe() {
@@ -67,7 +67,8 @@ final class SimulatedCommand {
             host.settle();
             return host;
         });
-        return said(new Observation(host, command.environment(), world.clock().nowMs()).text());
+        return success(
+                new Observation(host, command.environment(), world.clock().nowMs()).text());
     }
 
     /** A well-formed kubeconfig without valid credentials. */
@@ -129,7 +130,7 @@ final class SimulatedCommand {
         return 1000L + cluster.record().objects().size();
     }
 
-    private static CommandResult said(String output) {
+    private static CommandResult success(String output) {
         return new CommandResult(0, output, "");
     }
 

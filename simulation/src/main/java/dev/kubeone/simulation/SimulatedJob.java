@@ -33,11 +33,11 @@ final class SimulatedJob {
     }
 
     JobResult run(OutputListener output) {
-        var found = host.locked(this::look);
+        var found = host.locked(this::poll);
         if (found.filter(this::goesOn).isEmpty()) {
             // Resolve secrets without the lock, because that can require a connection to this host.
             var secrets = job.secrets().get();
-            found = Optional.of(host.locked(() -> look().filter(this::goesOn).orElseGet(() -> start(secrets))));
+            found = Optional.of(host.locked(() -> poll().filter(this::goesOn).orElseGet(() -> start(secrets))));
         }
         var entry = found.get();
         return entry.succeeded(world.clock().nowMs())
@@ -46,7 +46,7 @@ final class SimulatedJob {
     }
 
     /** Returns the job's last attempt, or fails if a newer run has fenced this one. */
-    private Optional<LedgerEntry> look() {
+    private Optional<LedgerEntry> poll() {
         host.settle();
         var seen = host.fence(job.scope());
         if (job.fence() < seen) {

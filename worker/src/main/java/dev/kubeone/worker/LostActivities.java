@@ -38,7 +38,7 @@ final class LostActivities implements AutoCloseable {
     private static final Duration SETTLED = Duration.ofSeconds(10);
 
     private final WorkflowClient client;
-    private final InFlightActivities inHand;
+    private final InFlightActivities inFlight;
     private final String queue;
     private final WorkerLiveness liveness;
     private final Map<String, Long> sinceNanos = new HashMap<>();
@@ -52,7 +52,7 @@ final class LostActivities implements AutoCloseable {
 
     LostActivities(TemporalConnection connection, String queue, WorkerLiveness liveness) {
         this.client = connection.client();
-        this.inHand = connection.inHand();
+        this.inFlight = connection.inFlight();
         this.queue = queue;
         this.liveness = liveness;
     }
@@ -120,7 +120,7 @@ final class LostActivities implements AutoCloseable {
     private boolean isMissing(WorkflowExecution run, PendingActivityInfo activity) {
         var attempt = run.getRunId() + "/" + activity.getActivityId() + "/" + activity.getAttempt();
         if (!activity.getLastWorkerIdentity().equals(liveness.identity())
-                || inHand.has(run.getRunId(), activity.getActivityId(), activity.getAttempt())) {
+                || inFlight.has(run.getRunId(), activity.getActivityId(), activity.getAttempt())) {
             missing.remove(attempt);
             return false;
         }

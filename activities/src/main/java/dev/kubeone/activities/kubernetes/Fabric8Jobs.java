@@ -15,6 +15,6 @@ record Fabric8Jobs(ApiCalls api) implements GateJobs {
     @Override
     public JobRun find(String namespace, String name) {
         return api.call(
-                "check Job " + namespace + "/" + name, client -> new JobsFromCronJobs(client, namespace).look(name));
+                "check Job " + namespace + "/" + name, client -> new JobsFromCronJobs(client, namespace).check(name));
     }
 }

@@ -46,7 +46,7 @@ final class JobsFromCronJobs {
     }
 
     /** Returns the Job's state. A deleted Job counts as failed. */
-    JobRun look(String name) {
+    JobRun check(String name) {
         return find(name)
                 .map(JobsFromCronJobs::run)
                 .orElseGet(() -> new JobRun(name, JobRun.State.FAILED, "it was deleted"));

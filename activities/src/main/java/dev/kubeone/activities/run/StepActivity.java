@@ -52,7 +52,7 @@ public final class StepActivity implements DynamicActivity {
      * A script keeps running on its host after an interrupt, so it is only abandoned while it is not making changes.
      */
     private static boolean mayStop(String type, ActivityProgress progress) {
-        return !(Operations.step(type) instanceof ScriptStep script) || script.onlyLooks() || progress.scriptWaits();
+        return !(Operations.step(type) instanceof ScriptStep script) || script.readOnly() || progress.scriptWaits();
     }
 
     private StepResult run(String type, StepContext context, RunLogs.Log log) {

@@ -54,7 +54,7 @@ final class InitCommand implements Callable<Integer> {
         var around = root.around();
         return new InitDialogue(around)
                 .run(
-                        new InitDialogue.Said(provider, cluster, version, terraform),
+                        new InitDialogue.Flags(provider, cluster, version, terraform),
                         around.directory().resolve(folder).normalize());
     }
 }

@@ -68,7 +68,7 @@ final class RehearseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var wish = new RehearseDialogue.Wish(
+        var wish = new RehearseDialogue.Request(
                 upgrade ? RunKind.UPGRADE : RunKind.INSTALL,
                 RunOptions.of(new RunKind.UpgradeOptions(approveEach.each())),
                 version(),

@@ -25,13 +25,13 @@ public final class InitDialogue {
     }
 
     /** The values given on the command line. */
-    public record Said(
+    public record Flags(
             Optional<String> provider,
             Optional<String> cluster,
             Optional<String> version,
             Optional<Boolean> terraform) {}
 
-    public int run(Said flags, Path folder) {
+    public int run(Flags flags, Path folder) {
         var options = around.inputIsTerminal() ? prompted(flags) : fromFlags(flags);
         var problems = Scaffold.problems(options);
         if (!problems.isEmpty()) {
@@ -44,7 +44,7 @@ public final class InitDialogue {
         return 0;
     }
 
-    private static InitOptions fromFlags(Said flags) {
+    private static InitOptions fromFlags(Flags flags) {
         return new InitOptions(
                 flags.provider()
                         .orElseThrow(() -> refused(
@@ -55,7 +55,7 @@ public final class InitDialogue {
                 flags.terraform().orElse(false));
     }
 
-    private InitOptions prompted(Said flags) {
+    private InitOptions prompted(Flags flags) {
         var providers = String.join(", ", CloudProvider.NAMES);
         var provider = flags.provider()
                 .orElseGet(() -> prompt("Provider (" + providers + ")", "none", InitDialogue::provider));

@@ -24,7 +24,7 @@ final class LockReport {
         // The server may return only the workflow ID. In that case, the latest run holds the lock.
         var run = runs.run(new RunReference(holder.workflowId(), ""));
         var description = run.describe();
-        var snapshot = new RunSnapshot(run.look().answer(), "", description);
+        var snapshot = new RunSnapshot(run.snapshot().answer(), "", description);
         var link = server.link(description.workflowId(), description.runId()).orElse("");
         if (screen.document()) {
             screen.answer(RunDocument.of(cluster, snapshot, link), List.of());

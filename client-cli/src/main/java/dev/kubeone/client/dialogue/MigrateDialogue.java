@@ -33,7 +33,7 @@ public final class MigrateDialogue {
                 around.out().print(migrated.text().text());
                 around.out().flush();
             }
-            tell(file, migrated);
+            report(file, migrated);
             leftToDo(file, migrated, inPlace ? migrated.text().text() : text);
             return 0;
         } catch (MigrationRefusedException refused) {
@@ -45,7 +45,7 @@ public final class MigrateDialogue {
         }
     }
 
-    private void tell(String file, Migrated migrated) {
+    private void report(String file, Migrated migrated) {
         if (migrated.from() == migrated.to()) {
             say(file + " is already " + migrated.to().title() + "; nothing was changed");
             return;

@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Requests a rehearsal and prints the result. */
 public final class RehearseDialogue {
-    private final Wish wish;
+    private final Request wish;
     private final Screen screen;
 
     /**
@@ -25,9 +25,9 @@ public final class RehearseDialogue {
      * @param startsAtMs the assumed start time in epoch milliseconds, or 0 for now
      * @param held workers whose pods are assumed to block a drain
      */
-    public record Wish(RunKind kind, RunOptions options, String from, long startsAtMs, List<String> held) {}
+    public record Request(RunKind kind, RunOptions options, String from, long startsAtMs, List<String> held) {}
 
-    public RehearseDialogue(Wish wish, Screen screen) {
+    public RehearseDialogue(Request wish, Screen screen) {
         this.wish = wish;
         this.screen = screen;
     }

@@ -28,7 +28,7 @@ public final class StatusDialogue {
     public int run(String cluster, Server server) {
         var run = new Runs(server).latest(cluster);
         var description = run.describe();
-        var snapshot = run.lookWithHeartbeats();
+        var snapshot = run.snapshotWithHeartbeats();
         var left = left(server, run, snapshot);
         var document = document(server, description, snapshot).leaving(left);
         var lines = new ArrayList<>(lines(document, description));
@@ -53,7 +53,7 @@ public final class StatusDialogue {
         var documents = new RunCatalogue(server)
                 .clusters().stream()
                         .map(each -> document(
-                                server, each, runs.run(each.reference()).lookWithHeartbeats()))
+                                server, each, runs.run(each.reference()).snapshotWithHeartbeats()))
                         .toList();
         var lines = new ArrayList<String>();
         documents.forEach(each ->

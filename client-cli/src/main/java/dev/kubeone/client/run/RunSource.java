@@ -8,7 +8,7 @@ import java.util.Optional;
 public interface RunSource {
 
     /** Polls once. Returns within a few seconds and does not throw if the worker or the server is unavailable. */
-    RunSnapshot look();
+    RunSnapshot snapshot();
 
     /** Waits for the given duration, or until the run finishes or the thread is interrupted. */
     void rest(Duration longest);

@@ -49,8 +49,8 @@ public final class TemporalRun implements RunSource {
 
     /** Includes the progress of long-running steps, which takes one additional request. */
     @Override
-    public RunSnapshot look() {
-        var snapshot = lookAtState();
+    public RunSnapshot snapshot() {
+        var snapshot = queryState();
         var longAgo = System.currentTimeMillis() - LONG_MS;
         return snapshot.status().filter(status -> isBusySince(status, longAgo)).isPresent()
                 ? withHeartbeats(snapshot)
@@ -61,10 +61,10 @@ public final class TemporalRun implements RunSource {
         return status.steps().stream().anyMatch(step -> step.state() == StepState.RUNNING && step.startedAtMs() < atMs);
     }
 
-    private RunSnapshot lookAtState() {
+    private RunSnapshot queryState() {
         try {
             var status = stub.query("status", RunStatus.class);
-            return status.continued() && followContinuation() ? lookAtState() : RunSnapshot.answered(status);
+            return status.continued() && followContinuation() ? queryState() : RunSnapshot.answered(status);
         } catch (WorkflowNotFoundException cause) {
             throw noSuchRun(cause);
         } catch (WorkflowException | StatusRuntimeException unanswered) {
@@ -80,8 +80,8 @@ public final class TemporalRun implements RunSource {
     }
 
     /** Returns a snapshot that includes the progress of running steps, which takes one additional request. */
-    public RunSnapshot lookWithHeartbeats() {
-        return withHeartbeats(lookAtState());
+    public RunSnapshot snapshotWithHeartbeats() {
+        return withHeartbeats(queryState());
     }
 
     private RunSnapshot withHeartbeats(RunSnapshot snapshot) {

@@ -54,11 +54,11 @@ public final class Watch {
     }
 
     private RunSnapshot next(Predicate<RunStatus> enough) {
-        var snapshot = source.look();
+        var snapshot = source.snapshot();
         while (!finished(snapshot, enough) && !Thread.currentThread().isInterrupted()) {
             show(snapshot);
             source.rest(rest);
-            snapshot = source.look();
+            snapshot = source.snapshot();
         }
         return snapshot;
     }

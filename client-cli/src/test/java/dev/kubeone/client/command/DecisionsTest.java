@@ -108,7 +108,7 @@ final class DecisionsTest extends CommandCase {
             var runs = new Runs(server);
             var run = runs.run(runs.start(dev.kubeone.model.plan.RunKind.INSTALL, request));
             Awaitility.await()
-                    .until(() -> run.look()
+                    .until(() -> run.snapshot()
                             .status()
                             .filter(status -> status.state().waitsForPerson())
                             .isPresent());

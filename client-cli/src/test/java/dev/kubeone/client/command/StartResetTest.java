@@ -54,7 +54,7 @@ final class StartResetTest extends CommandCase {
 
         assertThat(out()).contains("prod is locked by another run: Install prod 1.34.4", "Cancellation requested");
         assertThat(cluster.ran).containsExactly("ResetHost", "ResetHost");
-        var ended = stuck.look().answer();
+        var ended = stuck.snapshot().answer();
         assertThat(ended.state()).isEqualTo(RunState.CANCELLED);
         assertThat(ended.decisions())
                 .last()
@@ -73,7 +73,7 @@ final class StartResetTest extends CommandCase {
         assertThat(run("start-reset")).isEqualTo(22);
 
         assertThat(err()).contains("Cancel that run?", "no second run was started");
-        assertThat(stuck.look().answer().state()).isEqualTo(RunState.NEEDS_ATTENTION);
+        assertThat(stuck.snapshot().answer().state()).isEqualTo(RunState.NEEDS_ATTENTION);
         assertThat(cluster.ran).isEmpty();
     }
 

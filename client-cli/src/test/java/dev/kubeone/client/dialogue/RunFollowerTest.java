@@ -80,7 +80,7 @@ final class RunFollowerTest {
     /** A fake run that returns the next queued status on each poll. */
     private record Told(Deque<RunStatus> looks) implements RunSource {
         @Override
-        public RunSnapshot look() {
+        public RunSnapshot snapshot() {
             return new RunSnapshot(looks.remove(), "", null);
         }
 

@@ -88,7 +88,7 @@ final class WatchTest {
     private Watch watch() {
         var source = new RunSource() {
             @Override
-            public RunSnapshot look() {
+            public RunSnapshot snapshot() {
                 return looks.remove();
             }
 

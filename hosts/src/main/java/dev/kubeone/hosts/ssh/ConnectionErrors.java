@@ -19,7 +19,7 @@ final class ConnectionErrors {
     static HostException to(HostAddress at, IOException cause) {
         for (Throwable each = cause; each != null; each = each.getCause()) {
             if (each instanceof UnknownHostException) {
-                return told(
+                return withAdvice(
                         at,
                         Failures.reason(each),
                         "Use an IP address or a name that the worker can resolve. ~/.ssh/config is not read.",
@@ -27,7 +27,7 @@ final class ConnectionErrors {
             }
             if (each instanceof OpenFailException refused
                     && refused.getReason() == OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED) {
-                return told(
+                return withAdvice(
                         at,
                         "the bastion does not allow TCP forwarding",
                         "Check AllowTcpForwarding and PermitOpen in the bastion's sshd_config, and remove any \"restrict\" option from the key.",
@@ -35,7 +35,7 @@ final class ConnectionErrors {
             }
             if (each instanceof TransportException
                     && String.valueOf(each.getMessage()).startsWith(NOTHING_IN_COMMON)) {
-                return told(
+                return withAdvice(
                         at,
                         "sshd offers no algorithm that this client supports",
                         "Enable common algorithms, such as curve25519-sha256, aes256-ctr, hmac-sha2-256 and an ed25519 host key,"
@@ -46,7 +46,7 @@ final class ConnectionErrors {
         return Failures.unreachable(at, "is unreachable" + through(at), cause);
     }
 
-    private static HostException told(HostAddress at, String why, String next, IOException cause) {
+    private static HostException withAdvice(HostAddress at, String why, String next, IOException cause) {
         return Failures.of(
                 Kind.UNREACHABLE,
                 at,

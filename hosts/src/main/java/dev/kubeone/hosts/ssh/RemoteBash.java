@@ -55,7 +55,7 @@ final class RemoteBash {
 
     /** Diagnoses why the host never printed {@link #READY}. */
     static HostException notRoot(HostAddress at, String stderr) {
-        var said = telling(stderr);
+        var said = errorLine(stderr);
         if (said.contains("not allowed to execute")) {
             return Failures.of(
                     Kind.NO_SUDO,
@@ -118,7 +118,7 @@ final class RemoteBash {
     }
 
     /** Returns the line that explains the failure, ignoring sudo's non-fatal warnings about name resolution. */
-    private static String telling(String output) {
+    private static String errorLine(String output) {
         return Redactor.ofPatterns()
                 .redact(output)
                 .strip()

@@ -76,11 +76,12 @@ public record ApiFacts(
         // Absent from older histories.
         safety = safety == null ? SafetyFacts.NONE : safety;
         addonDrift = addonDrift == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(addonDrift));
-        objectDrift = Collections.unmodifiableMap(objectDrift == null ? told(addonDrift) : new TreeMap<>(objectDrift));
+        objectDrift = Collections.unmodifiableMap(
+                objectDrift == null ? asDifferences(addonDrift) : new TreeMap<>(objectDrift));
     }
 
     /** Converts the free-text drift of older histories. */
-    private static Map<String, List<Difference>> told(Map<String, List<String>> sentences) {
+    private static Map<String, List<Difference>> asDifferences(Map<String, List<String>> sentences) {
         var drift = new TreeMap<String, List<Difference>>();
         sentences.forEach((name, each) ->
                 drift.put(name, each.stream().map(Difference::because).toList()));

@@ -53,7 +53,7 @@ public record PlannedStep(
     }
 
     /** Whether the reason can be derived from the differences, in which case the history can omit it. */
-    public boolean toldByDifferences() {
+    public boolean explainedByDifferences() {
         return reason.equals(Difference.sentences(differences));
     }
 

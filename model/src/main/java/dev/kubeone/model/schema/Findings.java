@@ -90,8 +90,8 @@ public final class Findings {
     }
 
     /** Reports every value read so far that is a secret in one field and visible in another. */
-    public void tellShownSecrets() {
-        secrets.tellShown(this);
+    public void reportExposedSecrets() {
+        secrets.reportExposed(this);
     }
 
     /** Records that the value of {@code path} is {@code node}. */

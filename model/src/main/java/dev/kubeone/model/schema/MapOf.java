@@ -24,7 +24,7 @@ public record MapOf<T>(Check<String> keys, Type<T> value) implements Type<Map<St
                         "expected a key that is " + keys.expects() + ", got " + DisplayValue.quoted(entry.name());
                 findings.problem(place, entry.key(), message, keys.hint());
             } else if (!Scalars.isNull(entry.value())) {
-                tellShown(entry, place, findings);
+                reportExposed(entry, place, findings);
                 entries.put(entry.name(), value.under(entry.name()).read(entry.value(), place, findings));
             } else {
                 entries.put(entry.name(), value.empty());
@@ -37,7 +37,7 @@ public record MapOf<T>(Check<String> keys, Type<T> value) implements Type<Map<St
     }
 
     /** Warns about apparent secrets, because labels, annotations and flags are stored in plain text. */
-    private void tellShown(Entry entry, YamlPath place, Findings findings) {
+    private void reportExposed(Entry entry, YamlPath place, Findings findings) {
         if (value instanceof Text
                 && entry.value() instanceof ScalarNode text
                 && SecretHeuristics.shown(entry.name(), text.getValue())) {

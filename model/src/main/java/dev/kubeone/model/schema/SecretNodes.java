@@ -26,7 +26,7 @@ final class SecretNodes {
     }
 
     /** Reports every field that exposes a secret from another field. */
-    void tellShown(Findings findings) {
+    void reportExposed(Findings findings) {
         secrets.forEach((node, secret) -> places.getOrDefault(node, List.of()).stream()
                 .filter(place -> !sealed.contains(place))
                 .forEach(place -> findings.problem(

@@ -77,14 +77,14 @@ final class OutputsReader {
         }
         String hint = "Pass the directory in which Terraform was applied, or the result of terraform output -json";
         if (encrypted) {
-            tell(start(), "the state is encrypted", "Pass the directory, or pipe tofu output -json into -t -");
+            report(start(), "the state is encrypted", "Pass the directory, or pipe tofu output -json into -t -");
         } else if (others.isEmpty()) {
-            tell(
+            report(
                     start(),
                     "no outputs found; the configuration was not applied, or its state is stored elsewhere",
                     hint);
         } else {
-            tell(start(), "no KubeOne outputs found: " + contract() + " are missing", hint);
+            report(start(), "no KubeOne outputs found: " + contract() + " are missing", hint);
         }
         return false;
     }
@@ -105,22 +105,22 @@ final class OutputsReader {
         try (JsonParser json = JSON.createParser(content)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 String what = json.currentToken() == null ? "is empty" : "expected an object with outputs";
-                tell(start(), what, Failures.HINT);
+                report(start(), what, Failures.HINT);
                 return false;
             }
             outputs(json, visit);
             if (json.nextToken() != null) {
-                tell(at(json.currentTokenLocation()), "unexpected data after the JSON document", "");
+                report(at(json.currentTokenLocation()), "unexpected data after the JSON document", "");
                 return false;
             }
             return true;
         } catch (JsonProcessingException e) {
             // The parser's message may quote the input, which may contain secrets.
-            tell(e.getLocation() == null ? start() : at(e.getLocation()), Failures.text(e), Failures.HINT);
+            report(e.getLocation() == null ? start() : at(e.getLocation()), Failures.text(e), Failures.HINT);
         } catch (TooLargeException e) {
-            tell(at(e.location()), "the outputs contain more than " + JsonTree.MOST_NODES + " values", "");
+            report(at(e.location()), "the outputs contain more than " + JsonTree.MOST_NODES + " values", "");
         } catch (IOException e) {
-            tell(start(), "is not valid JSON", Failures.HINT);
+            report(start(), "is not valid JSON", Failures.HINT);
         }
         return false;
     }
@@ -163,7 +163,7 @@ final class OutputsReader {
         Mark mark = Origin.mark("terraform output " + name, false, line(json), column(json));
         if (json.currentToken() != JsonToken.START_OBJECT) {
             json.skipChildren();
-            tell(mark, "expected an object with a value", Failures.HINT);
+            report(mark, "expected an object with a value", Failures.HINT);
             return;
         }
         boolean found = false;
@@ -179,11 +179,11 @@ final class OutputsReader {
             }
         }
         if (!found) {
-            tell(mark, "has no value", Failures.HINT);
+            report(mark, "has no value", Failures.HINT);
         }
     }
 
-    private void tell(Mark mark, String message, String hint) {
+    private void report(Mark mark, String message, String hint) {
         findings.problem(mark, message, hint);
         told = true;
     }

@@ -156,7 +156,7 @@ public final class YamlDraft {
             TextKeeper keeper = new TextKeeper(text);
             changes.forEach(keeper::make);
             TracedText kept = keeper.text();
-            if (says(kept.text(), values)) {
+            if (parsesTo(kept.text(), values)) {
                 return new Result(kept, true);
             }
         } catch (CannotKeepException | org.yaml.snakeyaml.error.YAMLException written) {
@@ -172,7 +172,7 @@ public final class YamlDraft {
      */
     public record Result(TracedText text, boolean kept) {}
 
-    private static boolean says(String text, YamlValue expected) {
+    private static boolean parsesTo(String text, YamlValue expected) {
         return YamlReading.read(text, new Findings()).filter(expected::same).isPresent();
     }
 

@@ -106,7 +106,7 @@ public final class ConnectionObserver {
     private record Failed(String from, End to, int port, String how) {}
 
     /** @param unknown collects, by host name, the reason why a host cannot listen */
-    private Said listen(End end, Map<String, String> unknown) {
+    private ProbeOutput listen(End end, Map<String, String> unknown) {
         var ports = String.join(" ", ports(end.controlPlane()));
         return command(end, "listen", LISTEN, Map.of("PORTS", ports)).orWhy(end, unknown);
     }
@@ -174,8 +174,8 @@ public final class ConnectionObserver {
     }
 
     /** @param problem why the command failed, or "" */
-    private record Said(String output, String problem) {
-        Said orWhy(End end, Map<String, String> unknown) {
+    private record ProbeOutput(String output, String problem) {
+        ProbeOutput orWhy(End end, Map<String, String> unknown) {
             if (!problem.isEmpty()) {
                 unknown.put(end.name(), problem);
             }
@@ -183,14 +183,14 @@ public final class ConnectionObserver {
         }
     }
 
-    private Said command(End end, String name, String script, Map<String, String> environment) {
+    private ProbeOutput command(End end, String name, String script, Map<String, String> environment) {
         try {
             var result = hosts.session(HostAddresses.of(end.host())).run(new Command(name, script, environment, LIMIT));
-            return new Said(
+            return new ProbeOutput(
                     result.stdout(),
                     result.succeeded() ? "" : result.stderr().strip().replaceFirst("(?s)^.*\n", ""));
         } catch (HostException e) {
-            return new Said("", e.getMessage());
+            return new ProbeOutput("", e.getMessage());
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Warns that an upgrade overwrites manual changes to static pod manifests and to the kubelet configuration. */
 public final class FilesEditedByHand implements Guard {
-    static final String KUBELET_CURE =
+    static final String KUBELET_FIX =
             "kubeletConfig or, if it has no such field, in the file /etc/kubernetes/kubelet.conf.d/50-own.conf on each node";
 
     private static final String MANIFESTS = "/etc/kubernetes/manifests/";
@@ -22,7 +22,7 @@ public final class FilesEditedByHand implements Guard {
                                         || drift.path().equals(KUBELET)))
                         .map(drift -> host.name() + ": the upgrade reverts a manual change: "
                                 + drift.difference().sentence() + "; to keep it, set it under "
-                                + (drift.path().equals(KUBELET) ? KUBELET_CURE : "controlPlaneComponents")))
+                                + (drift.path().equals(KUBELET) ? KUBELET_FIX : "controlPlaneComponents")))
                 .toList();
     }
 }

@@ -22,6 +22,6 @@ public final class KubeadmEditedByHand implements Guard {
                                 + String.join(", ", lost)
                                 + "; to keep them, set names under apiEndpoint.alternativeNames, flags under"
                                 + " controlPlaneComponents, and kubelet settings under "
-                                + FilesEditedByHand.KUBELET_CURE);
+                                + FilesEditedByHand.KUBELET_FIX);
     }
 }

@@ -19,7 +19,7 @@ final class CachedProbe {
         this.obstacle = obstacle;
     }
 
-    Optional<String> look() {
+    Optional<String> check() {
         if (last.isEmpty() || time.nanos() >= restsUntil) {
             last = obstacle.get();
             restsUntil = time.nanos() + REST.toNanos();

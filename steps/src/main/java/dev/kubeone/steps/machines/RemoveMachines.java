@@ -87,13 +87,16 @@ public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> 
         try (var api = context.api()) {
             there = api.machines().delete(name, inputs.drains());
         }
-        var look = new CachedProbe(context.progress().time(), () -> {
+        var probe = new CachedProbe(context.progress().time(), () -> {
             try (var api = context.api()) {
                 return find(api, name).map(left -> text(left, Hints.of(api, left)));
             }
         });
         context.progress()
-                .await("machines of " + name + " to be deleted", Duration.ofSeconds(inputs.limitSeconds()), look::look);
+                .await(
+                        "machines of " + name + " to be deleted",
+                        Duration.ofSeconds(inputs.limitSeconds()),
+                        probe::check);
         return new StepResult(there, there ? "all machines deleted" : "already deleted", 0);
     }
 

@@ -76,12 +76,12 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
         var name = inputs.machineDeployment();
         var time = context.progress().time();
         var began = time.now();
-        var look = new CachedProbe(time, () -> look(context, name, began, time.now()));
-        context.progress().await("machines of " + name, LONGEST, look::look);
+        var look = new CachedProbe(time, () -> poll(context, name, began, time.now()));
+        context.progress().await("machines of " + name, LONGEST, look::poll);
         return new StepResult(false, "all machines of " + name + " are up to date", 0);
     }
 
-    private static Optional<String> look(StepContext context, String name, Instant began, Instant now) {
+    private static Optional<String> poll(StepContext context, String name, Instant began, Instant now) {
         try (var api = context.api()) {
             var deployment = api.machines().deployments().stream()
                     .filter(each -> each.name().equals(name))

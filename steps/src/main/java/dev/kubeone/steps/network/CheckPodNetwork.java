@@ -64,7 +64,7 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
     }
 
     @Override
-    public boolean onlyLooks() {
+    public boolean readOnly() {
         return true;
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
  * node still reports Ready although its pods and logs are unreachable.
  */
 public final class MovedNodes implements Guard {
-    public static final String CURE =
+    public static final String FIX =
             "restore the host's address, or run kubeadm reset -f on the host and then kubeone-client apply to rejoin it";
 
     @Override
@@ -22,6 +22,6 @@ public final class MovedNodes implements Guard {
     private static Optional<String> moved(HostView host) {
         return host.previousAddresses()
                 .map(known -> host.name() + ": its node has the address " + known + ", but the manifest specifies "
-                        + host.config().privateAddress() + ", so its pods and logs are unreachable; " + CURE);
+                        + host.config().privateAddress() + ", so its pods and logs are unreachable; " + FIX);
     }
 }

@@ -223,7 +223,7 @@ public final class ClusterView {
     }
 
     private HostView view(HostConfig host, Role role) {
-        var seen = facts.host(host.displayName()).orElseGet(() -> notLookedAt(host));
+        var seen = facts.host(host.displayName()).orElseGet(() -> unobserved(host));
         var family = catalog.familyOf(seen.os().id()).orElse(null);
         var defaultName = DefaultNodeName.of(manifest().cloudProvider(), seen, facts.api());
         var view = new HostView(host, seen, role, family, defaultName, null);
@@ -237,7 +237,7 @@ public final class ClusterView {
                 .orElse(null);
     }
 
-    private static HostFacts notLookedAt(HostConfig host) {
+    private static HostFacts unobserved(HostConfig host) {
         return HostFacts.unreachable(
                 host.displayName(),
                 new Failure(

@@ -91,7 +91,7 @@ public final class ClusterFindings {
                             host.name(),
                             "its pods are unreachable because its node has the address " + known + ", but the host has "
                                     + host.config().privateAddress(),
-                            MovedNodes.CURE));
+                            MovedNodes.FIX));
         }
     }
 

@@ -65,7 +65,7 @@ public interface Progress {
     }
 
     private static void pause(StepTime time) {
-        time.pause(time.betweenLooks());
+        time.pause(time.pollInterval());
         if (Thread.currentThread().isInterrupted()) {
             throw new OperatorException(FailureKind.RUNTIME, "wait", "", "the worker is shutting down", "");
         }

@@ -28,7 +28,7 @@ public interface ScriptStep {
     }
 
     /** Whether the script is read-only, so that a cancellation does not need to wait for it. */
-    default boolean onlyLooks() {
+    default boolean readOnly() {
         return false;
     }
 }

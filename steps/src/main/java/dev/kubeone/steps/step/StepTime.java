@@ -42,7 +42,7 @@ public interface StepTime {
     void pause(Duration length);
 
     /** Returns the polling interval, which balances run time against load on the cluster. */
-    default Duration betweenLooks() {
+    default Duration pollInterval() {
         return Duration.ofMillis(250);
     }
 }

@@ -18,7 +18,7 @@ public final class ControlPlaneAtVersion implements Guard {
                         "the control plane runs Kubernetes "
                                 + host.facts().components().version("kube-apiserver") + ", but the manifest specifies "
                                 + view.version(),
-                        SameVersion.cure(host.facts().components().version("kube-apiserver"), view.version())))
+                        SameVersion.fix(host.facts().components().version("kube-apiserver"), view.version())))
                 .toList();
     }
 

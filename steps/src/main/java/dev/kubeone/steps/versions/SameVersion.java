@@ -30,7 +30,7 @@ public final class SameVersion implements Guard {
                 : blocker(
                         host.name(),
                         "the node runs Kubernetes " + version + ", but the manifest specifies " + wanted,
-                        cure(version, wanted));
+                        fix(version, wanted));
     }
 
     /** Returns the version from the host, falling back to its Node; "" if unknown. */
@@ -39,7 +39,7 @@ public final class SameVersion implements Guard {
         return installed.isEmpty() && host.node() != null ? host.node().kubeletVersion() : installed;
     }
 
-    static String cure(String runs, String wanted) {
+    static String fix(String runs, String wanted) {
         var newer = KubernetesVersion.parse(runs)
                 .flatMap(is -> KubernetesVersion.parse(wanted).filter(should -> is.compareTo(should) > 0));
         return newer.isPresent()

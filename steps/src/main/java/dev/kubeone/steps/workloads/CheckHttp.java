@@ -72,7 +72,7 @@ public final class CheckHttp implements ClusterStep<CheckHttp.Inputs> {
                 .await(
                         context,
                         "check the service at " + inputs.url(),
-                        () -> row.look(() -> obstacle(context, inputs)));
+                        () -> row.check(() -> obstacle(context, inputs)));
         return new StepResult(
                 false, inputs.url() + " returned " + inputs.expect() + ", " + inputs.passes() + " times in a row", 0);
     }

@@ -29,7 +29,7 @@ final class ConsecutivePasses {
      * Runs the check if the interval has elapsed. Returns the failure and its start time, or empty after enough
      * consecutive successes.
      */
-    Optional<String> look(Supplier<Optional<String>> obstacle) {
+    Optional<String> check(Supplier<Optional<String>> obstacle) {
         if (looked && time.nanos() - lookedAt < rest.toNanos()) {
             return Optional.of(last);
         }

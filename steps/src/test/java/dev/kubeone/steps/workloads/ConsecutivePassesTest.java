@@ -15,7 +15,7 @@ class ConsecutivePassesTest {
 
     @Test
     void itWantsPassesInARowAndNotInAll() {
-        assertThat(row.look(Optional::empty)).contains("passed 1 of 2 checks in a row");
+        assertThat(row.check(Optional::empty)).contains("passed 1 of 2 checks in a row");
         assertThat(after(5, ConsecutivePassesTest::bad)).contains("it answers 503, since 2027-01-01T00:00:05Z");
         assertThat(after(5, Optional::empty)).contains("passed 1 of 2 checks in a row");
         assertThat(after(5, Optional::empty)).isEmpty();
@@ -23,7 +23,7 @@ class ConsecutivePassesTest {
 
     @Test
     void itLooksAgainOnlyAfterItsRest() {
-        assertThat(row.look(Optional::empty)).isPresent();
+        assertThat(row.check(Optional::empty)).isPresent();
         assertThat(after(4, () -> {
                     throw new AssertionError("it rests");
                 }))
@@ -33,7 +33,7 @@ class ConsecutivePassesTest {
 
     @Test
     void itTellsSinceWhenItFailsAtAStretch() {
-        assertThat(row.look(ConsecutivePassesTest::bad)).contains("it answers 503, since 2027-01-01T00:00:00Z");
+        assertThat(row.check(ConsecutivePassesTest::bad)).contains("it answers 503, since 2027-01-01T00:00:00Z");
         assertThat(after(60, ConsecutivePassesTest::bad)).contains("it answers 503, since 2027-01-01T00:00:00Z");
     }
 
@@ -43,7 +43,7 @@ class ConsecutivePassesTest {
 
     private Optional<String> after(int seconds, Supplier<Optional<String>> obstacle) {
         time.pause(Duration.ofSeconds(seconds));
-        return row.look(obstacle);
+        return row.check(obstacle);
     }
 
     private static final class Hand implements StepTime {

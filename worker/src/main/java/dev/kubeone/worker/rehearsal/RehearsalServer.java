@@ -99,7 +99,7 @@ final class RehearsalServer implements StepTime, AutoCloseable {
     }
 
     @Override
-    public Duration betweenLooks() {
+    public Duration pollInterval() {
         return Duration.ofSeconds(1);
     }
 

@@ -68,7 +68,7 @@ final class SimulatedOperator {
             if (status.state().waitsForPerson()) {
                 answer(status);
             } else {
-                time.pause(untilNextLook(status));
+                time.pause(untilNextPoll(status));
             }
         }
         throw new OperatorException(
@@ -80,7 +80,7 @@ final class SimulatedOperator {
     }
 
     /** No decision is needed until a maintenance window opens. */
-    private Duration untilNextLook(RunStatus status) {
+    private Duration untilNextPoll(RunStatus status) {
         var working = status.steps().stream().anyMatch(step -> step.state() == StepState.RUNNING);
         var left = Duration.between(time.now(), Instant.ofEpochMilli(status.waitingUntilMs()));
         return working || left.compareTo(BETWEEN_LOOKS) < 0 ? BETWEEN_LOOKS : left;

@@ -28,7 +28,7 @@ final class StepDeltaEncoding {
     /** @param steps the plan's steps, in the same order */
     void shorten(ObjectNode plan, Iterator<PlannedStep> steps) {
         eachStep(plan, step -> {
-            if (steps.next().toldByDifferences()) {
+            if (steps.next().explainedByDifferences()) {
                 step.remove("reason");
             }
             var name = step.path(NAME).asText();

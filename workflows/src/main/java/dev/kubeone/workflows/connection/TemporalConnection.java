@@ -24,7 +24,7 @@ public final class TemporalConnection implements AutoCloseable {
     private final WorkflowClient client;
     private final String address;
     private final boolean testServer;
-    private final InFlightActivities inHand;
+    private final InFlightActivities inFlight;
     private final NetworkThread network;
 
     private TemporalConnection(
@@ -32,9 +32,9 @@ public final class TemporalConnection implements AutoCloseable {
             WorkflowClient client,
             String address,
             boolean testServer,
-            InFlightActivities inHand,
+            InFlightActivities inFlight,
             NetworkThread network) {
-        this.inHand = inHand;
+        this.inFlight = inFlight;
         this.network = network;
         this.stubs = stubs;
         this.client = client;
@@ -61,8 +61,8 @@ public final class TemporalConnection implements AutoCloseable {
         var address = profile.address().orElseThrow(TemporalConnection::noServerNamed);
         ServerAddress.require(address);
         var stripper = new StickyQueueStripper();
-        var inHand = new InFlightActivities();
-        var options = profile.stubs().addGrpcClientInterceptor(stripper).addGrpcClientInterceptor(inHand);
+        var inFlight = new InFlightActivities();
+        var options = profile.stubs().addGrpcClientInterceptor(stripper).addGrpcClientInterceptor(inFlight);
         deadlines.bound(options);
         var network = new NetworkThread();
         var stubs = WorkflowServiceStubs.newServiceStubs(
@@ -77,7 +77,7 @@ public final class TemporalConnection implements AutoCloseable {
                     WorkflowClient.newInstance(stubs, options(profile, signer)),
                     address,
                     testServer,
-                    inHand,
+                    inFlight,
                     network);
         } catch (StatusRuntimeException unanswered) {
             end(stubs, network);
@@ -128,8 +128,8 @@ public final class TemporalConnection implements AutoCloseable {
     }
 
     /** Returns the activities that a worker on this connection is executing. */
-    public InFlightActivities inHand() {
-        return inHand;
+    public InFlightActivities inFlight() {
+        return inFlight;
     }
 
     /** Returns the server's {@code host:port}. */

@@ -97,7 +97,8 @@ final class ClusterSchedule {
     }
 
     private static <R> R call(String summary, Func1<ScheduleActivities, Promise<R>> activity) {
-        var schedule = Workflow.newActivityStub(ScheduleActivities.class, StepOptions.look("schedule: " + summary));
+        var schedule =
+                Workflow.newActivityStub(ScheduleActivities.class, StepOptions.observation("schedule: " + summary));
         return WorkerLoss.survived(() -> activity.apply(schedule)).get();
     }
 }

@@ -46,7 +46,9 @@ final class HostObservations {
     }
 
     private Promise<HostFacts> host(HostConfig host) {
-        return begin(host.displayName() + ": observe", look -> Async.function(look::observeHost, targets.look(host)));
+        return begin(
+                host.displayName() + ": observe",
+                activities -> Async.function(activities::observeHost, targets.observation(host)));
     }
 
     /**
@@ -55,7 +57,7 @@ final class HostObservations {
      * @param summary the activity's label in the Web UI
      */
     static <R> Promise<R> begin(String summary, Func1<ObservationActivities, Promise<R>> question) {
-        var look = Workflow.newActivityStub(ObservationActivities.class, StepOptions.look(summary));
-        return WorkerLoss.survived(() -> question.apply(look));
+        var activities = Workflow.newActivityStub(ObservationActivities.class, StepOptions.observation(summary));
+        return WorkerLoss.survived(() -> question.apply(activities));
     }
 }

@@ -55,7 +55,7 @@ final class StepOptions {
                 .build();
     }
 
-    static ActivityOptions look(String summary) {
+    static ActivityOptions observation(String summary) {
         return ActivityOptions.newBuilder()
                 .setStartToCloseTimeout(LOOK)
                 .setHeartbeatTimeout(HEARTBEAT)
@@ -67,7 +67,7 @@ final class StepOptions {
 
     /** A rehearsal takes seconds. One that reaches this timeout is stuck in a loop. */
     static ActivityOptions rehearsal(String summary) {
-        return ActivityOptions.newBuilder(look(summary))
+        return ActivityOptions.newBuilder(observation(summary))
                 .setStartToCloseTimeout(REHEARSAL)
                 .setRetryOptions(retry(REHEARSAL_ATTEMPTS))
                 .build();
@@ -75,7 +75,7 @@ final class StepOptions {
 
     /** Retries long enough for the receiver to restart. A much later notification would be misleading. */
     static ActivityOptions notice(String summary) {
-        return ActivityOptions.newBuilder(look(summary))
+        return ActivityOptions.newBuilder(observation(summary))
                 .setStartToCloseTimeout(NOTICE)
                 .setScheduleToCloseTimeout(NOTICE_ACCEPTED_WITHIN)
                 .setRetryOptions(retry(0))

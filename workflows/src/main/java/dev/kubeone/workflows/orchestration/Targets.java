@@ -67,7 +67,7 @@ final class Targets {
      * Builds the request for one host's facts. Other workers are omitted from the manifest. Otherwise, observing n
      * hosts would write n² hosts to the history and reach the server's limits at about 80 hosts.
      */
-    HostRequest look(HostConfig host) {
+    HostRequest observation(HostConfig host) {
         var alone = manifest.staticWorkers().hosts().contains(host) ? List.of(host) : List.<HostConfig>of();
         return new HostRequest(manifest.withHosts(manifest.controlPlane(), new StaticWorkers(alone)), host);
     }

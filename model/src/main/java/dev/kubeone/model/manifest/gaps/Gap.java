@@ -30,11 +30,11 @@ public record Gap(String path, Effect effect, boolean defaultHappens, String rea
 
     /** Returns the message for a plan, with the path, reason and alternative. */
     public String sentence() {
-        return path.replace("[]", "").replace("{}", "") + " " + told();
+        return path.replace("[]", "").replace("{}", "") + " " + explanation();
     }
 
     /** Returns the message without the path. */
-    public String told() {
+    public String explanation() {
         return "is not implemented in this version: " + reason + " → " + instead;
     }
 }

@@ -105,7 +105,7 @@ public final class ManifestReader {
             SecretLeaves secrets = new SecretLeaves();
             Findings findings = new Findings(secrets::kept, migrated.text()::original).with(files);
             Optional<Node> root = YamlTree.parse(migrated.text().text(), findings);
-            return OldManifest.told(reading(root, findings, secrets), migrated, name);
+            return OldManifest.withMigrationNotes(reading(root, findings, secrets), migrated, name);
         } catch (MigrationRefusedException refused) {
             return OldManifest.refused(refused, name);
         }
@@ -117,12 +117,12 @@ public final class ManifestReader {
         }
         findings.seen(YamlPath.ROOT, root);
         KubeOneCluster read = ClusterFields.SHAPE.read(root, YamlPath.ROOT, findings);
-        findings.tellShownSecrets();
+        findings.reportExposedSecrets();
         KubeOneCluster filled = ClusterDefaults.filled(read, KubernetesReleases.bundled());
         Rules.all().forEach(rule -> rule.check(filled, findings));
         new FilesCheck(findings.files(), findings).check(filled);
         if (findings.problems().isEmpty()) {
-            tellGaps(filled, findings);
+            reportGaps(filled, findings);
         }
         return filled;
     }
@@ -131,10 +131,10 @@ public final class ManifestReader {
      * Plans report gaps with non-default values. Explicitly set defaults are visible only in the file, so they are
      * reported here.
      */
-    private static void tellGaps(KubeOneCluster cluster, Findings findings) {
+    private static void reportGaps(KubeOneCluster cluster, Findings findings) {
         for (Gap gap :
                 Gaps.askedByDefault(cluster, pattern -> findings.first(pattern).isPresent())) {
-            findings.first(gap.path()).ifPresent(path -> findings.warning(path, gap.told()));
+            findings.first(gap.path()).ifPresent(path -> findings.warning(path, gap.explanation()));
         }
     }
 

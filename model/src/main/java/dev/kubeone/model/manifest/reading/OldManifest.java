@@ -11,10 +11,10 @@ final class OldManifest {
     private OldManifest() {}
 
     /** Adds the migration notes to the result of reading the migrated manifest. */
-    static ReadResult told(ReadResult reading, Migrated migrated, String file) {
+    static ReadResult withMigrationNotes(ReadResult reading, Migrated migrated, String file) {
         List<String> warnings = new ArrayList<>(warnings(migrated, file));
         warnings.addAll(reading.warnings());
-        return reading.telling(reading.problems(), warnings);
+        return reading.withFindings(reading.problems(), warnings);
     }
 
     static ReadResult refused(MigrationRefusedException refused, String file) {

@@ -48,7 +48,7 @@ final class Fields {
             JsonNode value = data.path(field.name());
             if (!value.isMissingNode() && !value.isNull()) {
                 JsonNode written = of(field.type(), value);
-                if (says(field, written)) {
+                if (isSignificant(field, written)) {
                     result.set(field.name(), written);
                 }
             }
@@ -57,7 +57,7 @@ final class Fields {
     }
 
     /** Returns whether omitting the field would change the manifest. */
-    private static boolean says(Field<?> field, JsonNode value) {
+    private static boolean isSignificant(Field<?> field, JsonNode value) {
         if (value.isTextual()) {
             return !value.textValue().isEmpty();
         }

@@ -124,8 +124,8 @@ final class ConfigCommandsTest {
 
         assertThat(err())
                 .contains(
-                        "kubeone.yaml:4:15: versions.kubernetes: Kubernetes 1.14.2 is not supported. Supported are final")
-                .contains("one minor release after the other")
+                        "kubeone.yaml:4:15: versions.kubernetes: Kubernetes 1.14.2 is not supported. Use a stable version")
+                .contains("one minor release at a time")
                 .contains("controlPlane: is missing. Write the hosts as controlPlane.hosts, or give Terraform's output")
                 .contains("name: is missing")
                 .contains("config migrate -m kubeone.yaml --in-place");
@@ -137,7 +137,7 @@ final class ConfigCommandsTest {
 
         assertThat(run("validate")).isZero();
 
-        assertThat(out()).contains("kubeone.yaml is valid").contains("this is kubeone.io/v1alpha1, read as if it were");
+        assertThat(out()).contains("kubeone.yaml is valid").contains("uses kubeone.io/v1alpha1 and was read as");
         assertThat(out()).contains("not carried over: credentials").doesNotContain("hunter2");
     }
 
@@ -197,7 +197,7 @@ final class ConfigCommandsTest {
         assertThat(run("config", "diff", "old.yaml", "version.yaml")).isEqualTo(25);
         assertThat(out()).contains("Upgrades:", "versions.kubernetes: 1.34.4 → 1.34.9");
         assertThat(run("config", "diff", "old.yaml", "subnet.yaml")).isEqualTo(21);
-        assertThat(out()).contains("Cannot be done to a cluster that runs:", "10.244.0.0/16 → 10.7.0.0/16");
+        assertThat(out()).contains("Not possible on a running cluster:", "10.244.0.0/16 → 10.7.0.0/16");
         forget();
         assertThat(run("config", "diff", "old.yaml", "subnet.yaml", "-o", "json"))
                 .isEqualTo(21);

@@ -54,7 +54,7 @@ final class DecisionsTest extends CommandCase {
         assertThat(run("start-upgrade", "-y")).isEqualTo(23);
 
         assertThat(run("set", "max-unavailable", "prod", "3")).isEqualTo(21);
-        assertThat(err()).contains("no batch of workers is left");
+        assertThat(err()).contains("no worker batches remain");
         assertThat(run("set")).isEqualTo(2);
         assertThat(run("start-upgrade", "-y", "--approve-each", "everything")).isEqualTo(2);
     }
@@ -67,7 +67,7 @@ final class DecisionsTest extends CommandCase {
 
         assertThat(run("set", "max-unavailable", "prod", "50%", "--reason", "quiet night"))
                 .isZero();
-        assertThat(out()).contains("prod: batches that have not begun are of 50% now: 1 left");
+        assertThat(out()).contains("prod: max-unavailable is now 50%; remaining batches: 1");
         assertThat(run("approve", "prod", "-y")).isZero();
         assertThat(run("watch", "prod")).isZero();
         assertThat(run("history", "prod")).isZero();
@@ -92,7 +92,7 @@ final class DecisionsTest extends CommandCase {
         run("start-install", "-y");
 
         assertThat(run("resume", "prod")).isEqualTo(21);
-        assertThat(err()).contains("error: resume: the run is over");
+        assertThat(err()).contains("error: resume: the run has already finished");
     }
 
     /** Starts an install whose client exits before the plan is approved. */

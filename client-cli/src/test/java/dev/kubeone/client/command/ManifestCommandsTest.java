@@ -40,7 +40,7 @@ final class ManifestCommandsTest extends CommandCase {
         Files.writeString(folder.resolve("tf.json"), outputs.replace("https://", ""));
         cluster.plans(Samples.plan());
         assertThat(run("plan", "-t", "tf.json")).isZero();
-        assertThat(err()).contains("Terraform's control planes take the place of these");
+        assertThat(err()).contains("is overridden by the control plane hosts in the Terraform output");
     }
 
     @Test
@@ -58,7 +58,7 @@ final class ManifestCommandsTest extends CommandCase {
 
         assertThat(err())
                 .contains("\"HCLOUD_TOKNE\" is not used. Did you mean HCLOUD_TOKEN?")
-                .contains("\"AWS_PROFILE\" is not used: it counts in the environment only")
+                .contains("\"AWS_PROFILE\" is not used: it can only be set in the environment")
                 .doesNotContain("CCM_HCLOUD_TOKEN\" is", "mark3r");
     }
 
@@ -80,7 +80,7 @@ final class ManifestCommandsTest extends CommandCase {
 
         assertThat(run("plan", "-c", "credentials.yaml")).isEqualTo(15);
 
-        assertThat(err()).contains("HCLOUD_TOKEN: expected a text").doesNotContain("marker-4a1e");
+        assertThat(err()).contains("HCLOUD_TOKEN: expected a string").doesNotContain("marker-4a1e");
     }
 
     @Test
@@ -106,8 +106,7 @@ final class ManifestCommandsTest extends CommandCase {
                 MANIFEST.replace("none: {}", "equinixmetal: {}") + "machineController: {deploy: false}\n");
 
         assertThat(run("validate")).isZero();
-        assertThat(out())
-                .contains("warning: ", "cloudProvider.equinixmetal is read but not carried out by this version: ");
+        assertThat(out()).contains("warning: ", "cloudProvider.equinixmetal is not implemented in this version: ");
     }
 
     @Test

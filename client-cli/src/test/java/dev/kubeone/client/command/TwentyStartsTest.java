@@ -89,8 +89,8 @@ final class TwentyStartsTest {
                                     .containsPattern(
                                             "error: prod is locked by another run: Upgrade prod .*, started by \\S+@"
                                                     + winner.desk() + " at \\d{4}-\\d\\d-\\d\\d \\S+.* \\(.* ago\\)")
-                                    .contains("  state:     ", "kubeone-client watch prod", "no second run was started")
-                                    .doesNotContain("not known")));
+                                    .contains("  state:   ", "kubeone-client watch prod", "no second run was started")
+                                    .doesNotContain("unknown")));
         } finally {
             people.shutdownNow();
         }

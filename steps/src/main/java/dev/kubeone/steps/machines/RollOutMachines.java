@@ -76,8 +76,8 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
         var name = inputs.machineDeployment();
         var time = context.progress().time();
         var began = time.now();
-        var look = new CachedProbe(time, () -> poll(context, name, began, time.now()));
-        context.progress().await("machines of " + name, LONGEST, look::poll);
+        var probe = new CachedProbe(time, () -> poll(context, name, began, time.now()));
+        context.progress().await("machines of " + name, LONGEST, probe::check);
         return new StepResult(false, "all machines of " + name + " are up to date", 0);
     }
 

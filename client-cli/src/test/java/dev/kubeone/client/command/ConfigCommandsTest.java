@@ -126,7 +126,8 @@ final class ConfigCommandsTest {
                 .contains(
                         "kubeone.yaml:4:15: versions.kubernetes: Kubernetes 1.14.2 is not supported. Use a stable version")
                 .contains("one minor release at a time")
-                .contains("controlPlane: is missing. Write the hosts as controlPlane.hosts, or give Terraform's output")
+                .contains(
+                        "controlPlane: is missing. List the hosts under controlPlane.hosts, or pass the Terraform output")
                 .contains("name: is missing")
                 .contains("config migrate -m kubeone.yaml --in-place");
     }

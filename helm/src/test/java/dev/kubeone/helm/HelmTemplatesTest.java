@@ -37,12 +37,12 @@ class HelmTemplatesTest {
     }
 
     @Test
-    void missingValuesAreNothing() {
+    void missingValuesAreEmpty() {
         assertThat(render("[{{ .Params.none }}]")).isEqualTo("[]");
     }
 
     @Test
-    void whatHasNoTemplateIsLeftAlone() {
+    void leavesPlainTextUnchanged() {
         assertThat(render("a: }} <no value>")).isEqualTo("a: }} <no value>");
     }
 

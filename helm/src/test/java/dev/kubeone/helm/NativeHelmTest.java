@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 class NativeHelmTest {
     @Test
     @EnabledOnOs(OS.LINUX)
-    void nothingOfItIsLeftBehindByAProcessThatIsKilled() throws IOException {
+    void deletesNativeLibraryAfterLoading() throws IOException {
         assertThat(NativeHelm.whyNot()).isEmpty();
 
         try (var mapped = Files.lines(Path.of("/proc/self/maps"))) {
@@ -24,7 +24,7 @@ class NativeHelmTest {
     }
 
     @Test
-    void jarsThatTheJvmHasMappedAreNotTakenForIt() {
+    void mappedJarsAreNotMistakenForLibrary() {
         var folder = System.getProperty("java.io.tmpdir");
         var mapped = Stream.of(
                         "/opt/kubeone/lib/helm-java-0.0.21.jar",

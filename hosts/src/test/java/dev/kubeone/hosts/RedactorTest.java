@@ -30,7 +30,7 @@ class RedactorTest {
     }
 
     @Test
-    void leavesHashesThatAreNoSecrets() {
+    void keepsNonSecretHashes() {
         var text = "--discovery-token-ca-cert-hash sha256:" + HEX + " image@sha256:" + HEX + " v1.34.4";
 
         assertThat(Redactor.ofPatterns().redact(text)).isEqualTo(text);

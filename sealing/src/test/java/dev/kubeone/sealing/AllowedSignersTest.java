@@ -35,7 +35,7 @@ class AllowedSignersTest {
     }
 
     @Test
-    void theKeyIsTheSameWheneverItIsAskedForAndItsOwnersAlone() throws IOException {
+    void keyIsStableAndReadableOnlyByOwner() throws IOException {
         assertThat(SigningKey.in(folder.resolve("key")).publicLine()).isEqualTo(key.publicLine());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("key"))))
                 .isEqualTo("rw-------");
@@ -86,7 +86,7 @@ class AllowedSignersTest {
     }
 
     @Test
-    void itsSignaturesAreVerifiedHere() throws Exception {
+    void verifiesSshKeygenSignatures() throws Exception {
         run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "other");
         Files.write(folder.resolve("message"), MESSAGE);
         run("sh", "-c", "ssh-keygen -Y sign -f other -n " + OPERATE + " < message > message.sig");
@@ -103,13 +103,13 @@ class AllowedSignersTest {
     }
 
     @Test
-    void aSignatureForOneNamespaceHoldsForNoOther() throws IOException {
+    void signatureIsValidOnlyInItsNamespace() throws IOException {
         allow("alice " + key.publicLine());
         assertRefused("kubeone:admin", MESSAGE, "the signature is for kubeone:operate, not for kubeone:admin");
     }
 
     @Test
-    void whoseNamespaceTheLineDoesNotNameIsRefused() throws IOException {
+    void refusesUnlistedNamespace() throws IOException {
         allow("alice namespaces=\"kubeone:view\" " + key.publicLine());
         assertRefused(OPERATE, MESSAGE, "of alice is not currently authorized for kubeone:operate");
     }
@@ -122,13 +122,13 @@ class AllowedSignersTest {
     }
 
     @Test
-    void aStrangersKeyIsRefused() throws IOException {
+    void refusesUnknownKey() throws IOException {
         allow("# nobody yet\n\nbob " + SigningKey.in(folder.resolve("bobs")).publicLine());
         assertRefused(OPERATE, MESSAGE, key.fingerprint() + " is not among the allowed signers");
     }
 
     @Test
-    void aLineHoldsInItsTimeOnly() throws IOException {
+    void enforcesValidityPeriod() throws IOException {
         allow("alice valid-after=\"20261201Z\",valid-before=\"20261202Z\" " + key.publicLine());
         assertThat(signers().principal(OPERATE, MESSAGE, key.sign(OPERATE, MESSAGE), NOW))
                 .isEqualTo("alice");
@@ -138,7 +138,7 @@ class AllowedSignersTest {
     }
 
     @Test
-    void rubbishIsNoSignature() throws IOException {
+    void refusesBadSignature() throws IOException {
         allow("alice " + key.publicLine());
         for (var rubbish : List.of("", "AAAA", "!", Base64.getEncoder().encodeToString("SSHSIG".getBytes(UTF_8)))) {
             assertThatThrownBy(() -> signers().principal(OPERATE, MESSAGE, rubbish, NOW))

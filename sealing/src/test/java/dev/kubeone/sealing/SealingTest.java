@@ -55,18 +55,18 @@ final class SealingTest {
     }
 
     @Test
-    void textThatWasNeverSealedIsCalledSo() {
+    void reportsUnsealedText() {
         assertThatThrownBy(() -> key.opener().open("plain", "x")).hasMessageContaining("not a sealed value");
         assertThatThrownBy(() -> key.opener().open("sealed:%%", "x")).hasMessageContaining("invalid base64");
     }
 
     @Test
-    void thePublicKeysetHoldsNoPrivateKey() {
+    void publicKeysetHasNoPrivateKey() {
         assertThat(key.publicKeyset()).contains("HpkePublicKey").doesNotContain("PrivateKey");
     }
 
     @Test
-    void aKeysetThatIsNoneIsRefused() {
+    void refusesInvalidKeyset() {
         assertThatThrownBy(() -> Sealer.seal("{}", PLAIN, "x"))
                 .isInstanceOf(SealingException.class)
                 .hasMessageContaining("keyset is invalid");

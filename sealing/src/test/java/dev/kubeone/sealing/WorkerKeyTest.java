@@ -20,7 +20,7 @@ final class WorkerKeyTest {
     }
 
     @Test
-    void theKeyIsMadeOnceAndReadableByItsOwnerAlone() throws IOException {
+    void keyIsCreatedOnceAndReadableOnlyByOwner() throws IOException {
         var first = WorkerKey.in(folder.resolve("state"));
         var second = WorkerKey.in(folder.resolve("state"));
 
@@ -49,7 +49,7 @@ final class WorkerKeyTest {
     }
 
     @Test
-    void withoutTheFormerKeyItIsClosedForGood() throws IOException {
+    void cannotUnsealWithoutFormerKey() throws IOException {
         var before = sealed(WorkerKey.in(folder), "before");
         Files.delete(folder.resolve("worker-key.json"));
 
@@ -59,7 +59,7 @@ final class WorkerKeyTest {
     }
 
     @Test
-    void aFileThatIsNoKeyIsNamed() throws IOException {
+    void reportsInvalidKeyFile() throws IOException {
         Files.writeString(folder.resolve("worker-key.json"), "{}");
 
         assertThatThrownBy(() -> WorkerKey.in(folder))

@@ -22,7 +22,7 @@ class ComponentCatalogTest {
     }
 
     @Test
-    void everyFolderStandsInTheIndex() throws IOException {
+    void indexListsEveryDirectory() throws IOException {
         var expected = new ArrayList<>(names(FOLDER));
         expected.remove("index.txt");
 
@@ -35,7 +35,7 @@ class ComponentCatalogTest {
     }
 
     @Test
-    void everyFileOfAFolderIsApplied() throws IOException {
+    void appliesEveryFileInDirectory() throws IOException {
         for (var component : ComponentCatalog.bundled().components()) {
             var folder = FOLDER.resolve(component.name());
             var files = new ArrayList<>(names(folder));
@@ -71,7 +71,7 @@ class ComponentCatalogTest {
 
     /** The etcd client must match the server version, and this image is already on the node. */
     @Test
-    void etcdIsAskedWithTheImageThatItRunsFrom() {
+    void queriesEtcdWithItsOwnImage() {
         for (var release : KubernetesReleases.bundled().releases()) {
             for (var name : List.of("etcd-defrag", "backups-restic")) {
                 assertThat(ComponentCatalog.bundled().find(name).orElseThrow().images(release.newest(), ""))
@@ -90,7 +90,7 @@ class ComponentCatalogTest {
     }
 
     @Test
-    void whatIsInNoFolderIsNoComponent() {
+    void componentRequiresDirectory() {
         assertThat(ComponentCatalog.bundled().find("nothing")).isEmpty();
     }
 }

@@ -41,7 +41,7 @@ class ImagesTest {
             """);
 
     @Test
-    void imagesOfAllContainersAndOfCustomResourcesAreNamedOnce() {
+    void listsContainerAndCustomResourceImagesOnce() {
         assertThat(Images.of(OBJECTS))
                 .containsExactly(
                         "quay.io/init/i:1",
@@ -51,7 +51,7 @@ class ImagesTest {
     }
 
     @Test
-    void anImageOfNoRegistryGetsOne() {
+    void addsRegistryToBareImage() {
         assertThat(Images.in("mirror.example.com", "nginx:1")).isEqualTo("mirror.example.com/nginx:1");
     }
 }

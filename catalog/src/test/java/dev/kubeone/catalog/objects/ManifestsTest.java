@@ -43,7 +43,7 @@ class ManifestsTest {
     }
 
     @Test
-    void emptyDocumentsAndCommentsAreNone() {
+    void skipsEmptyDocumentsAndComments() {
         assertThat(keys("")).isEmpty();
         assertThat(keys("# nothing here\n")).isEmpty();
         assertThat(keys("---\n# a comment\n---\n\n--- # another\n" + CONFIG + "---\n"))
@@ -117,14 +117,14 @@ class ManifestsTest {
                 "{apiVersion: v1, kind: A} | document 2, line 5: metadata.name is required",
                 "{apiVersion: v1, kind: A, metadata: {name: [a]}} | document 2, line 5: metadata.name is required"
             })
-    void whatIsNoObjectIsSaidWithItsDocumentAndLine(String document, String message) {
+    void reportsNonObjectWithDocumentAndLine(String document, String message) {
         assertThatThrownBy(() -> Manifests.parse(CONFIG + "---\n" + document + "\n"))
                 .isInstanceOf(BadManifestException.class)
                 .hasMessage(message);
     }
 
     @Test
-    void whatIsNoYamlIsSaidWithItsLine() {
+    void reportsInvalidYamlWithLine() {
         assertThatThrownBy(() -> Manifests.parse(CONFIG + "---\na: b\nc: [\n"))
                 .isInstanceOf(BadManifestException.class)
                 .hasMessageStartingWith("document 2, line 7: invalid YAML: ");

@@ -34,7 +34,7 @@ class FamilyDirectoryTest {
     }
 
     @Test
-    void indexNamesEveryFolder() throws IOException {
+    void indexListsEveryFamily() throws IOException {
         assertThat(Files.readAllLines(FOLDERS.resolve(OsCatalog.INDEX))).containsExactlyInAnyOrderElementsOf(folders());
     }
 
@@ -48,7 +48,7 @@ class FamilyDirectoryTest {
     }
 
     @Test
-    void everythingThatIsTakenAwayIsNamedAtOnce(@TempDir Path scratch) throws IOException {
+    void reportsAllMissingPartsAtOnce(@TempDir Path scratch) throws IOException {
         copy("debian", scratch);
         edit(scratch, "family.yaml", "method: packages\n", "");
         edit(scratch, "family.yaml", "file: /etc/apt/sources.list.d/kubeone-containerd.list", "");
@@ -81,7 +81,7 @@ class FamilyDirectoryTest {
     }
 
     @Test
-    void folderWithNothingInItLacksAll(@TempDir Path scratch) {
+    void emptyDirectoryLacksEverything(@TempDir Path scratch) {
         assertThat(folder(scratch).lacks())
                 .containsExactly(
                         "family.yaml",
@@ -125,7 +125,7 @@ class FamilyDirectoryTest {
     }
 
     @Test
-    void idCannotBringWordsIntoAScript(@TempDir Path scratch) throws IOException {
+    void idCannotInjectIntoScript(@TempDir Path scratch) throws IOException {
         copy("debian", scratch);
         edit(scratch, "family.yaml", "[ubuntu]", "[\"ubuntu) reboot\"]");
         assertThat(folder(scratch).lacks()).singleElement().asString().startsWith("systems.ubuntu (");

@@ -21,7 +21,7 @@ class FileTemplateTest {
     }
 
     @Test
-    void missingValueIsAMistake() {
+    void missingValueIsAnError() {
         assertThatThrownBy(() -> FILE.filled(Map.of("A", "1"))).hasMessage("/etc/x needs @B@");
     }
 }

@@ -95,7 +95,7 @@ class KubernetesReleasesTest {
     }
 
     @Test
-    void theDocumentationSaysUntilWhenEachReleaseIsSupported() throws IOException {
+    void docsListEndOfSupportForEachRelease() throws IOException {
         var page = Files.readString(Path.of("../docs/upgrade.md"));
 
         assertThat(releases.releases())

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandIT extends SshTestBase {
     @Test
-    void bringsOutputsAndExitCodeBack() {
+    void returnsOutputsAndExitCode() {
         var result = run(server.address(), "set -euo pipefail\necho out\necho err >&2\nexit 7\n");
 
         assertThat(result.stdout()).isEqualTo("out\n");
@@ -49,7 +49,7 @@ class CommandIT extends SshTestBase {
     }
 
     @Test
-    void hangsUpWhenNobodyAsksAndDialsAgainWhenSomebodyDoes() throws Exception {
+    void disconnectsWhenIdleAndReconnectsOnDemand() throws Exception {
         try (var quick = new SshHosts(strict().acceptingNewHostKeys(), Duration.ofMillis(300), Duration.ofMillis(50))) {
             assertThat(run(quick, server.address(), "sleep 2; echo one").stdout())
                     .as("what runs is not idle")
@@ -64,7 +64,7 @@ class CommandIT extends SshTestBase {
     }
 
     @Test
-    void givesTheScriptNoInputOfOurs() {
+    void givesScriptNoStdin() {
         assertThat(run(server.address(), "cat; echo end").stdout()).isEqualTo("end\n");
     }
 
@@ -167,7 +167,7 @@ class CommandIT extends SshTestBase {
 
     /** In this case, nothing on the host enforces the timeout. */
     @Test
-    void aLoginThatHangsCostsItsTimeLimit() throws Exception {
+    void hangingLoginTimesOut() throws Exception {
         try (var hanging = SshServer.start(directory.resolve("hanging"), "ForceCommand exec sleep 120")) {
             var command = new Command("Look", "true", Map.of(), Duration.ofSeconds(1));
             var began = System.nanoTime();
@@ -181,7 +181,7 @@ class CommandIT extends SshTestBase {
     }
 
     @Test
-    void saysWhatABastionForbids() throws Exception {
+    void reportsBastionRefusal() throws Exception {
         try (var bastion = SshServer.start(directory.resolve("bastion"), "AllowTcpForwarding no")) {
             var address = at().through(bastion.address()).build();
 
@@ -193,7 +193,7 @@ class CommandIT extends SshTestBase {
     }
 
     @Test
-    void saysThatNoAlgorithmIsCommon() throws Exception {
+    void reportsNoCommonAlgorithm() throws Exception {
         var modern = "KexAlgorithms sntrup761x25519-sha512@openssh.com";
         try (var other = SshServer.start(directory.resolve("modern"), modern)) {
             assertThatThrownBy(() -> run(other.address(), "true"))
@@ -204,7 +204,7 @@ class CommandIT extends SshTestBase {
     }
 
     @Test
-    void saysThatNobodyListens() throws Exception {
+    void reportsClosedPort() throws Exception {
         var dead = new HostAddress(
                 "cp-9",
                 "127.0.0.1",
@@ -224,7 +224,7 @@ class CommandIT extends SshTestBase {
     }
 
     @Test
-    void saysThatANameIsUnknown() {
+    void reportsUnknownHostName() {
         var nowhere = new HostAddress(
                 "cp-9",
                 "no-such-host.invalid",
@@ -241,7 +241,7 @@ class CommandIT extends SshTestBase {
     }
 
     @Test
-    void saysThatALoginRunsNoCommands() throws Exception {
+    void reportsLoginWithoutShell() throws Exception {
         try (var other = SshServer.start(directory.resolve("nologin"), "ForceCommand /usr/sbin/nologin")) {
             assertRefused(other.address(), Kind.NO_SUDO)
                     .withMessageContaining("did not run the command: \"This account is currently not available.");
@@ -249,7 +249,7 @@ class CommandIT extends SshTestBase {
     }
 
     @Test
-    void saysThatOneKeyIsNotEnough() throws Exception {
+    void reportsKeyAloneInsufficient() throws Exception {
         try (var other = SshServer.start(directory.resolve("two"), "AuthenticationMethods publickey,publickey")) {
             assertRefused(other.address(), Kind.AUTHENTICATION_REJECTED)
                     .withMessageContaining("does not accept public key authentication alone");
@@ -271,7 +271,7 @@ class CommandIT extends SshTestBase {
     }
 
     @Test
-    void saysThatAHostAllowsNoSession() throws Exception {
+    void reportsRefusedSession() throws Exception {
         try (var other = SshServer.start(directory.resolve("none"), "MaxSessions 0")) {
             assertRefused(other.address(), Kind.UNREACHABLE)
                     .matches(failure -> failure.next().contains("MaxSessions"));

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 class FailuresTest {
 
     @Test
-    void aRefusedConnectionWithoutATextIsStillTold() {
+    void reportsRefusedConnectionWithoutMessage() {
         assertThat(Failures.reason(new IOException(new ConnectException()))).isEqualTo("ConnectException");
         assertThat(Failures.reason(new ConnectException("Connection refused"))).isEqualTo("Connection refused");
     }
 
     @Test
-    void eachRefusalOfSudoHasItsOwnCure() {
+    void eachSudoRefusalHasItsOwnFix() {
         var at = new HostAddress("cp-1", "192.0.2.1", 22, "op", "key", "", "", "", "", null);
 
         assertThat(RemoteBash.notRoot(at, "Welcome\nsudo: unable to resolve host a\nsudo: a password is required")

@@ -33,7 +33,7 @@ class HostKeyIT extends SshTestBase {
     }
 
     @Test
-    void refusesAnUnknownKeyUnlessToldOtherwise() {
+    void refusesUnknownKeyByDefault() {
         try (var strict = new SshHosts(strict())) {
             assertRefused(strict, server.address(), Kind.HOST_KEY_MISMATCH)
                     .withMessageContaining("presented the unknown host key")

@@ -36,7 +36,7 @@ class IdentityIT extends SshTestBase {
     }
 
     @Test
-    void refusesAFileThatIsNoKey() throws Exception {
+    void refusesInvalidKeyFile() throws Exception {
         var file = Files.writeString(directory.resolve("text"), "hello\n");
 
         assertRefused(at().key(file).build(), Kind.CREDENTIALS).withMessageContaining("cannot be read");
@@ -58,7 +58,7 @@ class IdentityIT extends SshTestBase {
     }
 
     @Test
-    void refusesAWrongPassphraseWithoutTellingIt() throws Exception {
+    void refusesWrongPassphraseWithoutLeakingIt() throws Exception {
         SshServer.keygen(directory, "locked", "-t", "ed25519", "-N", "right one");
         var passphrase = Files.writeString(directory.resolve("passphrase"), MARKER);
 
@@ -80,7 +80,7 @@ class IdentityIT extends SshTestBase {
     }
 
     @Test
-    void neverRepeatsAPassphraseThatStandsInTheReferenceItself() {
+    void neverPrintsInlinePassphrase() {
         assertRefused(at().passphrase(MARKER).build(), Kind.CREDENTIALS).withMessageNotContaining(MARKER);
     }
 
@@ -91,7 +91,7 @@ class IdentityIT extends SshTestBase {
     }
 
     @Test
-    void showsACertificate() throws Exception {
+    void presentsCertificate() throws Exception {
         SshServer.keygen(directory, "certified", "-t", "ed25519", "-N", "");
         sign("certified", SshServer.USER);
 
@@ -103,7 +103,7 @@ class IdentityIT extends SshTestBase {
     }
 
     @Test
-    void isRefusedWithACertificateForSomebodyElse() throws Exception {
+    void isRefusedWithCertificateOfAnotherUser() throws Exception {
         SshServer.keygen(directory, "certified", "-t", "ed25519", "-N", "");
         sign("certified", "somebody-else");
 
@@ -125,7 +125,7 @@ class IdentityIT extends SshTestBase {
 
     /** sshd closes the connection after six rejected keys. */
     @Test
-    void findsTheRightOneAmongMoreKeysThanAHostLooksAt() throws Exception {
+    void findsMatchingKeyBeyondMaxAuthTries() throws Exception {
         try (var agent = new Agent(directory)) {
             for (var name : List.of("k1", "k2", "k3", "k4", "k5", "k6", "k7", "k8", "right")) {
                 SshServer.keygen(directory, name, "-t", "ed25519", "-N", "");
@@ -138,7 +138,7 @@ class IdentityIT extends SshTestBase {
     }
 
     @Test
-    void saysThatAPublicKeyIsNone() throws Exception {
+    void refusesPublicKeyFile() throws Exception {
         SshServer.keygen(directory, "pair", "-t", "ed25519", "-N", "");
 
         assertRefused(at().key(directory.resolve("pair.pub")).build(), Kind.CREDENTIALS)
@@ -147,7 +147,7 @@ class IdentityIT extends SshTestBase {
     }
 
     @Test
-    void showsACertificateWhoseKeyAnAgentHolds() throws Exception {
+    void presentsCertificateWithAgentKey() throws Exception {
         SshServer.keygen(directory, "held", "-t", "rsa", "-b", "2048", "-N", "");
         sign("held", SshServer.USER);
         var certificate = Files.move(directory.resolve("held-cert.pub"), directory.resolve("elsewhere.pub"));
@@ -161,7 +161,7 @@ class IdentityIT extends SshTestBase {
     }
 
     @Test
-    void anAgentThatAcceptsAndNeverAnswersCostsItsTimeLimit() throws Exception {
+    void unresponsiveAgentTimesOut() throws Exception {
         var socket = directory.resolve("silent.sock");
         try (var silent = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             silent.bind(UnixDomainSocketAddress.of(socket));
@@ -177,7 +177,7 @@ class IdentityIT extends SshTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {"env:KUBEONE_NOT_SET", "/no/such.sock"})
-    void aKeyFileIsShownAlthoughTheAgentIsNotThere(String socket) throws Exception {
+    void usesKeyFileWhenAgentIsMissing(String socket) throws Exception {
         assertThat(run(at().agent(socket).build(), "echo in").stdout()).isEqualTo("in\n");
 
         SshServer.keygen(directory, "unknown", "-t", "ed25519", "-N", "");
@@ -202,7 +202,7 @@ class IdentityIT extends SshTestBase {
     }
 
     @Test
-    void saysThatTheAgentIsNotThere() {
+    void reportsMissingAgent() {
         assertRefused(
                         at().noKey()
                                 .agent(directory.resolve("no.sock").toString())
@@ -212,7 +212,7 @@ class IdentityIT extends SshTestBase {
     }
 
     @Test
-    void saysThatTheAgentHoldsNothing() throws Exception {
+    void reportsAgentWithoutKeys() throws Exception {
         try (var agent = new Agent(directory)) {
             assertRefused(at().noKey().agent(agent.socket.toString()).build(), Kind.CREDENTIALS)
                     .withMessageContaining("has no usable key");

@@ -98,7 +98,7 @@ class JobE2E {
     }
 
     @Test
-    void costsLittleBesidesItsOwnTime() {
+    void hasLowOverhead() {
         run(job("warm", "true", Map.of()));
         var times = new ArrayList<Long>();
         for (int i = 0; i < 20; i++) {
@@ -133,7 +133,7 @@ class JobE2E {
     }
 
     @Test
-    void goesOnWhenTheConnectionIsCut() throws Exception {
+    void continuesAfterConnectionLoss() throws Exception {
         var job = job("cut", "for i in {1..8}; do echo line $i; sleep 0.5; done", Map.of());
         var running = CompletableFuture.supplyAsync(() -> run(job));
         waitForOutput("line 2");
@@ -147,7 +147,7 @@ class JobE2E {
     }
 
     @Test
-    void outputWhoseReaderDiesOnTheHostIsReadOn() throws Exception {
+    void resumesOutputAfterRemoteReaderDies() throws Exception {
         var job = job("reader", "for i in $(seq 1 8); do echo line $i; sleep 0.5; done", Map.of());
         var running = CompletableFuture.supplyAsync(() -> run(job));
         waitForOutput("line 2");
@@ -179,7 +179,7 @@ class JobE2E {
     }
 
     @Test
-    void goesOnWithoutTheOneWhoStartedIt() throws Exception {
+    void continuesWithoutItsCaller() throws Exception {
         var job = job("orphan", "for i in {1..6}; do echo line $i; sleep 0.5; done", Map.of());
         var caught = new CompletableFuture<HostException>();
         var thread = new Thread(() -> {
@@ -207,7 +207,7 @@ class JobE2E {
     }
 
     @Test
-    void runsAgainWhatARebootCutOff() throws Exception {
+    void rerunsJobAfterReboot() throws Exception {
         var job = job(
                 "reboot",
                 "trap '' TERM; if [[ ! -e /var/lib/seen ]]; then touch /var/lib/seen; echo first; sleep 50; fi;"
@@ -245,7 +245,7 @@ class JobE2E {
     }
 
     @Test
-    void startsOnceHoweverManyAskAtTheSameTime() throws Exception {
+    void startsOnceForConcurrentRequests() throws Exception {
         for (int round = 0; round < 5; round++) {
             var job = job("race-" + round, "echo once; sleep 0.3", Map.of());
             var threads = Executors.newFixedThreadPool(6);
@@ -328,7 +328,7 @@ class JobE2E {
     }
 
     @Test
-    void asksForSecretsOnlyWhenItStarts() {
+    void requestsSecretsOnlyAtStart() {
         var asked = new AtomicInteger();
         var job = new Job(
                 "lazy",
@@ -367,7 +367,7 @@ class JobE2E {
     }
 
     @Test
-    void showsThatItIsAliveWhileNothingIsSaid() {
+    void reportsLivenessWithoutOutput() {
         var quiet = new AtomicInteger();
         host.runJob(job("quiet", "sleep 3.5", Map.of()), line -> {
             if (line == null) {
@@ -412,7 +412,7 @@ class JobE2E {
     }
 
     @Test
-    void saysWhatAFullDiskPrevents() throws Exception {
+    void reportsFullDisk() throws Exception {
         LabHost.look("mkdir -p /var/lib/kubeone; mount -t tmpfs -o size=64k none /var/lib/kubeone;"
                 + " head -c 1M /dev/zero >/var/lib/kubeone/fill 2>/dev/null || true");
         try {
@@ -425,7 +425,7 @@ class JobE2E {
     }
 
     @Test
-    void saysThatAUserMayNotBecomeRoot() throws Exception {
+    void reportsUserWithoutRootAccess() throws Exception {
         LabHost.look(
                 "id plain >/dev/null 2>&1 || useradd -m -s /bin/bash plain; install -d -m 700 -o plain ~plain/.ssh;"
                         + " install -m 600 -o plain /etc/lab/authorized_keys ~plain/.ssh/authorized_keys");

@@ -31,12 +31,12 @@ class KnownHostsLineTest {
                 "[cp-1]:2222;[cp-1]:2222;true",
                 "[cp-1]:2222;cp-1;false",
             })
-    void isAboutTheHostsItNames(String hosts, String name, boolean expected) {
+    void matchesListedHosts(String hosts, String name, boolean expected) {
         assertThat(line(hosts + " " + KEY).isAbout(name)).isEqualTo(expected);
     }
 
     @Test
-    void isAboutAHostWhoseHashItHolds() {
+    void matchesHashedHost() {
         // ssh-keygen -H of "[127.0.0.1]:2222"
         var hashed = line("|1|a2V5c2FsdGtleXNhbHRrZXlzYWw=|" + hmac("[127.0.0.1]:2222") + " " + KEY);
 
@@ -66,7 +66,7 @@ class KnownHostsLineTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "   ", "# cp-1 " + KEY, "cp-1", "cp-1 ssh-ed25519", "cp-1 ssh-ed25519 AAAA!!", "@revoked"})
-    void saysNothingForWhatItCannotRead(String text) {
+    void ignoresUnparsableLines(String text) {
         assertThat(KnownHostsLine.parse(text)).isEmpty();
     }
 

@@ -25,7 +25,7 @@ class ShellTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1A", "A-B", "A;reboot", "A\nB"})
-    void refusesNamesThatAreNone(String name) {
+    void refusesInvalidNames(String name) {
         assertThatIllegalArgumentException().isThrownBy(() -> ShellText.exports(Map.of(name, "")));
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class PackedTextTest {
     @Test
-    void whatIsTooLargeIsNotCalledDamaged() {
+    void oversizeIsNotReportedAsCorrupt() {
         String most = "a".repeat(4_000_000);
         String more = most + "a";
 

@@ -31,7 +31,7 @@ class WantedComponentsTest {
     }
 
     @Test
-    void oneThatIsTakenAwayByNameIsNotWanted() {
+    void componentRemovedByNameIsNotWanted() {
         assertThat(WantedComponents.of(manifest("addons: {addons: [{name: metrics-server, delete: true}]}")))
                 .extracting(Component::name)
                 .doesNotContain("metrics-server");

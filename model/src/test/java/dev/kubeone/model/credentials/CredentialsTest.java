@@ -38,7 +38,7 @@ class CredentialsTest {
     }
 
     @Test
-    void everyProviderButNoneTellsWhatIsMissingAndEveryWayToGiveIt() {
+    void providersReportMissingCredentialsAndTheirSources() {
         CredentialCatalog.bundled().providers().stream()
                 .filter(provider -> !provider.equals("none"))
                 .forEach(provider -> assertThat(of(provider, Map.of()).problems())
@@ -60,7 +60,7 @@ class CredentialsTest {
     }
 
     @Test
-    void anAwsProfileStandsForKeysAndComesFromTheEnvironmentOnly() {
+    void awsProfileReplacesKeysAndComesOnlyFromEnvironment() {
         assertThat(of("aws", Map.of("AWS_PROFILE", "dev")).problems()).isEmpty();
         assertThat(of("aws", Map.of("AWS_PROFILE", "")).problems()).hasSize(1);
         assertThat(of("aws", Map.of("AWS_PROFILE", "dev"), Map.of(), Role.ANY).problems())
@@ -118,7 +118,7 @@ class CredentialsTest {
     }
 
     @Test
-    void noTextHoldsAValue() {
+    void noTextLeaksAValue() {
         Credentials credentials = of("hetzner", Map.of("HCLOUD_TOKEN", "hunter2"));
 
         assertThat(credentials.toString()).doesNotContain("hunter2");
@@ -136,7 +136,7 @@ class CredentialsTest {
     }
 
     @Test
-    void aWrongFileIsToldWithoutItsValues() {
+    void reportsInvalidFileWithoutValues() {
         for (String text : new String[] {
             "A: {b: hunter2}\n", "- hunter2\n", "A: 'hunter2\n", "A: hunter2\nA: hunter2\n", "A: hunter2: b\n"
         }) {

@@ -22,7 +22,7 @@ class CoverageFuzz {
 
     @ParameterizedTest
     @EnumSource
-    void noInputThatReachesNewCodeIsAnsweredBadly(Target target) throws IOException, InterruptedException {
+    void handlesCoverageGuidedInputs(Target target) throws IOException, InterruptedException {
         Path folder = Path.of("target", "fuzz", target.title());
         Path found = Files.createDirectories(folder.resolve("found"));
         Path seeds = Files.createDirectories(folder.resolve("seeds"));

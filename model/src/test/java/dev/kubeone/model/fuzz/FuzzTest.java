@@ -18,7 +18,7 @@ class FuzzTest {
 
     @ParameterizedTest
     @EnumSource
-    void whateverIsReadIsAnsweredWithinBounds(Target target) {
+    void handlesAnyInputWithinBounds(Target target) {
         // Warm up so that class loading, which instrumentation slows down, does not count against the limits.
         Inputs.seeds(target).forEach(target::answers);
         for (Path kept : Inputs.kept(target)) {

@@ -14,7 +14,7 @@ class SmallHeapTest {
     private static final int MEGABYTES = 128;
 
     @Test
-    void hostileInputsAreAnsweredInASmallHeap() throws IOException, InterruptedException {
+    void handlesHostileInputsInSmallHeap() throws IOException, InterruptedException {
         Process reader = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx" + MEGABYTES + "m",

@@ -21,7 +21,7 @@ class ClusterImagesTest {
 
     /** The expected images come from {@code kubeadm config images list --kubernetes-version v1.34.4}. */
     @Test
-    void theBaseIsWhatKubeadmAsksFor() {
+    void baseImagesMatchKubeadm() {
         assertThat(images(MANIFEST, Part.base))
                 .containsExactly(
                         "registry.k8s.io/kube-apiserver:v1.34.4",
@@ -34,7 +34,7 @@ class ClusterImagesTest {
     }
 
     @Test
-    void aRegistryOfOnesOwnTakesThePlaceOfAll() {
+    void customRegistryOverridesAll() {
         var own = MANIFEST + "registryConfiguration: {overwriteRegistry: \"registry.example.com:5000/k8s\"}\n";
         assertThat(images(own, Part.base))
                 .contains(
@@ -49,7 +49,7 @@ class ClusterImagesTest {
     }
 
     @Test
-    void whatIsSwitchedOffIsNotNeeded() {
+    void omitsDisabledComponents() {
         assertThat(images(
                         MANIFEST + "features: {metricsServer: {enable: false}, nodeLocalDNS: {deploy: false}}\n",
                         Part.optional))
@@ -57,7 +57,7 @@ class ClusterImagesTest {
     }
 
     @Test
-    void aSandboxImageOfOnesOwnIsNeededBesideKubeadms() {
+    void listsCustomSandboxImageAndKubeadmDefault() {
         var own = MANIFEST + "containerRuntime: {containerd: {sandboxImage: \"registry.example.com/pause:4\"}}\n";
         assertThat(images(own, Part.base))
                 .contains("registry.k8s.io/pause:3.10.1", "registry.example.com/pause:4")
@@ -65,7 +65,7 @@ class ClusterImagesTest {
     }
 
     @Test
-    void aVersionAloneHasAllThatMayBeSwitchedOn() {
+    void versionAloneListsAllOptionalImages() {
         assertThat(ClusterImages.ofVersion("v1.33.13"))
                 .extracting(ClusterImage::image)
                 .contains("registry.k8s.io/etcd:3.5.24-0", "registry.k8s.io/metrics-server/metrics-server:v0.9.0");

@@ -23,7 +23,7 @@ class MaintenanceWindowTest {
     }
 
     @Test
-    void outsideItIsWhenTheNextOneOpens() {
+    void outsideWindowReturnsNextStart() {
         assertThat(next("2026-11-21T12:00:00Z", WEEKEND)).isEqualTo("2026-11-21T22:00:00Z");
     }
 
@@ -42,7 +42,7 @@ class MaintenanceWindowTest {
     }
 
     @Test
-    void withoutWindowsEveryMomentIsRight() {
+    void withoutWindowsAnyTimeIsAllowed() {
         assertThat(MaintenanceWindow.earliest(List.of(), 7)).isEqualTo(7);
     }
 

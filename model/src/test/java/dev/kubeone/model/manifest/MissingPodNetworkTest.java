@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class MissingPodNetworkTest {
     @Test
-    void anExternalNetworkThatNothingBringsIsTold() {
+    void reportsExternalNetworkWithoutProvider() {
         assertThat(warning("external")).get().asString().contains("Nodes remain NotReady");
         assertThat(warning("flannel")).isEmpty();
     }

@@ -28,7 +28,7 @@ class OlderHistoryTest {
             """;
 
     @Test
-    void whatWasAddedSinceIsAsItIsByDefault() throws JsonProcessingException {
+    void newerFieldsGetDefaults() throws JsonProcessingException {
         KubeOneCluster cluster = ManifestReader.of(MANIFEST).named("f").read().manifest();
         ObjectNode stored = JSON.valueToTree(cluster);
         stored.remove(List.of(

@@ -12,7 +12,7 @@ class NamedFilesTest {
             NamedFiles.pack(Map.of("a.file", "one\n", "b.file", "one\n", "c.file", "grün"));
 
     @Test
-    void theSameContentTravelsOnce() {
+    void deduplicatesContent() {
         assertThat(FILES.contents()).hasSize(2);
         assertThat(FILES.digestOf("a.file")).isEqualTo(FILES.digestOf("b.file")).hasSize(64);
         assertThat(FILES.text("c.file")).contains("grün");

@@ -31,13 +31,13 @@ class ObjectSourceTest {
     }
 
     @Test
-    void theAddonsFolderIsForTheStepThatAppliesIt() {
+    void addonsDirectoryGoesOnlyToItsStep() {
         assertThat(source(Map.of("OBJECTS", "", "DIGEST", "abc")).files())
                 .isEqualTo(FileBundle.ofAddons("abc", "YXJjaGl2ZQ=="));
     }
 
     @Test
-    void aComponentIsMadeOfTheManifestAlone() {
+    void componentNeedsOnlyTheManifest() {
         assertThat(source(Map.of("OBJECTS", "a/B/c", "DIGEST", "def")).files()).isEqualTo(FileBundle.EMPTY);
     }
 

@@ -21,7 +21,7 @@ class CidrTest {
         "fd00::/8, fd01::/48, true",
         "fd00::/8, 10.0.0.0/8, false"
     })
-    void networksOverlapIfOneHoldsTheOther(String one, String other, boolean overlap) {
+    void nestedNetworksOverlap(String one, String other, boolean overlap) {
         assertThat(cidr(one).overlaps(cidr(other))).isEqualTo(overlap);
         assertThat(cidr(other).overlaps(cidr(one))).isEqualTo(overlap);
     }
@@ -59,7 +59,7 @@ class CidrTest {
     }
 
     @Test
-    void addressesMeanWhatTheJdkSaysTheyMean() throws UnknownHostException {
+    void parsesAddressesLikeTheJdk() throws UnknownHostException {
         Random random = new Random(0);
         for (int i = 0; i < 300; i++) {
             byte[] bytes = new byte[i % 2 == 0 ? 4 : 16];

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class CriticalPathTest {
     @Test
-    void stepsOfALaneFollowOnEachOtherAndLanesAreSideBySide() {
+    void stepsRunInSequenceAndLanesInParallel() {
         var stage = stage(lane(step("a"), step("bb")), lane(step("cccc")));
 
         assertThat(length(stage)).isEqualTo(4);
@@ -23,7 +23,7 @@ final class CriticalPathTest {
     }
 
     @Test
-    void stagesFollowOnEachOther() {
+    void stagesRunInSequence() {
         assertThat(length(stage(lane(step("aaa")), lane(step("b"))), stage(lane(step("cc")))))
                 .isEqualTo(5);
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class DifferenceTest {
     @Test
-    void aDifferenceSaysWhatIsAndWhatShouldBe() {
+    void showsActualAndDesiredValue() {
         assertThat(Difference.of("containerd", "1.7.2", "2.2").sentence()).isEqualTo("containerd is 1.7.2, not 2.2");
         assertThat(Difference.missing("/etc/a").sentence()).isEqualTo("/etc/a is missing");
         assertThat(Difference.of("label a", Difference.ABSENT, "b").sentence()).isEqualTo("label a is missing, not b");
@@ -18,7 +18,7 @@ class DifferenceTest {
     }
 
     @Test
-    void allOfThemAreTold() {
+    void listsDifferences() {
         assertThat(Difference.sentences(List.of(Difference.missing("a"), Difference.unwanted("b"))))
                 .isEqualTo("a is missing; b should not be there");
     }

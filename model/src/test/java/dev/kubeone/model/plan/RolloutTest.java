@@ -16,7 +16,7 @@ class RolloutTest {
     }
 
     @Test
-    void aShareIsOfAllOfTheGroupRoundedDownAndNeverNone() {
+    void percentageOfGroupRoundsDownToAtLeastOne() {
         assertThat(batches(rollout("50%", false, 7), 7, 0)).isEqualTo("1 | 2 3 4 | 5 6 7");
         assertThat(batches(rollout("10%", false, 7), 3, 0)).isEqualTo("1 | 2 | 3");
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class RunStatusTest {
     @Test
-    void aCancelledStepIsOverAndNoProgress() {
+    void cancelledStepIsDoneButNotProgress() {
         assertThat(Stream.of(StepState.values()).filter(StepState::over))
                 .containsExactly(StepState.DONE, StepState.SKIPPED, StepState.CANCELLED);
         assertThat(status(StepState.DONE, StepState.SKIPPED, StepState.CANCELLED, StepState.CANCELLED)

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SuggestionsTest {
     @ParameterizedTest
     @CsvSource({"sshPrt, sshPort, 1", "shsPort, sshPort, 1", "SSHPORT, sshPort, 0", "abc, xyz, 3", "a, '', 1"})
-    void oneSlipOfTheHandCostsOne(String typed, String meant, int distance) {
+    void singleTypoHasDistanceOne(String typed, String meant, int distance) {
         assertThat(Suggestions.distance(typed, meant)).isEqualTo(distance);
     }
 

@@ -52,7 +52,7 @@ class TerraformCasesTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void theWholeIsToldOf(Path folder) throws IOException {
+    void reportsProblems(Path folder) throws IOException {
         ReadResult reading = ManifestReader.of(Files.readString(folder.resolve("kubeone.yaml")))
                 .over(outputs(folder))
                 .read();

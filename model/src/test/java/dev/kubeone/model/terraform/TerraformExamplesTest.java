@@ -60,7 +60,7 @@ class TerraformExamplesTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void outputsAreOfTheContract(Path folder) throws IOException {
+    void outputsMatchContract(Path folder) throws IOException {
         String name = folder.getFileName().toString();
         ObjectNode outputs = outputs(Files.readAllLines(folder.resolve("output.tf")));
         Findings findings = new Findings();
@@ -123,7 +123,7 @@ class TerraformExamplesTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void theReadmesManifestIsGoodWithTheOutputs(Path folder) throws IOException {
+    void readmeManifestIsValidWithOutputs(Path folder) throws IOException {
         Matcher manifest =
                 Pattern.compile("(?s)```yaml\n(.*?)```").matcher(Files.readString(folder.resolve("README.md")));
         assertThat(manifest.find()).isTrue();

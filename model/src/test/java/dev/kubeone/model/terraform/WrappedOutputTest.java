@@ -13,7 +13,7 @@ class WrappedOutputTest {
     }
 
     @Test
-    void whatNobodyWrappedStaysAsItIs() {
+    void keepsUnwrappedOutput() {
         assertThat(unwrapped("{\"a\": 1}\n")).isEqualTo("{\"a\": 1}\n");
         assertThat(unwrapped("  {\"a\": 1}")).isEqualTo("  {\"a\": 1}");
         assertThat(unwrapped("no JSON\n")).isEqualTo("no JSON\n");

@@ -118,7 +118,7 @@ class ApiServerFeaturesTest {
     }
 
     @Test
-    void whereNobodyLookedNothingIsDone() {
+    void plansNothingWithoutFactsOrDrift() {
         assertThat(configured(
                         cluster(Map.of(), "").wants(limited()).brings(LIMITS).wanted()))
                 .isEmpty();
@@ -126,7 +126,7 @@ class ApiServerFeaturesTest {
     }
 
     @Test
-    void aFileThatDidNotComeStopsThePlan() {
+    void missingFileBlocksPlan() {
         assertThat(new FilesTransferred()
                         .blockers(cluster(PLAIN, "").wants(limited()).wanted()))
                 .extracting(Blocker::why)
@@ -180,7 +180,7 @@ class ApiServerFeaturesTest {
     }
 
     @Test
-    void aSwitchThatWasCutOffGoesOnAndOneThatIsOverIsOver() {
+    void resumesInterruptedSwitchAndSkipsFinishedOne() {
         assertThat(ids(configured(cluster(ENCRYPTING, "switching")
                         .wants(encrypted(true, ""))
                         .wanted())))

@@ -15,7 +15,7 @@ class CloudAddressesTest {
     }
 
     @Test
-    void whatTheProviderGaveANodeCountsUnlessItLeadsElsewhere() {
+    void acceptsProviderAddressesUnlessTheyPointElsewhere() {
         var view = Example.bareCluster();
         var cloud = CloudAddresses.of(view, view.controlPlanes().get(0));
         var nodes = List.of(
@@ -26,7 +26,7 @@ class CloudAddressesTest {
     }
 
     @Test
-    void neitherTheApiServerNorOthersNorTheClustersNetworksAreTheirs() {
+    void excludesEndpointOtherHostsAndClusterNetworks() {
         var view = Example.bareCluster();
         var cloud = CloudAddresses.of(view, view.controlPlanes().get(0));
         var claimed = node(

@@ -13,7 +13,7 @@ class EscalationTest {
     private static final Instant BEGAN = Instant.parse("2026-01-01T12:00:00Z");
 
     @Test
-    void everyRungHasItsOwnClock() {
+    void eachLevelHasOwnTimeout() {
         var ladder = new Escalation(new DrainPolicy(10, 20, 30, Then.park, "", Pods.evict, Pods.refuse), BEGAN);
 
         assertThat(List.of(0, 9, 10, 29, 30, 59, 60, 1000))
@@ -31,14 +31,14 @@ class EscalationTest {
     }
 
     @Test
-    void aRungWithoutTimeIsLeftOut() {
+    void skipsLevelWithoutTimeout() {
         var ladder = new Escalation(new DrainPolicy(0, 0, 5, Then.park, "", Pods.evict, Pods.refuse), BEGAN);
 
         assertThat(ladder.at(BEGAN)).isEqualTo(EscalationLevel.RETRY);
     }
 
     @Test
-    void whatComesNextIsSaidWithTheNameOfWhoAnswersForIt() {
+    void describesNextLevelAndWhoForcedIt() {
         var ladder = new Escalation(new DrainPolicy(1, 1, 1, Then.force, "alice", Pods.evict, Pods.refuse), BEGAN);
 
         assertThat(ladder.after(EscalationLevel.RETRY)).isEqualTo("deleting the pods, forced by alice");

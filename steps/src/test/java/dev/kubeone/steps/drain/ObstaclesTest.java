@@ -37,7 +37,7 @@ class ObstaclesTest {
     private static final NodePod AGENT = pod("agent", "DaemonSet agent", "DaemonSet", Map.of(), true, null);
 
     @Test
-    void everySortOfObstacleIsSaid() {
+    void reportsEveryObstacleKind() {
         var texts = Stream.of(
                         text(List.of(WEB_1, WEB_2), budget("web", "web", 2, 2, 2)),
                         text(List.of(WEB_1), budget("web", "web", 1, 2, 3)),
@@ -61,7 +61,7 @@ class ObstaclesTest {
     }
 
     @Test
-    void aPodThatHasEndedAndIsKeptByAFinalizerIsNotWaitedFor() {
+    void doesNotWaitForTerminatedPodWithFinalizer() {
         var kept = new NodePod(
                 "shop", "job-1", "uid", Map.of(), "Job job", "Job", false, false, true, false, NOW.minusSeconds(90));
 
@@ -77,12 +77,12 @@ class ObstaclesTest {
     }
 
     @Test
-    void whatIsForcedIsForbiddenByNoPolicy() {
+    void forceOverridesEveryPolicy() {
         assertThat(PodsToMove.of(List.of(LONE, CACHE), STRICT, true).toAsk()).containsExactly(LONE, CACHE);
     }
 
     @Test
-    void aBudgetCoversWhatItsSelectorMeetsInItsNamespace() {
+    void budgetCoversMatchingPodsInItsNamespace() {
         var expressions = List.of(
                 new Requirement("app", "In", Set.of("web", "shop")),
                 new Requirement("canary", "DoesNotExist", Set.of()),

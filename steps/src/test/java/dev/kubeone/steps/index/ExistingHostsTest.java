@@ -28,7 +28,7 @@ class ExistingHostsTest {
             new HostPolicy(Firewall.disable, Selinux.permissive, ContainerRuntimes.replace);
 
     @Test
-    void whatBecomesOfItIsTold() {
+    void planShowsHostChanges() {
         var plan = plan(
                 Example.manifest(),
                 CheckFact.of("firewall.active", "ufw"),
@@ -64,7 +64,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void dockerIsRemovedOnlyWhereTheManifestSaysSo() {
+    void removesDockerOnlyIfManifestAllows() {
         var docker = CheckFact.of("packages.conflicts", "docker.io");
 
         assertThat(blockers(plan(Example.manifest(), docker)))
@@ -226,7 +226,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void programsThatComeBeforeThoseOfPackagesAreMovedAside() {
+    void movesShadowingBinariesAside() {
         var kubelet = CheckFact.of("packages.shadowing", "/usr/local/bin/kubelet");
         var plan = plan(Example.manifest(), kubelet);
 
@@ -270,7 +270,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void whatLiesInTheFolderOfEtcdIsNotDeleted() {
+    void keepsExistingEtcdDirectoryContent() {
         assertThat(blockers(plan(Example.manifest(), CheckFact.of("etcd.otherFiles", "/var/lib/etcd/old.db"))))
                 .containsExactly(
                         "w-1: /var/lib/etcd/old.db would be deleted because kubeadm empties that directory when it resets a"
@@ -301,7 +301,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void interfacesOfAnEarlierPodNetworkAreRemovedAndThePlanSaysSo() {
+    void plansRemovalOfStalePodNetworkInterfaces() {
         assertThat(plan(Example.manifest(), CheckFact.of("network.interfaces", "cni0 flannel.1"))
                         .warnings())
                 .contains(
@@ -309,7 +309,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void aKubeletsCertificateOfAnEarlierClusterIsRemovedAndThePlanSaysSo() {
+    void plansRemovalOfStaleKubeletCertificate() {
         var certificate = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 
         assertThat(plan(Example.manifest(), CheckFact.of("kubelet.staleFiles", certificate, ""))
@@ -318,7 +318,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void whatEveryHostHasAndThisOneLacksIsNamed() {
+    void reportsMissingHostPrerequisites() {
         assertThat(blockers(planOf(
                         "cp-1",
                         Example.manifest(),
@@ -343,7 +343,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void nobodyWorksOnAHostOnWhichAnotherRunDoes() {
+    void refusesHostInUseByAnotherRun() {
         assertThat(blockers(plan(Example.manifest(), CheckFact.of("os.otherJobs", "KubeadmUpgradeApply", "19:23:10Z"))))
                 .containsExactly(
                         "w-1: another run is active on the host: KubeadmUpgradeApply, since 19:23:10Z → wait for it to finish; kubeone-client status shows it on the Temporal server that runs it");
@@ -359,7 +359,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void aPortOfAComponentThatSomebodyHasIsNamedWithHim() {
+    void reportsOccupiedComponentPortWithProcess() {
         var manifest = Example.manifest();
         var facts = Example.facts(
                 manifest,
@@ -380,7 +380,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void anEndpointWhereAnotherClusterAnswersIsRefused() {
+    void refusesEndpointOfAnotherCluster() {
         assertThat(blockers(plan(Example.manifest(), CheckFact.of("endpoint.apiResponds", "https://192.0.2.10:6443"))))
                 .containsExactly(
                         "the API server of another cluster responds at the endpoint 192.0.2.10:6443 → choose another"
@@ -388,7 +388,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void anEndpointThatNoMachineHasIsToldBeforeTheFirstControlPlaneWaitsForIt() {
+    void reportsUnassignedEndpointBeforeFirstControlPlaneWaits() {
         var nobody = List.of(CheckFact.of("endpoint.refused", "https://192.0.2.10:6443", "No route to host"));
         var facts = Example.facts(
                 Example.manifest(), f -> f.toBuilder().checks(nobody).build());
@@ -400,7 +400,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void runtimesThatSomebodySetUpForContainerdAreNotLost() {
+    void protectsUserManagedContainerdRuntimes() {
         var nvidia = CheckFact.of("runtime.customSettings", "the runtime nvidia", "/etc/containerd/config.toml");
 
         assertThat(blockers(plan(Example.manifest(), nvidia)))
@@ -441,7 +441,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void anAddressThatAProviderTranslatesIsNoNodes() {
+    void refusesNatAddressAsNodeAddress() {
         assertThat(refusal(CheckFact.of("network.missingAddress", "192.0.2.14", "10.0.0.4 (eth0)")))
                 .contains("10.0.0.4 (eth0)", "privateAddress");
     }
@@ -464,7 +464,7 @@ class ExistingHostsTest {
     }
 
     @Test
-    void aWorkerWithCgroupV1BesideNewerHostsIsToldAndItsKubeletStarts() {
+    void reportsCgroupV1WorkerAndLetsItsKubeletStart() {
         var facts = Example.facts(
                 Example.manifest(),
                 f -> f.toBuilder()

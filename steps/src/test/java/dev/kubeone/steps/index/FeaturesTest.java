@@ -31,7 +31,7 @@ class FeaturesTest {
     private static final OsCatalog CATALOG = OsCatalog.shipped();
 
     @Test
-    void everyFileThatAStepComparesIsLookedAt() {
+    void probesEveryFileThatAStepCompares() {
         var compared = new TreeSet<String>();
         for (var view : pictures()) {
             for (var feature : Features.ALL) {

@@ -41,7 +41,7 @@ class GuardsTest {
     }
 
     @Test
-    void aMemberWithoutAKubeletIsNotSaidToRunAVersion() {
+    void reportsNoVersionForMemberWithoutKubelet() {
         var manifest = Example.manifest();
         var member = ClusterState.NONE.toBuilder()
                 .adminConf(true)
@@ -62,7 +62,7 @@ class GuardsTest {
     }
 
     @Test
-    void whatIsAskedForAndNotCarriedOutIsSaid() {
+    void reportsUnimplementedFields() {
         var usual = Example.manifest();
         var network = usual.clusterNetwork().toBuilder()
                 .cni(new Cni(null, null, new Cni.WeaveNet(false), null, null))
@@ -87,7 +87,7 @@ class GuardsTest {
     }
 
     @Test
-    void anotherOperatingSystemThanTheManifestNamesIsSaid() {
+    void reportsOperatingSystemMismatch() {
         var manifest = ManifestReader.of("""
                         apiVersion: kubeone.k8c.io/v1beta2
                         kind: KubeOneCluster

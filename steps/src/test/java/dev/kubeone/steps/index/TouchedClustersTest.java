@@ -83,7 +83,7 @@ class TouchedClustersTest {
     }
 
     @Test
-    void aHostIsTheNodeThatTheManifestCallsIt() {
+    void nodeNameMustMatchManifest() {
         assertThat(new SameNames().blockers(cluster("w-1", facts -> node(facts, "w-2"))))
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.sentence())
@@ -121,7 +121,7 @@ class TouchedClustersTest {
     @EnumSource(
             value = RunKind.class,
             names = {"APPLY", "INSTALL", "RECONCILE", "RESET", "UPGRADE"})
-    void onlyAResetGoesOnUnderWrongNames(RunKind kind) {
+    void onlyResetAllowsWrongNames(RunKind kind) {
         var plan = Planner.plan(kind, cluster("w-1", facts -> node(facts, "w-2")));
 
         assertThat(plan.blockers().stream().filter(blocker -> blocker.guard().equals("SameNames")))
@@ -133,7 +133,7 @@ class TouchedClustersTest {
     }
 
     @Test
-    void anAlarmOfEtcdIsNamedWithItsCure() {
+    void reportsEtcdAlarmWithFix() {
         var full = CheckFact.of("etcd.alarm", "NOSPACE");
 
         assertThat(EtcdCheck.ETCD
@@ -148,7 +148,7 @@ class TouchedClustersTest {
     }
 
     @Test
-    void aKeyThatNobodyCanMakeOnceMoreIsNamedBeforeAnythingRestarts() {
+    void reportsIrreplaceableKeyBeforeAnyRestart() {
         var key = CheckFact.of("pki.missingKeys", "/etc/kubernetes/pki/ca.key", "kube-controller-manager");
 
         assertThat(PkiCheck.PKI
@@ -166,7 +166,7 @@ class TouchedClustersTest {
     }
 
     @Test
-    void aFlagThatAnUpgradeTakesBackIsNamed() {
+    void reportsFlagThatUpgradeReverts() {
         var flag = new FileDrift(FileDrift.Kind.changed, MANIFEST, "- --max-requests-inflight=777", "");
 
         assertThat(new FilesEditedByHand()

@@ -28,7 +28,7 @@ class ComponentFlagsTest {
     }
 
     @Test
-    void aFlagThatComesAndOneThatGoesAreSeen() {
+    void detectsAddedAndRemovedFlags() {
         var before = flags(with(Map.of("v", "4", "bind-address", "0.0.0.0")));
         var manifest = with(Map.of("kube-api-qps", "90"));
 

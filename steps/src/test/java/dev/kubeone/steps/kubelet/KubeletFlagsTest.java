@@ -18,7 +18,7 @@ class KubeletFlagsTest {
     private Path folder;
 
     @Test
-    void aKubeletThatLooksForItsConfigurationHasTakenItsFlags() throws IOException {
+    void flagsAreValidIfKubeletReachesConfigLoading() throws IOException {
         assertThat(said(ENDS + "\"failed to load kubelet config file, path: /nonexistent, error: failed to read\""))
                 .isBlank();
     }

@@ -18,7 +18,7 @@ class ServiceUrlTest {
     }
 
     @Test
-    void everythingElseIsAskedByTheWorker() {
+    void queriesOtherUrlsFromWorker() {
         assertThat(of("https://shop.example.com/healthz")).isEmpty();
         assertThat(of("http://svc/healthz")).isEmpty();
         assertThat(of("http://a.b.svc.example.com")).isEmpty();

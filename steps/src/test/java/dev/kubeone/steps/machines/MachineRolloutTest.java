@@ -55,7 +55,7 @@ class MachineRolloutTest {
     }
 
     @Test
-    void itIsOverWhenEveryMachineIsReadyAtTheVersionAndNoOtherIsLeft() {
+    void finishesWhenOnlyReadyUpgradedMachinesRemain() {
         assertThat(left(pool(DONE, whole("a"), whole("b")))).isEqualTo("nothing");
         assertThat(left(pool(DONE, whole("a"), whole("b"), machine("old", "1.33.1", node("1.33.1", "")))))
                 .isEqualTo("2 of 2 machines at v1.34.4, waiting for 1 older machines to be replaced");
@@ -64,7 +64,7 @@ class MachineRolloutTest {
     }
 
     @Test
-    void aControllerThatHasNotLookedYetHasNotFinished() {
+    void waitsUntilControllerObservesChange() {
         var unseen = pool(new Status(1, 2, 2, 2), whole("a"), whole("b"));
 
         assertThat(left(unseen)).endsWith("waiting for machine-controller to observe the change");
@@ -74,7 +74,7 @@ class MachineRolloutTest {
     }
 
     @Test
-    void whatTheControllerCountsIsWaitedForToo() {
+    void waitsForControllerCounts() {
         assertThat(left(pool(new Status(2, 2, 1, 2), whole("a"), whole("b"))))
                 .endsWith("waiting for 1 machines with an older template to be replaced");
         assertThat(left(pool(new Status(2, 2, 2, 1), whole("a"), whole("b"))))
@@ -82,7 +82,7 @@ class MachineRolloutTest {
     }
 
     @Test
-    void theProvidersErrorIsToldAfterItsGrace() {
+    void reportsProviderErrorAfterGrace() {
         var refused = new Machine(
                 "b", "1.34.4", BEGAN, null, List.of(), "InsufficientResources: quota exceeded", "", false, null);
         var pool = pool(DONE, whole("a"), refused);
@@ -94,7 +94,7 @@ class MachineRolloutTest {
 
     /** Cluster API providers report progress and errors in the same field. */
     @Test
-    void whatIsSaidOfAMachineInTheMakingIsToldAndTakenForAnErrorOnlyLate() {
+    void showsProvisioningMessageAndFailsOnlyAfterDelay() {
         var made = new Machine("b", "1.34.4", BEGAN, null, List.of(), "", "server limit exceeded", false, null);
         var pool = pool(DONE, whole("a"), made);
 
@@ -118,7 +118,7 @@ class MachineRolloutTest {
     }
 
     @Test
-    void anOldMachineThatStaysIsToldWithWhatKeepsIt() {
+    void reportsStuckOldMachineWithCause() {
         var old = new Machine(
                 "old",
                 "1.33.1",
@@ -145,7 +145,7 @@ class MachineRolloutTest {
     }
 
     @Test
-    void aPausedMachineDeploymentIsToldAtOnce() {
+    void reportsPausedDeploymentImmediately() {
         var paused = new MachineDeployment(
                 "pool-a",
                 "machines",

@@ -25,7 +25,7 @@ class RedactedDifferencesTest {
     }
 
     @Test
-    void whatTheManifestSaysInPlainWordsIsShown() {
+    void showsPlainTextManifestValues() {
         assertThat(of(PROVIDER + ".serverType", "cx22", "cx32").sentence())
                 .isEqualTo(PROVIDER + ".serverType is cx22, not cx32");
         assertThat(of(PROVIDER + ".networks[1]", "c", "b").is()).isEqualTo("c");
@@ -33,7 +33,7 @@ class RedactedDifferencesTest {
     }
 
     @Test
-    void whatIsOrWasASecretIsNot() {
+    void hidesCurrentAndOldSecrets() {
         assertThat(of(PROVIDER + ".token", "old-secret", "new-secret"))
                 .isEqualTo(Difference.of(PROVIDER + ".token", "[not shown]", "[not shown]"));
         assertThat(of(PROVIDER + ".password", "left-over", Difference.ABSENT).is())

@@ -21,14 +21,14 @@ class FixedNetworksTest {
             .build();
 
     @Test
-    void thoseOfTheManifestAreTheClusters() {
+    void acceptsMatchingNetworks() {
         assertThat(told(new SameEndpoint(), MEMBER)).isEmpty();
         assertThat(told(new SameSubnets(), MEMBER)).isEmpty();
         assertThat(told(new SameSubnets(), ClusterState.NONE)).isEmpty();
     }
 
     @Test
-    void anotherEndpointWouldCutOffWhoeverUsesTheOldOne() {
+    void refusesEndpointChange() {
         var old = MEMBER.toBuilder().server("https://old.example.test:6443").build();
 
         assertThat(told(new SameEndpoint(), old))
@@ -38,14 +38,14 @@ class FixedNetworksTest {
     }
 
     @Test
-    void aControlPlaneMayAskItself() {
+    void controlPlaneMayUseLoopback() {
         var own = MEMBER.toBuilder().server("https://127.0.0.1:6443").build();
 
         assertThat(told(new SameEndpoint(), own)).singleElement().asString().startsWith("w-1: ");
     }
 
     @Test
-    void anotherPodNetworkWouldNotContainTheNodesOwn() {
+    void refusesPodSubnetChange() {
         var old = MEMBER.toBuilder().podSubnet("10.50.0.0/16").build();
 
         assertThat(told(new SameSubnets(), old))

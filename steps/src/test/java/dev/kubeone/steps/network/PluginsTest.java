@@ -16,7 +16,7 @@ class PluginsTest {
     private Path folder;
 
     @Test
-    void thePolicyOfCanalIsNoProgram() throws IOException {
+    void canalPolicyIsNotAPlugin() throws IOException {
         Files.writeString(folder.resolve("10-canal.conflist"), """
                 {"name": "k8s-pod-network", "plugins": [
                   {"type": "calico", "ipam": {"type": "host-local", "subnet": "usePodCidr"},

@@ -18,7 +18,7 @@ class SamePodNetworkTest {
     private static final Cni FLANNEL = new Cni(null, null, null, null, new Cni.Flannel(Cni.Flannel.VXLAN, null));
 
     @Test
-    void anotherNetworkCannotTakeOverFromOneThatIsAtWork() {
+    void refusesReplacingActivePodNetwork() {
         assertThat(told(FLANNEL, "10-canal.conflist", true))
                 .hasSize(4)
                 .first()
@@ -31,7 +31,7 @@ class SamePodNetworkTest {
     }
 
     @Test
-    void whatIsLeftOfAnotherToolIsSeenBeforeItWins() {
+    void detectsLeftoverCniConfigWithPrecedence() {
         assertThat(told(FLANNEL, "05-cilium.conflist", false))
                 .hasSize(4)
                 .first()
@@ -42,7 +42,7 @@ class SamePodNetworkTest {
     }
 
     @Test
-    void aNetworkThatTheOperatorBringsMayBeAny() {
+    void acceptsAnyUserManagedNetwork() {
         assertThat(told(Cni.ofExternal(), "10-canal.conflist", true)).isEmpty();
     }
 

@@ -41,7 +41,7 @@ class NodesThatPeopleTouchedTest {
     }
 
     @Test
-    void aTaintThatTheManifestGaveAndGivesNoMoreGoes() {
+    void removesTaintDroppedFromManifest() {
         assertThat(own.merged(List.of(DISK, OURS), List.of())).containsExactly(DISK);
         assertThat(own.merged(List.of(CONTROL_PLANE), List.of())).isEmpty();
         assertThat(setNodeMetadata(node -> node.toBuilder()
@@ -53,7 +53,7 @@ class NodesThatPeopleTouchedTest {
     }
 
     @Test
-    void aTaintWhoseValueSomebodyChangedIsAsTheManifestSays() {
+    void restoresChangedTaintValue() {
         var changed = new Taint(OURS.key(), "web", OURS.effect());
         assertThat(own.merged(List.of(changed, DISK), List.of(OURS))).containsExactly(OURS, DISK);
     }
@@ -107,7 +107,7 @@ class NodesThatPeopleTouchedTest {
     }
 
     @Test
-    void aHostThatGotAnotherAddressIsTold() {
+    void reportsChangedHostAddress() {
         var seen = UpgradeExample.at("1.34.4").wanted();
         var api = seen.facts().api();
         var nodes = api.nodes().stream()
@@ -124,7 +124,7 @@ class NodesThatPeopleTouchedTest {
     }
 
     @Test
-    void aReinstalledHostIsNoNewOne() {
+    void reinstalledHostIsNotNew() {
         var seen = UpgradeExample.at("1.34.4").wanted();
         var hosts = seen.hosts().stream()
                 .map(host -> host.name().equals("w-1") ? Example.bare(host.config(), Example.DEBIAN) : host.facts())

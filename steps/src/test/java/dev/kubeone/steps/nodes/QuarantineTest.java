@@ -33,7 +33,7 @@ class QuarantineTest {
     }
 
     @Test
-    void aWorkerThatIsNotReadyIsOneOfThem() {
+    void quarantinesNotReadyWorker() {
         var plan = plan(RunKind.UPGRADE, UpgradeExample.at("1.33.13").notReady("w-1"));
 
         assertThat(plan.blockers()).isEmpty();

@@ -47,7 +47,7 @@ class CollectorsTest {
 
     @ParameterizedTest
     @CsvSource({"false, 2, true", "unknown etcd slow, 2, true", "true, 1, false"})
-    void anInconclusiveCollectorRunsOnceMore(String first, int runs, boolean second) throws Exception {
+    void retriesInconclusiveCollector(String first, int runs, boolean second) throws Exception {
         var count = directory.resolve("count");
         var facts = collect(collector(
                 "a",

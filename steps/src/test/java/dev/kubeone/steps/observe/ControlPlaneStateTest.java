@@ -42,7 +42,7 @@ class ControlPlaneStateTest {
 
     /** The fixture is the database of a three-member etcd 3.5.21 cluster, truncated after its last page. */
     @Test
-    void membersThatOnlyTheDatabaseHoldsAreFound(@TempDir Path folder) throws Exception {
+    void findsMembersPresentOnlyInDatabase(@TempDir Path folder) throws Exception {
         var stored = storedMembers(database(folder), 10)
                 .lines()
                 .map(line -> "stored=" + line + "\n")

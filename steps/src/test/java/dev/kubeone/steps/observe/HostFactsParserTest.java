@@ -53,7 +53,7 @@ class HostFactsParserTest {
     }
 
     @Test
-    void clockWithinTheTimeOfTheCallIsNoSkew() {
+    void clockWithinCallDurationHasNoSkew() {
         assertThat(skew(5050)).isZero();
         assertThat(skew(4000)).isEqualTo(-1000);
         assertThat(skew(9100)).isEqualTo(4000);

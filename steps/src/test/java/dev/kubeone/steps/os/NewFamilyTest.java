@@ -25,7 +25,7 @@ class NewFamilyTest {
     private static final Os LEAP = new Os("opensuse-leap", "15.6", "", "openSUSE Leap 15.6");
 
     @Test
-    void hostOfTheFamilyIsPlannedByItsFolderAlone() {
+    void plansHostFromFamilyDirectoryAlone() {
         var plan = plan();
         assertThat(plan.blockers()).isEmpty();
         var repositories = step(plan, "ConfigureRepositories").inputs();
@@ -48,13 +48,13 @@ class NewFamilyTest {
                 "FindVersion",
                 "PrefetchUpgrade"
             })
-    void stepsFindTheScriptsOfTheFolder(String step) {
+    void stepsFindFamilyScripts(String step) {
         assertThat(Script.of(Operations.step(step).getClass(), "opensuse").text())
                 .contains("zypper --quiet");
     }
 
     @Test
-    void whatIsDoneOnAnyHostIsDoneWithTheFamilysData() {
+    void genericStepsUseFamilyData() {
         assertThat(Script.of(TrustCertificates.class, "opensuse").text())
                 .contains("CERTIFICATE_FOLDER='/etc/pki/trust/anchors'")
                 .contains("CERTIFICATE_UPDATE=('update-ca-certificates')");

@@ -16,7 +16,7 @@ class PullScriptTest {
     private Path folder;
 
     @Test
-    void theRegistryIsToBeLookedAtWhereItWasTheRegistry() throws IOException {
+    void pointsToRegistryOnRegistryError() throws IOException {
         assertThat(
                         said(
                                 "elapsed: 0.1 s\nctr: failed to resolve reference \"r/pause:3\": dial tcp: connection refused\n"))
@@ -26,7 +26,7 @@ class PullScriptTest {
     }
 
     @Test
-    void aDiskWithoutInodesIsNoMatterOfTheRegistry() throws IOException {
+    void inodeExhaustionIsNotARegistryError() throws IOException {
         assertThat(said("ctr: open /var/lib/containerd/ingest/1/ref: no space left on device\n"))
                 .contains("/var/lib/containerd/ingest/1/ref: no space left on device")
                 .contains("kubeone: next free space or inodes on the disk of /var/lib/containerd")

@@ -36,7 +36,7 @@ class CertificatesTest {
     }
 
     @Test
-    void theyAreRenewedAMonthBeforeTheyEndOnEveryControlPlane() {
+    void renewsAMonthBeforeExpiryOnEveryControlPlane() {
         assertThat(renewals(cluster().certificatesHold(31 * DAY))).isEmpty();
 
         var steps = renewals(cluster().certificatesHold(29 * DAY));
@@ -60,7 +60,7 @@ class CertificatesTest {
 
     /** Clients that trust the cluster CA reject this API server, so renewal must work without the API. */
     @Test
-    void oneOfAnotherAuthorityIsRenewedWithoutTheApi() {
+    void renewsCertificateOfOtherCaWithoutApi() {
         var seen = cluster().wanted();
         var other = CheckFact.of("pki.untrusted", "/etc/kubernetes/pki/apiserver.crt");
         var hosts = seen.facts().hosts().stream()
@@ -111,7 +111,7 @@ class CertificatesTest {
     }
 
     @Test
-    void anUpgradeThatIsToComeRenewsThemByItself() {
+    void leavesRenewalToPendingUpgrade() {
         assertThat(renewals(UpgradeExample.at("1.33.13").to("1.34.4").certificatesHold(DAY)))
                 .isEmpty();
     }

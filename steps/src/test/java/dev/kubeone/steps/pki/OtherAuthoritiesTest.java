@@ -42,13 +42,13 @@ class OtherAuthoritiesTest {
     }
 
     @Test
-    void theirOwnAreNotToldNorAreThoseThatHaveEnded() throws Exception {
+    void ignoresOwnAndExpiredCertificates() throws Exception {
         assertThat(told("")).isEmpty();
         assertThat(told("signed apiserver ca -1; signed etcd/peer etcd/ca -1")).isEmpty();
     }
 
     @Test
-    void oneThatAnotherAuthorityHasSignedIsTold() throws Exception {
+    void reportsCertificateSignedByOtherCa() throws Exception {
         assertThat(told("signed apiserver corporate"))
                 .as("although the host trusts that authority")
                 .isEqualTo(pki + "/apiserver.crt\n");
@@ -58,7 +58,7 @@ class OtherAuthoritiesTest {
     }
 
     @Test
-    void anAuthorityBetweenIsGood() throws Exception {
+    void acceptsIntermediateCa() throws Exception {
         assertThat(told("""
                         openssl req "${key[@]}" -keyout between.key -out request -subj /CN=between 2>/dev/null
                         openssl x509 -req -in request -CA ca.crt -CAkey ca.key -set_serial 8 -days 5 -out between.crt \
@@ -70,7 +70,7 @@ class OtherAuthoritiesTest {
 
     /** Renewed certificates would be signed by the wrong CA, and other hosts would reject them. */
     @Test
-    void anAuthorityThatWasReplacedIsNoMatterOfItsCertificates() throws Exception {
+    void replacedCaIsNotACertificateProblem() throws Exception {
         assertThat(told("authority ca kubernetes")).isEmpty();
     }
 

@@ -145,7 +145,7 @@ class RenderTest {
     }
 
     @Test
-    void aProxyOfTheHostsOwnIsNoWayIntoTheCluster() {
+    void clusterTrafficBypassesHostProxy() {
         var own = CheckFact.of("os.proxy", "http://192.0.2.1:3128", "intranet.example.com");
 
         var manifest = Example.manifest().toBuilder()
@@ -165,7 +165,7 @@ class RenderTest {
     }
 
     @Test
-    void packageManagerIsToldOfTheProxyInItsOwnWords() {
+    void rendersProxyInPackageManagerSyntax() {
         var catalog = OsCatalog.shipped();
         var debian = catalog.familyOf("debian").orElseThrow();
         var secure = Example.manifest().toBuilder()

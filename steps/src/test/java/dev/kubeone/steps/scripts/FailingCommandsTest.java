@@ -18,7 +18,7 @@ class FailingCommandsTest {
             Script.file("services/service-probe.sh").with("check/curl.sh").text();
 
     @Test
-    void aFileThatCannotBeRemovedEndsTheScript(@TempDir Path folder) throws Exception {
+    void failedFileRemovalFailsScript(@TempDir Path folder) throws Exception {
         var directory = Files.createDirectory(folder.resolve("not-a-file"));
 
         assertThat(bash(ScriptFiles.text("scripts/prelude.sh") + "\nremove_file " + directory

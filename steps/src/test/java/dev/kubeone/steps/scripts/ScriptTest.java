@@ -50,7 +50,7 @@ class ScriptTest {
 
     @ParameterizedTest
     @MethodSource("families")
-    void scriptInAFamilysFolderIsThatOfAStep(OsFamily family) throws IOException {
+    void everyFamilyScriptBelongsToAStep(OsFamily family) throws IOException {
         var known = Stream.concat(names(), Stream.of("functions", "observe")).map(name -> name + ".sh");
         try (var files = Files.list(FOLDERS.resolve(family.name()))) {
             assertThat(known.toList())
@@ -81,7 +81,7 @@ class ScriptTest {
     }
 
     @Test
-    void familyScriptComesBeforeTheOneForAny() {
+    void familyScriptOverridesGenericOne() {
         var script = Script.of(InstallContainerd.class, "debian").text();
         assertThat(script.indexOf("apt-mark")).isPositive().isLessThan(script.indexOf("certs.d"));
         assertThat(script).startsWith("set -euo pipefail");
@@ -100,7 +100,7 @@ class ScriptTest {
     }
 
     @Test
-    void hostOfNoFamilyIsLookedAtAllTheSame(@TempDir Path folder) throws Exception {
+    void probesHostOfUnknownFamily(@TempDir Path folder) throws Exception {
         assertThat(told(folder, "plan9")).isEqualTo("\nunits off: 0\n");
     }
 

@@ -16,7 +16,7 @@ class CloudConfigTest {
     }
 
     @Test
-    void credentialsStandInTheirPlaces() {
+    void substitutesCredentials() {
         assertThat(filled("a: {{ .Credentials.ARM_CLIENT_ID }}, b: {{.Credentials.ARM_CLIENT_SECRET}}"))
                 .isEqualTo("a: id, b: $1");
         assertThat(filled("{\"plain\": {}}")).isEqualTo("{\"plain\": {}}");
@@ -28,7 +28,7 @@ class CloudConfigTest {
     }
 
     @Test
-    void oneThatWasNotGivenIsNamed() {
+    void reportsMissingCredential() {
         assertThatThrownBy(() -> filled("{{ .Credentials.OS_PASSWORD }}"))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("OS_PASSWORD");

@@ -47,7 +47,7 @@ class BrokenNetworksTest {
     }
 
     @Test
-    void eachHasItsCure() {
+    void eachHasAFix() {
         assertThat(found(LOST)).singleElement().asString().contains("responses from CoreDNS", "UDP 8472");
         assertThat(found(CheckFact.of("services.noProxy", "https://10.96.0.1", "Connection refused")))
                 .singleElement()
@@ -82,7 +82,7 @@ class BrokenNetworksTest {
     }
 
     @Test
-    void whatANodesNetworkHasLostIsBroughtBack() {
+    void restoresLostNodeNetworkState() {
         assertThat(repaired(CheckFact.of("network.missingRoutes", "flannel")))
                 .isEqualTo("flannel has lost its routes to pods on other nodes");
         assertThat(repaired(CheckFact.of("network.missingPlugin", "/opt/cni/bin/flannel", "10-flannel.conflist")))
@@ -114,7 +114,7 @@ class BrokenNetworksTest {
     }
 
     @Test
-    void anotherClustersAuthorityIsFoundOnTheHostThatHasIt() {
+    void findsOtherClusterCaOnAffectedHost() {
         var view = cluster(LOST, List.of(), node -> node);
         var hosts = view.facts().hosts().stream()
                 .map(facts -> facts.toBuilder()
@@ -132,7 +132,7 @@ class BrokenNetworksTest {
     }
 
     @Test
-    void aMemberOfEtcdThatNeverStartedIsToldOnce() {
+    void reportsUnstartedEtcdMemberOnce() {
         var ghost = CheckFact.of("etcd.unstartedMembers", "https://198.51.100.7:2380");
         var view = cluster(LOST, List.of(), node -> node);
         var hosts = view.facts().hosts().stream()
@@ -149,7 +149,7 @@ class BrokenNetworksTest {
     }
 
     @Test
-    void aNodeThatIsReadyAndTakesNoPodsIsFound() {
+    void findsReadyNodeThatAcceptsNoPods() {
         var full = List.of(new Taint("node.kubernetes.io/disk-pressure", "", "NoSchedule"));
         var view = cluster(
                 CheckFact.of("etcd.otherFiles", ""),
@@ -163,7 +163,7 @@ class BrokenNetworksTest {
     }
 
     @Test
-    void aHostThatMovedIsToldInPlaceOfWhatComesOfIt() {
+    void reportsMovedHostInsteadOfSymptoms() {
         var moved = cluster(
                 LOST,
                 List.of(),
@@ -177,7 +177,7 @@ class BrokenNetworksTest {
     }
 
     @Test
-    void aLocalNameServerIsToldWhereCoreDnsSuffersFromIt() {
+    void reportsLocalNameServerIfCoreDnsIsAffected() {
         var local = CheckFact.of("dns.unusableServers", "127.0.0.53", "/etc/resolv.conf");
 
         assertThat(found(local)).as("CoreDNS asks others").isEmpty();
@@ -188,13 +188,13 @@ class BrokenNetworksTest {
     }
 
     @Test
-    void aSymptomIsAFindingWithItsCure() {
+    void symptomIsAFindingWithAFix() {
         assertThat(found(LOST, new Symptom("kubelet/w-1", "no kubelet", "open 10250")))
                 .contains("cluster: no kubelet → open 10250");
     }
 
     @Test
-    void aPlanStaysApprovedWhileAPodGoesOnCrashing() {
+    void planStaysApprovedWhilePodKeepsCrashing() {
         var plans = Stream.of("it has ended 3 times", "it has ended 4 times")
                 .map(what -> cluster(LOST, List.of(new Symptom("workload/coredns", what, "see its log")), node -> node))
                 .map(view -> Planner.plan(RunKind.UPGRADE, view))

@@ -38,7 +38,7 @@ class FindingTimesTest {
     }
 
     @Test
-    void nothingFoundNeedsNoEntryAndWhatAHandSpoiledIsForgotten() {
+    void storesNothingWithoutFindingsAndDropsCorruptEntries() {
         assertThat(FindingTimes.data(Map.of())).isEmpty();
         assertThat(FindingTimes.read(Map.of("findings.json", "{"), List.of("api")))
                 .isEmpty();

@@ -35,7 +35,7 @@ class LeavingHostsTest {
                     new StaticWorkers(List.of()));
 
     @Test
-    void theyLeaveWorkersFirstAndEachControlPlaneWithAGateBehind() {
+    void removesWorkersFirstAndGatesEachControlPlane() {
         var outline = outline(FEWER, facts(UpgradeExample.at("1.34.4"), ETCD));
 
         assertThat(leaving(outline))
@@ -54,7 +54,7 @@ class LeavingHostsTest {
     }
 
     @Test
-    void unaskedTheyStay() {
+    void keptByDefault() {
         var view = ClusterView.of(
                 DesiredCluster.of(FEWER, Example.COMPONENTS),
                 facts(UpgradeExample.at("1.34.4"), ETCD),
@@ -89,14 +89,14 @@ class LeavingHostsTest {
     }
 
     @Test
-    void aHostThatDoesNotAnswerStays() {
+    void keepsUnreachableHost() {
         assertThat(unknown(outline(FEWER, facts(UpgradeExample.at("1.34.4").silent("w-1"), ETCD))))
                 .containsExactly(
                         "node w-1 matches no host in the manifest and is kept because 192.0.2.14 is unreachable: no route to host");
     }
 
     @Test
-    void aHostStaysWhoseAddressAMachineOfAnotherClusterHasNow() {
+    void keepsHostWhoseAddressAnotherClusterReuses() {
         var seen = facts(UpgradeExample.at("1.34.4"), ETCD);
         var hosts = seen.hosts().stream()
                 .map(host -> host.host().equals("w-1") ? ofAnotherCluster(host) : host)
@@ -119,7 +119,7 @@ class LeavingHostsTest {
     }
 
     @Test
-    void nobodyLeavesWhileANodeMayBeThatOfASilentHost() {
+    void removesNothingIfNodeMayBeUnreachableHost() {
         var cp2 = FEWER.controlPlane().hosts().get(1);
         var nameless = FEWER.withHosts(
                 ControlPlane.of(List.of(FEWER.controlPlane().hosts().get(0), cp2.at("", "192.0.2.99", ""))),

@@ -90,7 +90,7 @@ class InputCodecTest {
     }
 
     @Test
-    void anInputThatIsNoNumberIsNamedWithItsStep() {
+    void reportsNonNumericInputWithStep() {
         var texts = new TreeMap<>(TEXTS);
         texts.put("AT_ONCE", "many");
         assertThatThrownBy(() -> InputCodec.read(Inputs.class, texts, "cp-1/Step"))

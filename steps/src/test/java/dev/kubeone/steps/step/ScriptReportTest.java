@@ -33,7 +33,7 @@ class ScriptReportTest {
     }
 
     @Test
-    void aScriptMaySayThatAPersonMustLookFirst() throws IOException {
+    void scriptCanRequestOperatorDecision() throws IOException {
         assertThat(failure(said("fail --decision \"it was put back\" \"look at its log\"")))
                 .isEqualTo(new Failure(
                         FailureKind.WAITING_FOR_DECISION, "do it", "cp-1", "it was put back", "look at its log"));
@@ -47,7 +47,7 @@ class ScriptReportTest {
     }
 
     @Test
-    void aScriptThatJustEndsIsToldByItsLastLines() {
+    void reportsLastLinesOnUnexplainedExit() {
         var failure = failure(List.of("E: broken"));
 
         assertThat(failure.why()).isEqualTo("the script exited with code 1: E: broken");
@@ -68,7 +68,7 @@ class ScriptReportTest {
     }
 
     @Test
-    void changesAreTold() {
+    void reportsChanges() {
         var report = new ScriptReport();
         List.of("kubeone: changed a", "x", "kubeone: changed b", "kubeone: changed a", "kubeone: changed c")
                 .forEach(report::line);

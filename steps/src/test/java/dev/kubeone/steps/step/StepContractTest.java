@@ -100,7 +100,7 @@ class StepContractTest {
     }
 
     @Test
-    void aVariableThatNobodyGivesIsFound() {
+    void detectsUnsetVariable() {
         var planted = ScriptReads.of("helper() {\n  echo \"$PLANTED\"\n}\nunused() { echo \"$OTHER\"; }\nhelper\n");
         assertThat(planted.required()).containsExactly("PLANTED");
         assertThat(StepContract.missing(planted, (ScriptStep) scripted().get(0)))

@@ -52,7 +52,7 @@ class UpgradePathTest {
     }
 
     @Test
-    void aHopThatDidNotEndOnSomeHostIsGoneAgain() {
+    void repeatsHopUnfinishedOnAnyHost() {
         assertThat(path(UpgradeExample.at("1.34.4").unfinished("cp-3", "1.34.4").to("1.35.0")))
                 .isEqualTo("1.34.4 1.35.0*");
     }

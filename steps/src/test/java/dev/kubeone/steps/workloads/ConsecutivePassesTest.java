@@ -14,7 +14,7 @@ class ConsecutivePassesTest {
     private final ConsecutivePasses row = new ConsecutivePasses(2, Duration.ofSeconds(5), time);
 
     @Test
-    void itWantsPassesInARowAndNotInAll() {
+    void requiresConsecutivePasses() {
         assertThat(row.check(Optional::empty)).contains("passed 1 of 2 checks in a row");
         assertThat(after(5, ConsecutivePassesTest::bad)).contains("it answers 503, since 2027-01-01T00:00:05Z");
         assertThat(after(5, Optional::empty)).contains("passed 1 of 2 checks in a row");
@@ -22,7 +22,7 @@ class ConsecutivePassesTest {
     }
 
     @Test
-    void itLooksAgainOnlyAfterItsRest() {
+    void rechecksOnlyAfterInterval() {
         assertThat(row.check(Optional::empty)).isPresent();
         assertThat(after(4, () -> {
                     throw new AssertionError("it rests");
@@ -32,7 +32,7 @@ class ConsecutivePassesTest {
     }
 
     @Test
-    void itTellsSinceWhenItFailsAtAStretch() {
+    void reportsStartOfFailureStreak() {
         assertThat(row.check(ConsecutivePassesTest::bad)).contains("it answers 503, since 2027-01-01T00:00:00Z");
         assertThat(after(60, ConsecutivePassesTest::bad)).contains("it answers 503, since 2027-01-01T00:00:00Z");
     }

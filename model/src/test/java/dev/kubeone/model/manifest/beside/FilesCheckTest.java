@@ -47,7 +47,7 @@ class FilesCheckTest {
     }
 
     @Test
-    void aChartThatNobodyPublishesIsAFolderWithAChartFile() {
+    void localChartIsDirectoryWithChartFile() {
         String release = "helmReleases: [{chart: ./web, namespace: n}]";
 
         assertThat(read(release, holding(Map.of("./web/Chart.yaml", "name: web")))
@@ -59,7 +59,7 @@ class FilesCheckTest {
     }
 
     @Test
-    void valuesWithASecretAreWarnedOfWithoutIt() {
+    void warnsOfSecretValuesWithoutLeaking() {
         ReadResult reading = read(
                 "helmReleases: [{chart: c, repoURL: 'https://charts.example.com', namespace: n, values: [{valuesFile: v}]}]",
                 holding(Map.of("v", "{auth: {adminPassword: hunter2}}")));
@@ -71,7 +71,7 @@ class FilesCheckTest {
     }
 
     @Test
-    void everyFileThatIsMissingIsAProblemOfItsOwnAtItsPlace() {
+    void reportsEachMissingFileAtItsField() {
         var reading = read("""
                 certificateAuthority: {file: ca.pem}
                 features:
@@ -97,7 +97,7 @@ class FilesCheckTest {
     }
 
     @Test
-    void whatIsSwitchedOffNeedsNoFile() {
+    void disabledFeatureNeedsNoFile() {
         var reading = read(
                 "features: {staticAuditLog: {enable: false, config: {policyFilePath: nowhere}}}\n", holding(Map.of()));
 
@@ -105,7 +105,7 @@ class FilesCheckTest {
     }
 
     @Test
-    void filesThatAreWhatTheyShouldBeAreNoProblem() {
+    void acceptsValidFiles() {
         var files = Map.of("a", POLICY, "e", LIMITS, "p", SELECTORS);
         var reading = read("""
                 features:
@@ -136,7 +136,7 @@ class FilesCheckTest {
     }
 
     @Test
-    void aWrongFileIsAProblemThatSaysWhatWasExpected() {
+    void reportsExpectedContentOfInvalidFile() {
         var reading = read(
                 "features: {eventRateLimit: {enable: true, config: {configFilePath: e}}}\n",
                 holding(Map.of("e", "kind: Pod\n")));
@@ -149,7 +149,7 @@ class FilesCheckTest {
     }
 
     @Test
-    void aFileThatIsNoTextIsSaid() {
+    void reportsNonTextFile() {
         var reading = read(
                 "certificateAuthority: {file: ca.der}\n",
                 (path, largest) -> Optional.of(new byte[] {0x30, (byte) 0x82, (byte) 0xff}));
@@ -160,7 +160,7 @@ class FilesCheckTest {
     }
 
     @Test
-    void aSecretMayLieInAFileBesideTheManifest() {
+    void acceptsSecretFileNextToManifest() {
         var reading = read(
                 "features: {encryptionProviders: {enable: true, customEncryptionConfiguration: beside:enc.yaml}}\n",
                 holding(Map.of("enc.yaml", "secret content\n")));
@@ -174,7 +174,7 @@ class FilesCheckTest {
     }
 
     @Test
-    void aSecretsFileThatIsMissingIsAProblemAtItsPlace() {
+    void reportsMissingSecretFileAtItsField() {
         var reading = read(
                 "features: {encryptionProviders: {enable: true,"
                         + " customEncryptionConfiguration: beside:enc.yaml}}\n",
@@ -186,7 +186,7 @@ class FilesCheckTest {
     }
 
     @Test
-    void whereNobodyLooksNamesAreTakenAsGiven() {
+    void acceptsAnyNameWithoutFileChecks() {
         assertThat(read("certificateAuthority: {file: ca.pem}\n", RelativeFiles.NOBODY_LOOKS)
                         .problems())
                 .isEmpty();

@@ -31,7 +31,7 @@ class ManifestDifferencesTest {
         "1.34.5, 1.34.4, IMPOSSIBLE",
         "1.35.4, 1.34.4, IMPOSSIBLE"
     })
-    void aVersionMeansWhatItsStepMeans(String before, String after, Effect effect) throws IOException {
+    void classifiesVersionChanges(String before, String after, Effect effect) throws IOException {
         assertThat(differences("kubernetes: .*", "kubernetes: " + before, "kubernetes: .*", "kubernetes: " + after))
                 .filteredOn(difference -> difference.path().equals("versions.kubernetes"))
                 .singleElement()
@@ -43,7 +43,7 @@ class ManifestDifferencesTest {
     }
 
     @Test
-    void aHostThatGoesIsTheSameHostWhereverItStood() throws IOException {
+    void identifiesRemovedHostAtAnyPosition() throws IOException {
         String text = Files.readString(HA);
         KubeOneCluster all = read(text);
         String first = all.controlPlane().hosts().get(0).publicAddress();

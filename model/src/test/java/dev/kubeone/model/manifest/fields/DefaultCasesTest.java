@@ -20,7 +20,7 @@ class DefaultCasesTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void defaultsAreThoseOfTheFileBeside(Path file) throws IOException {
+    void defaultsMatchGoldenFile(Path file) throws IOException {
         ReadResult reading = ReadingCases.read(file);
 
         assertThat(reading.problems()).isEmpty();

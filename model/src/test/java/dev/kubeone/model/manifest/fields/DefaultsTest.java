@@ -52,7 +52,7 @@ class DefaultsTest {
     }
 
     @Test
-    void noAgentIsAskedWhenThereIsAKeyFileWhichStaysAsWritten() {
+    void keyFileDisablesAgentAndKeepsItsPath() {
         HostConfig host = host("publicAddress: 203.0.113.11, sshPrivateKeyFile: ~/.ssh/id");
 
         assertThat(host.sshAgentSocket()).isEmpty();
@@ -136,7 +136,7 @@ class DefaultsTest {
     }
 
     @Test
-    void whatIsInTheClusterIsReachedWithoutTheProxy() {
+    void clusterAddressesBypassProxy() {
         String proxy = LEAST + "proxy: {http: 'http://proxy.example.com:3128', noProxy: 'localhost, .example.com'}\n";
 
         assertThat(read(proxy).proxy().noProxy())
@@ -145,7 +145,7 @@ class DefaultsTest {
     }
 
     @Test
-    void packagesComeFromThePublicPlaces() {
+    void usesPublicPackageRepositories() {
         var sources = read(LEAST).packageSources();
 
         assertThat(sources.kubernetes().method()).isEqualTo(Method.auto);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class CompatibilityPageTest {
     /** Fails if the page is out of date. Regenerate it with {@code -Dgolden.update=true}. */
     @Test
-    void thePublishedPageIsWhatTheListSays() throws IOException {
+    void publishedPageMatchesList() throws IOException {
         Golden.check(Path.of("../docs/compatibility.md"), CompatibilityPage.text());
     }
 
@@ -23,7 +23,7 @@ class CompatibilityPageTest {
     }
 
     @Test
-    void everyLeafFieldIsCarriedOutOrListed() {
+    void everyLeafIsImplementedOrListed() {
         long all = UpstreamFields.leaves().size();
         long gaps = CompatibilityPage.listed().size();
         long ignored =

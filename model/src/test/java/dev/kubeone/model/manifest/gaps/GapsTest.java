@@ -32,7 +32,7 @@ class GapsTest {
     }
 
     @Test
-    void manifestsThatAskForNothingMoreMeetNoGap() {
+    void supportedManifestsHaveNoGaps() {
         assertThat(asked(LEAST)).isEmpty();
         for (String example : List.of("kubeone-minimal.yaml", "kubeone-ha.yaml", "kubeone-airgap.yaml")) {
             assertThat(paths(ReadingCases.read(Path.of("../docs/examples", example))
@@ -43,7 +43,7 @@ class GapsTest {
     }
 
     @Test
-    void whatIsAskedForIsFoundInBlocksListsAndMaps() {
+    void findsGapsInBlocksListsAndMaps() {
         assertThat(asked(LEAST + "features: {dynamicAuditLog: {enable: false}, coreDNS: {replicas: 3}}\n"))
                 .isEmpty();
         String made = LEAST.replace("none: {}", "hetzner: {networkID: net, controlPlane: {loadBalancer: {name: api}}}")
@@ -58,7 +58,7 @@ class GapsTest {
     }
 
     @Test
-    void whatIsSwitchedOffIsNotAskedFor() {
+    void disabledFeatureIsNotAGap() {
         assertThat(asked(LEAST + "features: {nodeLocalDNS: {deploy: false}, encryptionProviders: {enable: false}}\n"))
                 .isEmpty();
     }

@@ -36,7 +36,7 @@ class GeneratedManifestsTest {
     }
 
     @Test
-    void everyFieldThatKubeOneHasIsInAGoodManifest() {
+    void validManifestsCoverEveryKubeOneField() {
         Set<String> seen = new TreeSet<>();
         for (int seed = 0; seed < MANIFESTS; seed++) {
             collect(new Yaml().load(GeneratedManifests.text(new Random(seed))), YamlPath.ROOT, seen);

@@ -36,7 +36,7 @@ class MigrationCasesTest {
 
     @ParameterizedTest
     @MethodSource("manifests")
-    void aMigrationWritesWhatIsExpectedAndSaysSo(Path file) throws IOException {
+    void writesExpectedManifestAndNotes(Path file) throws IOException {
         String text = Files.readString(file);
         try {
             Migrated migrated = Migration.migrate(text, target(file));

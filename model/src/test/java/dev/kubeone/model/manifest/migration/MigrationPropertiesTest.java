@@ -24,14 +24,14 @@ class MigrationPropertiesTest {
 
     /** Each value is either at the path given in the notes, or a note explicitly reports its removal. */
     @Test
-    void everyValueIsWhereTheNotesSay() {
+    void valuesMoveAsNoted() {
         Seeds.check(400, MigrationPropertiesTest::migratable, text -> {
             assertEveryValueIsFound(text, migrated(text));
         });
     }
 
     @Test
-    void soItIsInTheNewestFormat() {
+    void valuesSurviveInV1beta3() {
         Seeds.check(300, GeneratedManifests::text, text -> {
             assertEveryValueIsFound(text, Migration.migrate(text, ManifestVersion.V1BETA3));
         });
@@ -52,7 +52,7 @@ class MigrationPropertiesTest {
     }
 
     @Test
-    void commentsStayUnlessTheyStandInWhatIsTakenOut() {
+    void keepsCommentsOutsideRemovedFields() {
         Seeds.check(400, MigrationPropertiesTest::migratable, text -> {
             Migrated migrated = migrated(text);
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class EmptyDocumentTest {
     @Test
-    void theSeparatorThatATemplateEndsWithIsNoSecondCluster() {
+    void ignoresTrailingDocumentSeparator() {
         var text = """
                 apiVersion: kubeone.k8c.io/v1beta2
                 kind: KubeOneCluster

@@ -23,7 +23,7 @@ class ExamplesTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void everyPublishedExampleIsAGoodManifestWithoutWarnings(Path file) throws IOException {
+    void publishedExamplesAreValidWithoutWarnings(Path file) throws IOException {
         ReadResult reading = ManifestReader.of(Files.readAllBytes(file))
                 .named(file.getFileName().toString())
                 .read();

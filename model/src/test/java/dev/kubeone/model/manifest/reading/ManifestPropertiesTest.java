@@ -28,7 +28,7 @@ class ManifestPropertiesTest {
     }
 
     @Test
-    void defaultsFilledTwiceAreDefaultsFilledOnce() {
+    void defaultingIsIdempotent() {
         Seeds.check(500, ManifestPropertiesTest::goodManifest, text -> {
             KubeOneCluster once = ManifestReader.of(text).named("f").read().manifest();
 
@@ -51,7 +51,7 @@ class ManifestPropertiesTest {
     }
 
     @Test
-    void aManifestTravelsAsJsonUnchanged() {
+    void manifestRoundTripsAsJson() {
         Seeds.check(500, ManifestPropertiesTest::goodManifest, text -> {
             JsonMapper json = JsonMapper.builder()
                     .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)

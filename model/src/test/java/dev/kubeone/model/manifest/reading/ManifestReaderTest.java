@@ -36,7 +36,7 @@ class ManifestReaderTest {
     }
 
     @Test
-    void aByteOrderMarkIsNoProblem() throws Exception {
+    void acceptsByteOrderMark() throws Exception {
         byte[] text = java.nio.file.Files.readAllBytes(EXAMPLES.resolve("kubeone-minimal.yaml"));
 
         assertThat(ManifestReader.of("\uFEFF" + new String(text, StandardCharsets.UTF_8))
@@ -78,7 +78,7 @@ class ManifestReaderTest {
     }
 
     @Test
-    void pathsBecomeAbsoluteFromTheManifestsFolderOrTheHomeDirectory() {
+    void resolvesPathsAgainstManifestOrHomeDirectory() {
         KubeOneCluster airgap =
                 ReadingCases.read(EXAMPLES.resolve("kubeone-airgap.yaml")).manifest();
         KubeOneCluster minimal = ReadingCases.read(EXAMPLES.resolve("kubeone-minimal.yaml")).manifest().toBuilder()

@@ -26,7 +26,7 @@ class ReadingCasesTest {
     }
 
     @Test
-    void twelveMistakesAreToldAtOnce() {
+    void reportsTwelveErrorsAtOnce() {
         long start = CpuTime.ofThisThread();
         ReadResult reading = ReadingCases.read(FOLDER.resolve("twelve-mistakes.yaml"));
 
@@ -38,7 +38,7 @@ class ReadingCasesTest {
     }
 
     @Test
-    void aManifestOfTheNextVersionMeansWhatItMeansThere() {
+    void readsNextVersionWithItsOwnSemantics() {
         KubeOneCluster cluster =
                 ReadingCases.read(FOLDER.resolve("newer-v1beta3-good.yaml")).manifest();
 
@@ -120,7 +120,7 @@ class ReadingCasesTest {
     }
 
     @Test
-    void aSecretThatAnAliasOrAWrongPlaceWouldShowIsToldAndNotRepeated() {
+    void reportsAliasedOrMisplacedSecretWithoutLeakingIt() {
         ReadResult reading = ReadingCases.read(FOLDER.resolve("secrets-shown.yaml"));
 
         assertThat(reading.problems()).hasSize(3);

@@ -103,7 +103,7 @@ class SharedNodesTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void theTreeThatIsReadIsTheSameAfterwards(int seed) {
+    void readingDoesNotMutateTree(int seed) {
         for (String plain : List.of(GeneratedManifests.text(new Random(seed)), newer(seed))) {
             String text = SharedNodes.text(plain, new Random(seed));
             Findings findings = new Findings();

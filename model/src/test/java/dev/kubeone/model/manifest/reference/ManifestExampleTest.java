@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ManifestExampleTest {
     @Test
-    void theLeastManifestIsGood() {
+    void minimalManifestIsValid() {
         ReadResult reading =
                 ManifestReader.of(ManifestExample.least()).named("f").read();
 
@@ -23,7 +23,7 @@ class ManifestExampleTest {
     }
 
     @Test
-    void theFullManifestIsTheSameUntilItsCommentsAreTakenAway() {
+    void fullManifestEqualsMinimalUntilUncommented() {
         ReadResult reading =
                 ManifestReader.of(ManifestExample.full()).named("f").read();
 
@@ -36,14 +36,14 @@ class ManifestExampleTest {
     }
 
     @Test
-    void everyFieldOfTheFullManifestIsWrittenRight() {
+    void everyFieldOfFullManifestIsValid() {
         Findings findings = found();
 
         assertThat(findings.problems()).isEmpty();
     }
 
     @Test
-    void everyFieldOfKubeOneThatDoesSomethingIsInIt() {
+    void containsEveryEffectiveKubeOneField() {
         Findings findings = found();
 
         assertThat(UpstreamFields.leaves().stream()

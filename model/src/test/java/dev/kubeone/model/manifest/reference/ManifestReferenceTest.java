@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ManifestReferenceTest {
     /** Fails if the page is out of date. Regenerate it with {@code -Dgolden.update=true}. */
     @Test
-    void thePublishedReferenceIsWhatTheTablesSay() throws IOException {
+    void publishedReferenceMatchesTables() throws IOException {
         Golden.check(Path.of("../docs/manifest.md"), ManifestReference.text());
     }
 

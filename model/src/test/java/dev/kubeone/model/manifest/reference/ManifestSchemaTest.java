@@ -46,24 +46,24 @@ class ManifestSchemaTest {
 
     /** Fails if the schema is out of date. Regenerate it with {@code -Dgolden.update=true}. */
     @Test
-    void thePublishedSchemaIsWhatTheTablesSay() throws IOException {
+    void publishedSchemaMatchesTables() throws IOException {
         Golden.check(Path.of("../docs/schema/kubeone.k8c.io-v1beta2.json"), ManifestSchema.text());
     }
 
     @ParameterizedTest
     @MethodSource("goodManifests")
-    void everyGoodManifestFits(Path file) throws IOException {
+    void acceptsValidManifests(Path file) throws IOException {
         assertThat(SCHEMA.validate(tree(Files.readString(file)))).isEmpty();
     }
 
     @Test
-    void theExamplesThatAreWrittenFit() {
+    void acceptsGeneratedExamples() {
         assertThat(SCHEMA.validate(tree(ManifestExample.least()))).isEmpty();
         assertThat(SCHEMA.validate(tree(ManifestExample.full()))).isEmpty();
     }
 
     @Test
-    void unknownFieldsWrongTypesAndWrongWordsDoNotFit() throws IOException {
+    void rejectsUnknownFieldsTypesAndEnumValues() throws IOException {
         for (String bad : List.of("unknown-fields", "wrong-types", "enums", "missing-fields")) {
             Path file = ReadingCases.ROOT.resolve("reading/" + bad + ".yaml");
             assertThat(SCHEMA.validate(tree(Files.readString(file)))).as(bad).isNotEmpty();

@@ -27,13 +27,13 @@ class RuleFieldsTest {
 
     @ParameterizedTest
     @MethodSource("rules")
-    void everyRuleNamesFieldsThatThereAre(Rule rule) {
+    void rulesNameExistingFields(Rule rule) {
         assertThat(rule.fields()).isNotEmpty().doesNotHaveDuplicates().isSubsetOf(FIELDS);
     }
 
     @ParameterizedTest
     @MethodSource("rules")
-    void whatARuleReportsStandsAtItsFields(Rule rule) {
+    void rulesReportAtTheirOwnFields(Rule rule) {
         List<String> reported = ReadingCases.manifests(
                         FOLDERS.resolve(rule.getClass().getSimpleName()))
                 .stream()

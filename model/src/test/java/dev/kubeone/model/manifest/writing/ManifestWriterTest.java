@@ -42,7 +42,7 @@ class ManifestWriterTest {
     }
 
     @Test
-    void whatAKeyOrAUrlGivesAwayIsMasked() throws IOException {
+    void masksSecretsInKeysAndUrls() throws IOException {
         JsonNode data = new ObjectMapper().readTree("""
                 {"adminPassword": "hunter2", "secretAccessKey": "hunter2", "token": 12345, "url": "http://me:hunter2@proxy:3128",
                  "nested": [{"client_secret": "hunter2", "password": "env:FROM_HERE"}], "passwordPolicy": {"length": 8}}
@@ -55,7 +55,7 @@ class ManifestWriterTest {
     }
 
     @Test
-    void aSecretThatIsNoReferenceIsMasked() {
+    void masksInlineSecret() {
         assertThat(Masks.secret("hunter2")).isEqualTo("(secret)");
         assertThat(Masks.secret("file:/run/secrets/x")).isEqualTo("file:/run/secrets/x");
     }

@@ -35,7 +35,7 @@ class CatalogComponentsTest {
 
     @ParameterizedTest
     @MethodSource("components")
-    void itsObjectsAreWhatItSays(Component component) {
+    void objectsMatchDefinition(Component component) {
         var manifest = manifest(component);
         var objects = Example.COMPONENTS.of(manifest, FileBundle.EMPTY).stream()
                 .filter(set -> set.name().equals(component.name()))

@@ -56,7 +56,7 @@ class CiliumTest {
     }
 
     @Test
-    void besideKubeProxyItAsksTheApiServersService() {
+    void usesApiServiceAlongsideKubeProxy() {
         var objects = objects("podSubnet: 10.1.0.0/16, nodeCIDRMaskSizeIPv4: 25, cni: {cilium: {}}");
 
         assertThat(setting(objects, "kube-proxy-replacement")).isEqualTo("false");
@@ -72,7 +72,7 @@ class CiliumTest {
     }
 
     @Test
-    void inKubeProxysPlaceItAsksTheEndpointItself() {
+    void usesEndpointWhenReplacingKubeProxy() {
         var objects = replacing("");
 
         assertThat(setting(objects, "kube-proxy-replacement")).isEqualTo("true");
@@ -109,7 +109,7 @@ class CiliumTest {
 
     /** A Job generates the keys, so the worker never sees them. Its name changes only when the Job does. */
     @Test
-    void certificatesOfHubbleAreMadeInTheCluster() {
+    void generatesHubbleCertificatesInCluster() {
         var objects = replacing(", enableHubble: true");
 
         assertThat(setting(objects, "hubble-listen-address")).isEqualTo(":4244");

@@ -68,7 +68,7 @@ class CloudComponentsTest {
     }
 
     @Test
-    void onlyWhatReadsThemRestartsWithOtherCredentials() {
+    void newCredentialsRestartOnlyTheirConsumers() {
         var files = credentials("{\"VSPHERE_SERVER\":\"vc\",\"VSPHERE_USER\":\"u\",\"VSPHERE_PASSWORD\":\"old\"}");
         var other = credentials("{\"VSPHERE_SERVER\":\"vc\",\"VSPHERE_USER\":\"u\",\"VSPHERE_PASSWORD\":\"new\"}");
         var before = codes(opened(vsphere("csi"), files));
@@ -87,7 +87,7 @@ class CloudComponentsTest {
     }
 
     @Test
-    void plansHoldNothingOfThem() {
+    void plansOmitCredentials() {
         var files = credentials("{\"VSPHERE_SERVER\":\"vc\",\"VSPHERE_PASSWORD\":\"" + MARKER + "\"}");
         var planned = Example.COMPONENTS.of(vsphere(MARKER), files);
 
@@ -100,7 +100,7 @@ class CloudComponentsTest {
 
     /** A worker without the sealing key can still observe the cluster and report its state. */
     @Test
-    void whatCannotBeOpenedKeepsNobodyFromLooking() {
+    void missingKeyDoesNotFailCredentialsCheck() {
         var files = credentials("{}");
 
         assertThat(Components.opensCloud(vsphere("csi"), files, key())).isTrue();

@@ -80,7 +80,7 @@ class ComponentsTest {
     }
 
     @Test
-    void foldersAndTheFilesBesideThemAreAddons() {
+    void directoriesAndTopLevelFilesAreAddons() {
         var files = Map.of(
                 "b/x.yaml", object("b", "\"{{ .Params.p }}{{ .Params.q }}\""),
                 "a/x.json", "{\"apiVersion\": \"v1\", \"kind\": \"ConfigMap\", \"metadata\": {\"name\": \"a\"}}",
@@ -103,7 +103,7 @@ class ComponentsTest {
     }
 
     @Test
-    void anAddonTakesThePlaceOfTheComponentThatItIsCalledLike() {
+    void addonOverridesComponentWithSameName() {
         var sets = sets("", Map.of("metrics-server/x.yaml", object("mine", "x")));
 
         assertThat(sets)
@@ -114,7 +114,7 @@ class ComponentsTest {
     }
 
     @Test
-    void plansHoldNothingOfASecretParameter() {
+    void plansOmitSecretParameters() {
         var files = PackedAddons.of(Map.of("a/x.yaml", object("a", "\"{{ .Params.home }}\"")));
         var manifest = manifest("addons: [{name: a, params: {home: \"env:HOME\"}}]");
 
@@ -183,7 +183,7 @@ class ComponentsTest {
     }
 
     @Test
-    void methodsOfKubeonesTypesAreAnswered() {
+    void supportsMethodsOfKubeoneTypes() {
         assertThat(value("\"{{ .Config.ClusterNetwork.HasIPv4 }} {{ .Config.ClusterNetwork.HasIPv6 }}\""))
                 .isEqualTo("true false");
         assertThat(value("\"{{ .Config.Versions.KubernetesMajorMinorVersion }}\""))
@@ -194,7 +194,7 @@ class ComponentsTest {
     }
 
     @Test
-    void certificatesOfAFileStandWhereThoseOfTheManifestDo() {
+    void treatsCertificateFileLikeInlineCertificates() {
         var template = "\"{{ .Config.CertificateAuthority.Bundle }} {{ CABundle }}\"";
         var files = PackedAddons.of(Map.of("a.yaml", object("a", template)))
                 .with(NamedFiles.pack(Map.of(NamedFile.CERTIFICATES, "PEM")));

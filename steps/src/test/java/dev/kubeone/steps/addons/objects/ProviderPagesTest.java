@@ -64,7 +64,7 @@ class ProviderPagesTest {
 
     @ParameterizedTest
     @MethodSource("providers")
-    void itsPageIsWhatTheCatalogHas(String provider) throws IOException {
+    void pageMatchesCatalog(String provider) throws IOException {
         var page = PAGES.resolve(provider + ".md");
         var text = page(provider);
         if (Boolean.getBoolean("golden.update")) {

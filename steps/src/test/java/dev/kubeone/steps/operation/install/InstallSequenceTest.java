@@ -30,14 +30,14 @@ class InstallSequenceTest {
     }
 
     @Test
-    void samePictureGivesTheSameHash() {
+    void sameFactsGiveSameHash() {
         assertThat(plan(Example.bareCluster()).hash())
                 .isEqualTo(plan(Example.bareCluster()).hash())
                 .hasSize(12);
     }
 
     @Test
-    void initialisationThatDidNotEndIsFinishedOnTheSameHost() {
+    void resumesUnfinishedInitOnSameHost() {
         var manifest = Example.manifest();
         var begun = ClusterState.NONE.toBuilder()
                 .kubeletConf(true)
@@ -56,7 +56,7 @@ class InstallSequenceTest {
     }
 
     @Test
-    void hostsAreAddedToAClusterThatLives() {
+    void addsHostsToRunningCluster() {
         var manifest = Example.manifest();
         var member = ClusterState.NONE.toBuilder()
                 .adminConf(true)

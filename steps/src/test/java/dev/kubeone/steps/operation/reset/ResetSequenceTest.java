@@ -36,19 +36,19 @@ class ResetSequenceTest {
     }
 
     @Test
-    void membersLeaveEtcdWhileThoseThatStayAgreeAndTheLastIsJustReset() {
+    void removesEtcdMembersWithQuorumAndOnlyResetsLast() {
         assertThat(etcd(whole().wanted()))
                 .containsExactly(Map.entry("cp-3", "remove"), Map.entry("cp-2", "remove"), Map.entry("cp-1", "leave"));
     }
 
     @Test
-    void noMemberIsAskedToLeaveWhereTheOthersWouldBeNoMajority() {
+    void skipsMemberRemovalThatWouldLoseQuorum() {
         assertThat(etcd(whole().silent("cp-2").wanted()))
                 .containsExactly(Map.entry("cp-3", "leave"), Map.entry("cp-1", "leave"), Map.entry("cp-2", "leave"));
     }
 
     @Test
-    void withoutAnApiNothingIsAskedOfIt() {
+    void skipsApiStepsWithoutApi() {
         var steps = steps(whole().withoutApi().wanted());
 
         assertThat(steps).extracting(PlannedStep::name).containsOnly("ResetHost");
@@ -57,7 +57,7 @@ class ResetSequenceTest {
     }
 
     @Test
-    void podsGetTimeToEndButNothingWaitsForRoomThatWillNeverBe() {
+    void drainsGracefullyWithoutAwaitingRescheduling() {
         assertThat(steps(whole().wanted()))
                 .filteredOn(step -> step.name().equals("DrainNode"))
                 .singleElement()
@@ -68,7 +68,7 @@ class ResetSequenceTest {
     }
 
     @Test
-    void whatIsHalfMadeGoesToo() {
+    void resetsPartialInstalls() {
         var begun = ClusterState.NONE.toBuilder().owner("demo").build();
         var facts = Example.facts(
                 Example.manifest(), host -> host.host().equals("cp-1") ? Example.with(host, begun) : host);
@@ -85,7 +85,7 @@ class ResetSequenceTest {
     }
 
     @Test
-    void programsAreAReasonOnlyWhereTheyAreToGo() {
+    void binariesTriggerResetOnlyIfRemoved() {
         var facts = Example.facts(Example.manifest(), ResetSequenceTest::withPrograms);
         var keep = Example.wanted(Example.manifest(), facts);
         var remove = ClusterView.of(

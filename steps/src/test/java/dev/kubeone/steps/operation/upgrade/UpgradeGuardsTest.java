@@ -30,7 +30,7 @@ class UpgradeGuardsTest {
     }
 
     @Test
-    void aTargetBeyondAReleaseThatNobodyKnowsIsRefusedWithTheServerThatCannotGoThere() {
+    void refusesPathThroughUnknownReleaseAndNamesServer() {
         assertThat(found(UpgradeExample.at("1.31.9")))
                 .contains(
                         "cp-1: kube-apiserver on cp-1 (1.31.9) cannot be upgraded to 1.34.4: kubeadm cannot skip a minor release,"
@@ -39,7 +39,7 @@ class UpgradeGuardsTest {
     }
 
     @Test
-    void severalMinorsInOneRequestPassAndTheWayIsTold() {
+    void allowsSeveralMinorsAndReportsPath() {
         var example = UpgradeExample.at("1.33.13").to("1.36.3");
         assertThat(found(example)).isEmpty();
         assertThat(new SkewPolicy().warnings(example.wanted()))
@@ -50,7 +50,7 @@ class UpgradeGuardsTest {
     }
 
     @Test
-    void aNodeOutsideTheManifestThatTheWayLeavesBehindIsNamedWithTheVersion() {
+    void reportsUnmanagedNodeLeftBehindWithVersion() {
         assertThat(found(UpgradeExample.at("1.33.13")
                         .foreignWorker("md-1", "1.32.5")
                         .to("1.36.3")))
@@ -112,14 +112,14 @@ class UpgradeGuardsTest {
     }
 
     @Test
-    void certificatesThatEndSoonBlock() {
+    void expiringCertificatesBlock() {
         assertThat(found(UpgradeExample.at("1.33.13").certificatesHold(600)))
                 .anyMatch(sentence -> sentence.contains("expires in 10 min"));
         assertThat(found(UpgradeExample.at("1.33.13").certificatesHold(86_400))).isEmpty();
     }
 
     @Test
-    void whatIsNotCarriedOutStandsInTheWayOfAnUpgradeToo() {
+    void unimplementedFieldsBlockUpgrade() {
         var features =
                 FeaturesBuilder.builder().dynamicAuditLog(new Toggle(true)).build();
         var wanted = UpgradeExample.at("1.33.13").wants(features).wanted();

@@ -50,14 +50,14 @@ class UpgradeScriptTest {
     }
 
     @Test
-    void aBusyClusterIsAskedAgain() throws IOException {
+    void retriesOnBusyCluster() throws IOException {
         assertThat(upgrade("", LATE, LATE, "")).endsWith("upgraded\n").doesNotContain("kubeone: failed");
         assertThat(folder.resolve("calls"))
                 .hasContent("upgrade apply v1.34.4 --yes --ignore-preflight-errors=Spared\n".repeat(3));
     }
 
     @Test
-    void aClusterThatRunsNoJobsIsNotAskedForEver() throws IOException {
+    void stopsRetryingIfClusterRunsNoJobs() throws IOException {
         assertThat(upgrade("job_patience=0", LATE))
                 .doesNotContain("upgraded\n")
                 .contains("kubeone: failed kubeadm's preflight Job did not complete in time")

@@ -59,7 +59,7 @@ class UpgradeSequenceTest {
     }
 
     @Test
-    void everyPartIsPlannedFromWhatTheOneBeforeLeavesBehind() {
+    void plansEachPartFromResultOfPrevious() {
         var applies = steps(UpgradeExample.at("1.33.13").to("1.35.4")).stream()
                 .filter(step -> step.name().equals("KubeadmUpgradeApply"))
                 .toList();
@@ -75,7 +75,7 @@ class UpgradeSequenceTest {
     }
 
     @Test
-    void theManifestsLimitsStandInThePlanSoThatARunCanCutBatchesAnew() {
+    void planContainsManifestLimitsForRebatching() {
         var rollout = new UpgradeSequence()
                 .outline(UpgradeExample.at("1.33.13").wanted())
                 .rollout();
@@ -89,7 +89,7 @@ class UpgradeSequenceTest {
 
     /** Other tests in this class verify that no gate steps are planned when the manifest defines no gates. */
     @Test
-    void gatesOfTheManifestHoldBeforeAnythingMovesAndBehindEachBatch() {
+    void manifestGatesRunFirstAndAfterEachBatch() {
         var gates = new UpgradeGates(
                 3,
                 5,
@@ -120,7 +120,7 @@ class UpgradeSequenceTest {
     }
 
     @Test
-    void noWorkerThatMovesNeedsNoGate() {
+    void noGateWithoutWorkerUpgrades() {
         var gates = new UpgradeGates(3, 5, 600, List.of(), List.of(new UpgradeGates.Job("smoke", "default", "smoke")));
 
         assertThat(steps(UpgradeExample.at("1.34.4").gates(gates)))
@@ -143,7 +143,7 @@ class UpgradeSequenceTest {
     }
 
     @Test
-    void anUpgradeThatDidNotEndIsFinishedEvenWhereTheVersionsAreRight() {
+    void resumesUnfinishedUpgradeEvenIfVersionsMatch() {
         var steps = steps(UpgradeExample.at("1.34.4").unfinished("cp-1", "1.34.4"));
         assertThat(steps)
                 .filteredOn(step -> step.name().equals("KubeadmUpgradeApply"))
@@ -160,7 +160,7 @@ class UpgradeSequenceTest {
     }
 
     @Test
-    void onlyAKubeletOfAnotherMinorEndsStaticPodsAndOnlyOnControlPlanes() {
+    void stopsStaticPodsOnlyForMinorUpgradeOnControlPlanes() {
         assertThat(ends("1.33.13")).containsExactly("cp-1", "cp-2", "cp-3");
         assertThat(ends("1.34.1")).isEmpty();
     }

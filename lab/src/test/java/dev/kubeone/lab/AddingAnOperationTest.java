@@ -33,7 +33,7 @@ class AddingAnOperationTest {
     }
 
     @Test
-    void aNewConstantIsToldEverythingItLacks() throws Exception {
+    void reportsAllMissingPartsOfANewConstant() throws Exception {
         var missing = build(new Page(Map.of(), Map.of(KIND, page().changed().get(KIND))))
                 .get("missing");
 

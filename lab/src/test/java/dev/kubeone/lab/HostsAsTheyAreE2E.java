@@ -120,7 +120,7 @@ class HostsAsTheyAreE2E {
 
     @Test
     @Order(1)
-    void thePlanTellsWhatIsThereBeforeAnythingIsTouched() {
+    void thePlanShowsExistingStateBeforeAnyChange() {
         var refused = process.plan(RunKind.INSTALL, manifest);
         assertThat(refused.blockers())
                 .extracting(Blocker::sentence)
@@ -166,7 +166,7 @@ class HostsAsTheyAreE2E {
 
     @Test
     @Order(3)
-    void taintsOfOthersStayAndADeletedNodeComesBackWithItsRole() {
+    void unmanagedTaintsStayAndADeletedNodeRejoinsWithItsRole() {
         kubectl("taint node " + lab.worker(1) + " maintenance=disk:NoSchedule");
         kubectl("delete node " + first);
         kubectl("delete clusterrolebinding kubeadm:node-autoapprove-certificate-rotation system:coredns");

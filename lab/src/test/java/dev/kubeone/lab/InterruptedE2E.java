@@ -207,7 +207,7 @@ class InterruptedE2E {
 
     @Test
     @Order(1)
-    void theAuditLogHoldsWhatThePolicySays() {
+    void theAuditLogFollowsThePolicy() {
         onLeader(KUBECTL + "create configmap seen --from-literal=word=mark3r-of-a-policy");
 
         Awaitility.await("the audit log")

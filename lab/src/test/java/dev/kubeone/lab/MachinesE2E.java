@@ -85,7 +85,7 @@ class MachinesE2E {
 
     @Test
     @Order(3)
-    void theProvidersErrorIsTold() {
+    void reportsTheProvidersError() {
         try (var client = cluster.startApply(manifest(NEW, 3, "quota"))) {
             Awaitility.await("the provider's error message")
                     .atMost(Duration.ofMinutes(3))
@@ -97,7 +97,7 @@ class MachinesE2E {
 
     @Test
     @Order(4)
-    void aResetTakesThemAway() {
+    void aResetDeletesMachines() {
         try (var client = cluster.startReset(manifest(NEW, 2, ""))) {
             client.await(Duration.ofMinutes(6)).mustSucceed();
         }

@@ -99,7 +99,7 @@ class OperatingSystemsE2E {
 
     @Test
     @Order(1)
-    void thePlanTellsWhatIsThere() {
+    void thePlanShowsExistingState() {
         var refused = cluster.client("plan", "-m", manifest(FROM, "").toString());
         assertThat(refused.code()).as(refused.output()).isEqualTo(21);
         assertThat(refused.output())
@@ -140,7 +140,7 @@ class OperatingSystemsE2E {
 
     @Test
     @Order(3)
-    void aResetLeavesWhatWasTheOperators() {
+    void aResetKeepsPreExistingState() {
         install();
 
         cluster.client(

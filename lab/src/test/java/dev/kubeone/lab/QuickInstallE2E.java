@@ -128,7 +128,7 @@ class QuickInstallE2E {
 
     @Test
     @Order(4)
-    void aSecondRunHasNothingToDoAndSaysSoInSeconds() {
+    void aSecondRunReportsNothingToDoInSeconds() {
         var before = cluster.hosts().journal(cluster.hosts().controlPlane(1)).lines();
 
         kubectl("wait --for=condition=Ready pods --all --all-namespaces --timeout=180s");
@@ -185,7 +185,7 @@ class QuickInstallE2E {
 
     @Test
     @Order(3)
-    void anotherApiServerIsAskedWhereTheFirstDoesNotAnswer() {
+    void failsOverToAnotherApiServer() {
         var hosts = cluster.hosts();
         var rule = "INPUT -d 127.0.0.1 -p tcp --syn --dport 6443 -j REJECT";
         hosts.onHost(hosts.controlPlane(1), "iptables -I " + rule);
@@ -245,7 +245,7 @@ class QuickInstallE2E {
 
     @Test
     @Order(5)
-    void tenChangesMadeByHandAreFoundAndBroughtBack() {
+    void tenManualChangesAreFoundAndRepaired() {
         cluster.client("drift", "quick").mustSucceed();
         var changes = new ChangesByHand(cluster.hosts());
         changes.make();
@@ -285,7 +285,7 @@ class QuickInstallE2E {
 
     @Test
     @Order(6)
-    void aScheduleBringsALabelBackByItself() {
+    void aScheduleRestoresALabel() {
         var hosts = cluster.hosts();
         var kubectl = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
         var label = kubectl + "get node " + hosts.worker(1) + " -o jsonpath={.metadata.labels.rack}";
@@ -306,7 +306,7 @@ class QuickInstallE2E {
     @Test
     @Tag("slow")
     @Order(8)
-    void certificatesAreRenewedBeforeTheyEndAndGetNewNames() {
+    void certificatesAreRenewedBeforeExpiryAndGetNewNames() {
         var hosts = cluster.hosts();
         hosts.onHost(hosts.controlPlane(2), OLD_CERTIFICATE);
         var more = cluster.write("more", text().replace("  port: 6443\n", """
@@ -337,7 +337,7 @@ class QuickInstallE2E {
     @Test
     @Tag("slow")
     @Order(9)
-    void aClusterThatWasOffUntilAllItsCertificatesHadEndedComesBack() {
+    void recoversAClusterThatWasOffUntilAllCertificatesExpired() {
         new ExpiredCertificates(cluster.hosts()).everywhere(3, 1);
 
         var drift = cluster.client("drift", "-m", manifest.toString());

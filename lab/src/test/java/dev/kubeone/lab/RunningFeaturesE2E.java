@@ -154,7 +154,7 @@ class RunningFeaturesE2E {
 
     @Test
     @Order(4)
-    void fiveMoreFeaturesChangeAndNobodyIsWithoutAnApi() {
+    void fiveMoreFeaturesChangeWithoutApiDowntime() {
         apply(FEATURES + MORE);
 
         for (var number = 1; number <= CONTROL_PLANES; number++) {
@@ -167,7 +167,7 @@ class RunningFeaturesE2E {
 
     @Test
     @Order(5)
-    void whatIsSwitchedOffLeavesNothingBehind() {
+    void disabledFeaturesLeaveNothingBehind() {
         apply("");
 
         for (var number = 1; number <= CONTROL_PLANES; number++) {
@@ -190,7 +190,7 @@ class RunningFeaturesE2E {
 
     @Test
     @Order(6)
-    void whatAnApiServerRefusesIsTakenBack() {
+    void rollsBackAChangeThatAnApiServerRejects() {
         var broken = cluster.folder().resolve("policy.yaml");
         LabCluster.write(broken, POLICY.replace("Metadata", "Nonsense"));
         var manifest = cluster.folder().resolve("running.yaml");

@@ -100,7 +100,7 @@ class SafetyStepsE2E {
 
     @Test
     @Order(2)
-    void everyRungIsClimbedThenItParksAndNamesTheBudgetAndItsPods() {
+    void escalatesFullyThenParksAndNamesTheBudgetAndItsPods() {
         var hasty = new TreeMap<>(PATIENT);
         hasty.putAll(Map.of("WAIT_SECONDS", "8", "NOTIFY_SECONDS", "8", "RETRY_SECONDS", "8", "NODE", node));
 
@@ -118,7 +118,7 @@ class SafetyStepsE2E {
 
     @Test
     @Order(3)
-    void theDrainGoesOnByItselfWhenThereIsRoomAndNeverGoesBelowTheBudget() throws Exception {
+    void theDrainResumesWhenThereIsRoomAndRespectsTheBudget() throws Exception {
         var inputs = new TreeMap<>(PATIENT);
         inputs.put("NODE", node);
         steps.forget();
@@ -135,7 +135,7 @@ class SafetyStepsE2E {
 
     @Test
     @Order(4)
-    void workloadsAreWellAgainBeforeTheNextNode() {
+    void workloadsAreHealthyBeforeTheNextNode() {
         var checked =
                 steps.run(new CheckWorkloads(), "cluster", Map.of("EXCEPT", "", "PASSES", "2", "LIMIT_SECONDS", "60"));
 
@@ -144,7 +144,7 @@ class SafetyStepsE2E {
 
     @Test
     @Order(5)
-    void onlyANodeThatWeClosedIsOpenedAgain() {
+    void uncordonsOnlyNodesThatWeCordoned() {
         assertThat(steps.run(new UncordonNode(), node, Map.of("NODE", node)).changed())
                 .isTrue();
         assertThat(unschedulable()).isEmpty();

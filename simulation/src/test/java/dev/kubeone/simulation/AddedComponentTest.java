@@ -109,7 +109,7 @@ class AddedComponentTest {
     }
 
     @Test
-    void itIsAppliedAndBroughtBackWhereItHasDrifted() {
+    void itIsAppliedAndRepairedAfterDrift() {
         plan(RunKind.INSTALL).steps().forEach(this::run);
         assertThat(plan(RunKind.INSTALL).nothingToDo()).isTrue();
         ClusterRecord.change(world.folder(), "demo", record -> {

@@ -99,7 +99,7 @@ class ApplyOnSimulatedHostsTest {
     }
 
     @Test
-    void anUpgradeBringsWhatElseTheManifestWants() {
+    void anUpgradeAppliesOtherManifestChanges() {
         var manifest = labelled(ExampleCluster.named("demo", "1.34.4", 1));
 
         assertThat(plan(RunKind.UPGRADE, manifest).steps().map(PlannedStep::id))
@@ -116,7 +116,7 @@ class ApplyOnSimulatedHostsTest {
 
     /** Workers that an upgrade did not reach are drained and upgraded. They are never treated as drift. */
     @Test
-    void anUpgradeThatEndedBeforeTheWorkersIsGoneOnWith() {
+    void anUpgradeThatStoppedBeforeTheWorkersIsResumed() {
         var manifest = without(ExampleCluster.named("demo", "1.34.4", 1));
         var steps = plan(RunKind.UPGRADE, manifest).steps().toList();
         steps.stream()

@@ -88,7 +88,7 @@ class MachinesOnSimulatedHostsTest {
     }
 
     @Test
-    void machinesAreMadeByAnInstallAndASecondRunChangesNothing() {
+    void anInstallCreatesMachinesAndASecondRunChangesNothing() {
         var plan = plan(RunKind.INSTALL, manifest, ALL);
 
         assertThat(ids(plan))
@@ -171,7 +171,7 @@ class MachinesOnSimulatedHostsTest {
     }
 
     @Test
-    void whatLeftTheManifestGoesWhereThatIsAskedForAndIsAFindingOtherwise() {
+    void removedPoolsAreDeletedOnRequestAndReportedOtherwise() {
         carryOut(plan(RunKind.INSTALL, manifest, ALL), manifest);
         var one = with(manifest, 5, "pool-a");
 
@@ -192,7 +192,7 @@ class MachinesOnSimulatedHostsTest {
     }
 
     @Test
-    void aReconcileReportsWhatItIsNotAskedToFix() {
+    void aReconcileReportsDriftThatItMayNotFix() {
         carryOut(plan(RunKind.INSTALL, manifest, ALL), manifest);
         var scaled = with(manifest, 4, "pool-a", "pool-b");
 
@@ -244,7 +244,7 @@ class MachinesOnSimulatedHostsTest {
     }
 
     @Test
-    void aResetTakesMachinesAwayFirstUnlessTheyAreToStay() {
+    void aResetDeletesMachinesFirstUnlessTheyAreKept() {
         carryOut(plan(RunKind.INSTALL, manifest, ALL), manifest);
 
         assertThat(ids(plan(RunKind.RESET, manifest, RunOptions.of(new RunKind.ResetOptions(false, true)))))

@@ -58,14 +58,14 @@ class ReconcileOnSimulatedHostsTest {
     }
 
     @Test
-    void withoutAClusterThereIsNothingToLookAfter() {
+    void withoutAClusterThereIsNothingToReconcile() {
         assertThat(plan(RunKind.RECONCILE, NOTHING).blockers())
                 .extracting(Blocker::guard)
                 .contains("ClusterExists");
     }
 
     @Test
-    void aClusterThatWasJustMadeHasNoDrift() {
+    void aNewClusterHasNoDrift() {
         plan(RunKind.INSTALL, NOTHING).steps().forEach(this::run);
 
         var plan = plan(RunKind.RECONCILE, EnumSet.allOf(DriftKind.class));
@@ -75,7 +75,7 @@ class ReconcileOnSimulatedHostsTest {
     }
 
     @Test
-    void whatHasDriftedIsReportedOrBroughtBackAsAsked() throws IOException {
+    void driftIsReportedOrRepairedAsRequested() throws IOException {
         plan(RunKind.INSTALL, NOTHING).steps().forEach(this::run);
         fault("w-1", "facts: {sysctl.net.ipv4.ip_forward: \"0\"}\n");
         fault(
@@ -101,7 +101,7 @@ class ReconcileOnSimulatedHostsTest {
     }
 
     @Test
-    void whoFixesPackagesGetsThemFromRepositoriesThatAreRight() throws IOException {
+    void fixingPackagesAlsoRepairsRepositories() throws IOException {
         plan(RunKind.INSTALL, NOTHING).steps().forEach(this::run);
         fault("w-1", "facts: {file./etc/apt/sources.list.d/kubeone-kubernetes.list: abc}\n");
 
@@ -111,7 +111,7 @@ class ReconcileOnSimulatedHostsTest {
     }
 
     @Test
-    void aHostThatDoesNotAnswerIsAFindingAndTheOthersAreLookedAfter() throws IOException {
+    void anUnreachableHostIsAFindingAndTheOthersAreReconciled() throws IOException {
         plan(RunKind.INSTALL, NOTHING).steps().forEach(this::run);
         fault("cp-3", "unreachableUntil: " + Long.MAX_VALUE + "\n");
         fault("w-1", "facts: {sysctl.net.ipv4.ip_forward: \"0\"}\n");
@@ -124,7 +124,7 @@ class ReconcileOnSimulatedHostsTest {
     }
 
     @Test
-    void anInstallThatHasNothingToDoTellsOfAnEtcdMemberThatDoesNotRun() {
+    void anEmptyInstallReportsAStoppedEtcdMember() {
         plan(RunKind.INSTALL, NOTHING).steps().forEach(this::run);
         assertThat(plan(RunKind.INSTALL, NOTHING).findings()).isEmpty();
         var facts = facts(RunKind.INSTALL);
@@ -139,7 +139,7 @@ class ReconcileOnSimulatedHostsTest {
     }
 
     @Test
-    void theClusterRemembersSinceWhenAndForgetsWhatIsOver() throws IOException {
+    void recordsWhenDriftBeganAndForgetsResolvedDrift() throws IOException {
         plan(RunKind.INSTALL, NOTHING).steps().forEach(this::run);
         fault("w-1", "facts: {sysctl.net.ipv4.ip_forward: \"0\"}\n");
         var first = plan(RunKind.RECONCILE, NOTHING);

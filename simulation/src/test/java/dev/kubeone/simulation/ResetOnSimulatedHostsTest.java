@@ -65,7 +65,7 @@ class ResetOnSimulatedHostsTest {
     }
 
     @Test
-    void theLeaderIsTheLastControlPlaneAndTellsNobody() {
+    void theLeaderIsResetLastAndNotifiesNoPeer() {
         plan(RunKind.INSTALL).steps().forEach(this::run);
 
         var last = plan(RunKind.RESET)
@@ -78,7 +78,7 @@ class ResetOnSimulatedHostsTest {
     }
 
     @Test
-    void aHalfMadeClusterCanBeResetAndAStepCanBeRepeated() {
+    void aPartialClusterCanBeResetAndAStepCanBeRepeated() {
         plan(RunKind.INSTALL).steps().limit(7).forEach(this::run);
 
         var reset = plan(RunKind.RESET);

@@ -91,7 +91,7 @@ class SafetyStepsTest {
     }
 
     @Test
-    void aNodeIsClosedAndEmptiedAndOpenedAgain() {
+    void aNodeIsCordonedDrainedAndUncordoned() {
         var drained = drain(PATIENT, "run-1");
 
         assertThat(drained.message()).isEqualTo("2 pods evicted, 1 left on the node");
@@ -112,7 +112,7 @@ class SafetyStepsTest {
     }
 
     @Test
-    void aNodeThatSomebodyElseClosedStaysClosed() {
+    void aPreviouslyCordonedNodeStaysCordoned() {
         DrainRecord.change(world.folder(), "demo", record -> record.closing("w-1"));
 
         assertThat(drain(PATIENT, "run-1").message()).endsWith("the node was already cordoned and remains cordoned");
@@ -121,7 +121,7 @@ class SafetyStepsTest {
     }
 
     @Test
-    void everyRungIsClimbedAndThenAPersonIsAsked() throws IOException {
+    void escalatesFullyThenWaitsForADecision() throws IOException {
         hold();
 
         assertThatThrownBy(() -> drain(rungs("1", "1", "1", "park"), "run-1"))
@@ -140,7 +140,7 @@ class SafetyStepsTest {
     }
 
     @Test
-    void theClockOfARungOutlivesTheWorker() throws IOException {
+    void escalationTimersOutliveTheWorker() throws IOException {
         hold();
         assertThatThrownBy(() -> run(new DrainNode(), step("DrainNode", PATIENT), "run-1", line -> {
                     if (line != null && line.contains("Retrying until")) {
@@ -160,7 +160,7 @@ class SafetyStepsTest {
     }
 
     @Test
-    void aDrainGoesOnByItselfWhenThereIsRoom() throws Exception {
+    void aDrainResumesWhenThereIsRoom() throws Exception {
         hold();
         var drained = java.util.concurrent.CompletableFuture.supplyAsync(() -> drain(PATIENT, "run-1"));
         while (said.stream().noneMatch(line -> line.contains("budget shop/web"))) {
@@ -173,7 +173,7 @@ class SafetyStepsTest {
     }
 
     @Test
-    void aNodeThatIsLeftOutIsOpenAgain() throws IOException {
+    void aSkippedNodeIsUncordoned() throws IOException {
         hold();
 
         assertThatThrownBy(() -> drain(rungs("0", "0", "0", "skip"), "run-1"))
@@ -208,7 +208,7 @@ class SafetyStepsTest {
     }
 
     @Test
-    void workloadsAreLookedAtSeveralTimesInARow() {
+    void workloadsAreCheckedSeveralTimesInARow() {
         var inputs = Map.of("EXCEPT", "", "PASSES", "2", "LIMIT_SECONDS", "30");
 
         assertThat(run(new CheckWorkloads(), step("CheckWorkloads", inputs), "run-1")
@@ -218,7 +218,7 @@ class SafetyStepsTest {
     }
 
     @Test
-    void factsForAnUpgradeTellOfEtcdAndBudgets() {
+    void upgradeFactsIncludeEtcdAndBudgets() {
         var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped()),

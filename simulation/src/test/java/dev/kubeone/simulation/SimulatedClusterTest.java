@@ -91,7 +91,7 @@ class SimulatedClusterTest {
     }
 
     @Test
-    void aJoinNeedsATokenThatHolds() {
+    void aJoinNeedsAValidToken() {
         prepare(0);
         init(0);
         prepare(3);
@@ -115,7 +115,7 @@ class SimulatedClusterTest {
     }
 
     @Test
-    void labelsAndTaintsAreSetAndTakenAway() {
+    void labelsAndTaintsAreSetAndRemoved() {
         prepare(0);
         init(0);
         try (var api = world.apis().connect(controlPlanes)) {
@@ -136,7 +136,7 @@ class SimulatedClusterTest {
     }
 
     @Test
-    void whatWasAskedOfTheApiOutlivesTheWorld() {
+    void apiChangesOutliveTheWorld() {
         prepare(0);
         init(0);
         try (var api = world.apis().connect(controlPlanes)) {

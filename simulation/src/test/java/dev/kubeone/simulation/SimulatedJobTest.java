@@ -70,7 +70,7 @@ class SimulatedJobTest {
     }
 
     @Test
-    void anInterruptDetachesAndTheJobGoesOn() throws Exception {
+    void anInterruptDetachesAndTheJobContinues() throws Exception {
         var started = new CountDownLatch(1);
         var watching =
                 new FutureTask<>(() -> world(10).hosts().session(CP1).runJob(job("a", 1), line -> started.countDown()));

@@ -212,7 +212,7 @@ class ArchitectureTest {
      * sleeps.
      */
     @Test
-    void nobodySleeps() {
+    void noCodeSleeps() {
         var waiting = PRODUCT.stream()
                 .flatMap(type -> type.getMethodCallsFromSelf().stream())
                 .filter(call -> call.getTargetOwner().getPackageName().matches("java\\..*|io\\.temporal\\..*"))

@@ -58,7 +58,7 @@ class CarriedOutTest {
     private static final String WORKER_SETS = "dynamicWorkers[].";
 
     @Test
-    void whateverIsNoGapIsAskedForBySomebody() {
+    void everyImplementedFieldIsRead() {
         Map<String, JavaMethod> accessors = new TreeMap<>();
         collect(KubeOneCluster.class, ClusterFields.SHAPE, "", accessors);
         Set<String> carriedOut = new HashSet<>(accessors.keySet());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class FailuresInLogTest {
     @Test
-    void whatOperatorsAreToldIsOneLine() {
+    void operatorErrorsAreOneLine() {
         var refused = new Failure(FailureKind.REFUSED_BY_GUARD, "plan", "w-1", "the disk is full", "free disk space");
 
         assertThat(logged(FailureCodec.encode(refused, null)).lines())
@@ -22,7 +22,7 @@ class FailuresInLogTest {
     }
 
     @Test
-    void whatNobodyExpectsSaysWhereItComesFrom() {
+    void unexpectedErrorsShowTheirOrigin() {
         assertThat(logged(new IllegalStateException("no such step")))
                 .startsWith("java.lang.IllegalStateException: no such step")
                 .contains("at " + FailuresInLogTest.class.getName());

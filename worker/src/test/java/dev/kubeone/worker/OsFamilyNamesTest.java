@@ -50,7 +50,7 @@ class OsFamilyNamesTest {
     }
 
     @Test
-    void everyModuleIsLookedAt() {
+    void everyModuleIsChecked() {
         assertThat(MODULES)
                 .allSatisfy(module ->
                         assertThat(CHECKOUT.resolve(module + "/src/main/java")).isDirectory());

@@ -17,13 +17,13 @@ class SnapshotConfigTest {
     private static final Path STATE = Path.of("/state");
 
     @Test
-    void withoutAWordSnapshotsLieInTheStateFolder() {
+    void snapshotsDefaultToTheStateDirectory() {
         assertThat(from(Map.of()).store().place("demo", "a")).isEqualTo("/state/snapshots/demo/a.db");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"file:/backup/etcd", "file:///backup/etcd"})
-    void aFolderIsNamedByItsPath(String place) {
+    void aPathSelectsADirectory(String place) {
         assertThat(from(Map.of("KUBEONE_SNAPSHOTS", place)).store().place("demo", "a"))
                 .isEqualTo("/backup/etcd/demo/a.db");
     }
@@ -40,13 +40,13 @@ class SnapshotConfigTest {
     }
 
     @Test
-    void awsIsMeantWithoutAnEndpoint() {
+    void defaultsToAwsWithoutAnEndpoint() {
         assertThat(from(Map.of("KUBEONE_SNAPSHOTS", "s3://backups/etcd")).s3())
                 .contains(new S3Options("backups", "etcd", Optional.empty(), false, ""));
     }
 
     @Test
-    void anotherStoreHasAnEndpointAndPathStyleUnlessToldOtherwise() {
+    void aCustomEndpointDefaultsToPathStyle() {
         var environment = Map.of(
                 "KUBEONE_SNAPSHOTS", "s3://backups/etcd",
                 "KUBEONE_SNAPSHOTS_ENDPOINT", "https://s3.example.com:9000",
@@ -70,7 +70,7 @@ class SnapshotConfigTest {
         "KUBEONE_SNAPSHOTS_PATH_STYLE, yes",
         "KUBEONE_SNAPSHOTS_ENCRYPTION, rot13"
     })
-    void whatIsNotUnderstoodIsNamed(String name, String value) {
+    void reportsInvalidSettings(String name, String value) {
         var environment = name.equals("KUBEONE_SNAPSHOTS")
                 ? Map.of(name, value)
                 : Map.of("KUBEONE_SNAPSHOTS", "s3://backups", name, value);

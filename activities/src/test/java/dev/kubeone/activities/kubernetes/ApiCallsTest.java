@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Error messages for an untrusted API server certificate. */
 class ApiCallsTest {
     @Test
-    void aCertificateOfAnotherAuthorityIsToldInASentence(@TempDir Path folder) throws Exception {
+    void reportsACertificateOfAnotherCa(@TempDir Path folder) throws Exception {
         var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(ofAnotherAuthority(folder.resolve("server.p12"))));
         server.start();
@@ -47,7 +47,7 @@ class ApiCallsTest {
     }
 
     @Test
-    void oneThatHasExpiredIsToldAsSuch() {
+    void reportsAnExpiredCertificate() {
         var expired = new CertPathValidatorException("validity check failed", new CertificateExpiredException());
 
         assertThat(failure(null, asked -> {

@@ -32,7 +32,7 @@ class Fabric8ObjectsTest {
     }
 
     @Test
-    void whatOthersBuildOnGoesFirst() {
+    void dependenciesAreOrderedFirst() {
         var objects = typed("""
                 {apiVersion: apps/v1, kind: Deployment, metadata: {name: d, namespace: shop}}
                 ---

@@ -45,7 +45,7 @@ class FieldOwnersTest {
     }
 
     @Test
-    void itIsToldWhoHasAFieldUnlessWeHaveIt() {
+    void reportsOnlyOtherFieldManagers() {
         assertThat(other("spec", "replicas")).containsExactly("autoscaler");
         assertThat(other("spec", "paused")).isEmpty();
         assertThat(other("spec", "template", "spec", "containers", 1, "image")).containsExactly("kubectl-edit");
@@ -53,7 +53,7 @@ class FieldOwnersTest {
     }
 
     @Test
-    void whatAPersonLeavesToOthersIsNotApplied() {
+    void ignoredFieldsAreNotApplied() {
         try (var client =
                 new KubernetesClientBuilder().withConfig(Config.empty()).build()) {
             var left = (Deployment) IgnoredFields.without(client, OBJECT, OBJECT);

@@ -43,12 +43,12 @@ class KnownFieldsTest {
 
     @ParameterizedTest
     @MethodSource("providers")
-    void everyFieldIsOneThatKubernetesHas(String provider) {
+    void componentsHaveNoUnknownFields(String provider) {
         assertThat(unknown(ProviderExamples.manifest(provider, "1.34.4", ""))).isEmpty();
     }
 
     @Test
-    void soIsThatOfAddonsThatAreAskedForByName() {
+    void namedAddonsHaveNoUnknownFields() {
         assertThat(unknown(ProviderExamples.addons(""))).isEmpty();
     }
 
@@ -62,7 +62,7 @@ class KnownFieldsTest {
     }
 
     @Test
-    void aFieldThatItHasNotIsFound() {
+    void detectsAnUnknownField() {
         var unknown = new ArrayList<String>();
         collect(
                 Manifests.parse("{apiVersion: apps/v1, kind: Deployment, metadata: {name: a}, spec: {replica: 1}}")

@@ -16,17 +16,17 @@ class PodReadingTest {
     private static final String SINCE = "2030-01-02T03:04:05Z";
 
     @Test
-    void aBudgetSaysSinceWhenItAllowsNoDisruption() {
+    void readsSinceWhenABudgetBlocksDisruptions() {
         assertThat(exhausted(SINCE).exhaustedSince()).isEqualTo(Instant.parse(SINCE));
     }
 
     @Test
-    void aBudgetMayNotSaySinceWhen() {
+    void aBudgetMayLackATimestamp() {
         assertThat(exhausted(null).exhaustedSince()).isNull();
     }
 
     @Test
-    void aBudgetThatNobodyHasLookedAtYetHasNoStatus() {
+    void anUnobservedBudgetHasNoStatus() {
         var budget = PodReading.budget(new PodDisruptionBudgetBuilder()
                 .withNewMetadata()
                 .withNamespace("shop")

@@ -27,7 +27,7 @@ class ServingRequestTest {
     private static final GeneralName NAME = new GeneralName(GeneralName.dNSName, "w-1");
 
     @Test
-    void namesAndAddressesOfTheHostAreGood() throws Exception {
+    void acceptsNamesAndAddressesOfTheHost() throws Exception {
         assertThat(excess(
                         "O=system:nodes,CN=system:node:w-1", NAME, address("192.0.2.14"), address("2001:db8:0:0::14")))
                 .isEmpty();

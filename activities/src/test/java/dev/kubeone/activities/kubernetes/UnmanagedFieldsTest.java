@@ -69,7 +69,7 @@ class UnmanagedFieldsTest {
     }
 
     @Test
-    void whatPeopleSetIsKeptAndNothingOfKubeadms() throws Exception {
+    void keepsUserFieldsButNotKubeadmFields() throws Exception {
         assertThat(changed(COREDNS)).contains(new JsonMapper().readTree("""
                 {"metadata": {"annotations": {"kubeone.io/leave": "spec.replicas"}, "name": "coredns", "namespace": "kube-system"},
                  "spec": {"template": {"spec": {
@@ -82,7 +82,7 @@ class UnmanagedFieldsTest {
     }
 
     @Test
-    void anObjectThatNobodyChangedHasNothingToKeep() {
+    void anUnchangedObjectHasNothingToKeep() {
         assertThat(changed(COREDNS.replaceAll("manager: kubectl.*", "manager: kubeadm")))
                 .isEmpty();
     }

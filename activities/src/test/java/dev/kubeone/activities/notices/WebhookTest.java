@@ -79,7 +79,7 @@ class WebhookTest {
     }
 
     @Test
-    void nobodyThereIsAFailureThatSaysSo() {
+    void reportsAnUnreachableEndpoint() {
         var webhook = webhook();
         server.stop(0);
 

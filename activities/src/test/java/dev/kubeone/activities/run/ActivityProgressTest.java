@@ -21,7 +21,7 @@ final class ActivityProgressTest {
     private Path folder;
 
     @Test
-    void whileItWaitsAHeartbeatSaysForWhat() {
+    void heartbeatsCarryTheWaitReason() {
         try (var log = new RunLogs(folder).open("demo", "run", "w-1/CheckNode")) {
             var progress = new ActivityProgress(log, new SkippedTime());
             var signs = new ArrayList<StepHeartbeat>();
@@ -54,7 +54,7 @@ final class ActivityProgressTest {
     }
 
     @Test
-    void aScriptThatWaitsSaysForWhatUntilItSaysSomethingElse() {
+    void aScriptsWaitReasonLastsUntilItsNextMessage() {
         try (var log = new RunLogs(folder).open("demo", "run", "cp-1/KubeadmInit")) {
             var progress = new ActivityProgress(log, new SkippedTime());
 

@@ -37,7 +37,7 @@ class ReconnectingStepTest {
     private Path folder;
 
     @Test
-    void aHostThatComesBackIsNoFailure() {
+    void toleratesAHostThatReconnects() {
         assertThat(attempt(time.now().plus(Duration.ofMinutes(9)))).isEqualTo(new StepResult(true, "worked", 0));
         assertThat(time.now()).isBetween(Instant.EPOCH.plusSeconds(540), Instant.EPOCH.plusSeconds(541));
     }

@@ -55,7 +55,7 @@ class PayloadsInS3Test {
     }
 
     @Test
-    void whatAClientPutsAWorkerGets() throws Exception {
+    void aWorkerReadsAClientsPayload() throws Exception {
         var key = Files.writeString(folder.resolve("key"), "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVowMTIzNDU=\n");
         var environment = Map.of(
                 "KUBEONE_PAYLOADS", "s3://" + S3Server.BUCKET + "/payloads",

@@ -92,7 +92,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
     }
 
     @Test
-    void readingBackGoesOnWhereTheConnectionBroke() throws Exception {
+    void readBackResumesAfterABrokenConnection() throws Exception {
         line.cutAnswers(3_000_000, 3);
         var snapshot = snapshot("a", digest(SnapshotStoreContract::large));
         store().keep(snapshot, SnapshotStoreContract::large);
@@ -103,7 +103,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
     }
 
     @Test
-    void aLineThatBreaksAgainAndAgainEndsItAndTheOldOnesStay() throws Exception {
+    void repeatedDisconnectsFailAndKeepOldSnapshots() throws Exception {
         store().keep(snapshot("a", digest(CONTENT)), sink -> sink.write(CONTENT));
         line.cutSending(3_000_000, 1000);
 
@@ -142,7 +142,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
     }
 
     @Test
-    void wrongCredentialsAreToldWithoutThem() {
+    void reportsWrongCredentialsWithoutValues() {
         refusal(
                         () -> store(S3Server.BUCKET, "", who(S3Server.ID, "marker-of-another-secret"))
                                 .list("demo"),
@@ -168,7 +168,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
     }
 
     @Test
-    void noCredentialsAreToldAsThat() {
+    void reportsMissingCredentials() {
         AwsCredentialsProvider nobody = AwsCredentialsProviderChain.builder()
                 .credentialsProviders(() -> {
                     throw new IllegalStateException("none here");
@@ -195,7 +195,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
     }
 
     @Test
-    void theStoreIsAskedToEncryptEveryObject() throws Exception {
+    void requestsEncryptionForEveryObject() throws Exception {
         var store = store(S3Server.BUCKET, "aws:kms:key-of-backups", OURS);
         store.keep(snapshot("a", digest(CONTENT)), sink -> sink.write(CONTENT));
         store.keep(snapshot("b", digest(SnapshotStoreContract::large)), SnapshotStoreContract::large);

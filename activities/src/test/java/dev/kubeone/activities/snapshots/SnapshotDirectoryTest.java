@@ -30,7 +30,7 @@ class SnapshotDirectoryTest extends SnapshotStoreContract {
     }
 
     @Test
-    void whatIsKeptIsReadableForTheWorkerAlone() throws Exception {
+    void onlyTheWorkerCanReadSnapshots() throws Exception {
         store().keep(snapshot("a", digest(CONTENT)), sink -> sink.write(CONTENT));
 
         try (var files = Files.walk(folder.resolve("snapshots"))) {
@@ -41,7 +41,7 @@ class SnapshotDirectoryTest extends SnapshotStoreContract {
     }
 
     @Test
-    void aFolderThatCannotBeIsToldWithItsNameAndWhatToDo() throws Exception {
+    void reportsAnUnusableDirectoryWithPathAndAdvice() throws Exception {
         Files.writeString(folder.resolve("snapshots"), "a file");
 
         assertThatThrownBy(() -> store().keep(snapshot("a", digest(CONTENT)), sink -> sink.write(CONTENT)))

@@ -28,7 +28,7 @@ abstract class SnapshotStoreContract {
     abstract Iterable<String> files(String cluster) throws IOException;
 
     @Test
-    void whatIsKeptIsListedAsItWasTakenAndReadsTheSame() throws Exception {
+    void aStoredSnapshotIsListedAndReadUnchanged() throws Exception {
         var snapshot = snapshot("a", digest(CONTENT));
         store().keep(snapshot, sink -> sink.write(CONTENT));
 
@@ -49,7 +49,7 @@ abstract class SnapshotStoreContract {
     }
 
     @Test
-    void anEmptyContentIsOneToo() throws Exception {
+    void supportsEmptyContent() throws Exception {
         var snapshot = snapshot("empty", digest(new byte[0]));
         store().keep(snapshot, sink -> {});
 
@@ -59,7 +59,7 @@ abstract class SnapshotStoreContract {
     }
 
     @Test
-    void whatIsReadBackOtherThanItWasTakenIsRefusedAndTheOldOnesStay() throws Exception {
+    void rejectsACorruptReadBackAndKeepsOldSnapshots() throws Exception {
         store().keep(snapshot("a", digest(CONTENT)), sink -> sink.write(CONTENT));
 
         assertThatThrownBy(() -> store().keep(snapshot("b", digest(CONTENT)), sink -> sink.write(CONTENT, 0, 5)))
@@ -96,7 +96,7 @@ abstract class SnapshotStoreContract {
     }
 
     @Test
-    void theNewestIsFirstAndWhatIsDeletedIsGone() throws Exception {
+    void listsNewestFirstAndOmitsDeletedSnapshots() throws Exception {
         for (var name : new String[] {"20260101", "20260103", "20260102"}) {
             store().keep(snapshot(name, digest(CONTENT)), sink -> sink.write(CONTENT));
         }

@@ -58,7 +58,7 @@ final class ConfigCommandsTest {
     private Path folder;
 
     @Test
-    void anOldManifestIsMigratedToStandardOutputAndTheRestIsSaidBesideIt() throws IOException {
+    void migratesToStandardOutputAndPrintsNotesSeparately() throws IOException {
         write("kubeone.yaml", OLD);
 
         assertThat(run("config", "migrate")).isZero();
@@ -107,7 +107,7 @@ final class ConfigCommandsTest {
     }
 
     @Test
-    void theQuickStartOf2019MigratesAndIsToldWhatIsLeftToDo() throws IOException {
+    void migratesThe2019QuickStartAndReportsRemainingWork() throws IOException {
         write("kubeone.yaml", QUICK_START);
 
         assertThat(run("config", "migrate")).isZero();
@@ -117,7 +117,7 @@ final class ConfigCommandsTest {
     }
 
     @Test
-    void aPlanOfTheQuickStartSaysWhatStandsInTheWayAndAsksNobody() throws IOException {
+    void aPlanOfTheQuickStartReportsBlockersOffline() throws IOException {
         write("kubeone.yaml", QUICK_START);
 
         assertThat(run("plan")).isEqualTo(15);
@@ -143,7 +143,7 @@ final class ConfigCommandsTest {
     }
 
     @Test
-    void whatOnlyAPersonCanDecideIsRefusedWithItsPlace() throws IOException {
+    void rejectsManualDecisionsWithTheirLocation() throws IOException {
         write("kubeone.yaml", QUICK_START.replace("aws", "awz"));
 
         assertThat(run("config", "migrate", "--in-place")).isEqualTo(15);
@@ -176,7 +176,7 @@ final class ConfigCommandsTest {
     }
 
     @Test
-    void aDumpHasWhatTerraformMade() throws IOException {
+    void aDumpIncludesTerraformOutput() throws IOException {
         write("kubeone.yaml", CommandCase.MANIFEST);
         write("tf.json", """
                 {"kubeone_hosts": {"value": {"control_plane": {
@@ -188,7 +188,7 @@ final class ConfigCommandsTest {
     }
 
     @Test
-    void aDiffTellsWhatItMeans() throws IOException {
+    void aDiffExplainsItsEffect() throws IOException {
         write("old.yaml", CommandCase.MANIFEST);
         write("version.yaml", CommandCase.MANIFEST.replace("1.34.4", "1.34.9"));
         write("subnet.yaml", CommandCase.MANIFEST.replace("cni:", "podSubnet: 10.7.0.0/16\n  cni:"));
@@ -277,7 +277,7 @@ final class ConfigCommandsTest {
     }
 
     @Test
-    void aRegistryIsToldWhatItWouldGet() throws IOException {
+    void listsImagesForARegistry() throws IOException {
         write("kubeone.yaml", CommandCase.MANIFEST + "addons: {path: ./addons}\n");
         Files.createDirectories(folder.resolve("addons"));
         write("addons/a.yaml", """

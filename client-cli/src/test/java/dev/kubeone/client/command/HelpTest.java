@@ -80,7 +80,7 @@ final class HelpTest extends CommandCase {
     }
 
     @Test
-    void versionAsksNoServer() {
+    void versionNeedsNoServer() {
         assertThat(run("version")).isZero();
         assertThat(out()).startsWith("kubeone-client ").doesNotContain("${");
     }

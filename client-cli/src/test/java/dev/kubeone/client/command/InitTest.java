@@ -51,7 +51,7 @@ final class InitTest {
 
     @ParameterizedTest
     @MethodSource("providers")
-    void theManifestOfEveryProviderIsGood(String provider) {
+    void theManifestOfEveryProviderIsValid(String provider) {
         assertThat(run("", "init", "--provider", provider, "--cluster-name", "blue", "new"))
                 .isZero();
         assertThat(out()).contains("wrote " + folder.resolve("new/kubeone.yaml"), "kubeone-client validate");
@@ -128,7 +128,7 @@ final class InitTest {
     }
 
     @Test
-    void onATerminalItAsksForWhatWasNotSaid() {
+    void promptsForMissingOptionsOnATerminal() {
         assertThat(run("hetzner\n\n1.34.4\nyes\n", "init", "new")).isZero();
 
         assertThat(err()).contains("Provider (aws, ", "[none]: ", "Cluster name [demo]: ", "Terraform (yes, no)");
@@ -139,7 +139,7 @@ final class InitTest {
     }
 
     @Test
-    void aWrongAnswerIsAskedAgain() {
+    void promptsAgainOnInvalidInput() {
         assertThat(run("hetznr\nhetzner\nNot_A_Name\nblue\n1.2.3\nv1.34.4\nmaybe\nno\n", "init", "new"))
                 .isZero();
 
@@ -148,7 +148,7 @@ final class InitTest {
     }
 
     @Test
-    void whatWasSaidIsNotAsked() {
+    void skipsPromptsForGivenOptions() {
         assertThat(run("\n", "init", "--provider", "aws", "--cluster-name", "blue", "--no-terraform"))
                 .isZero();
 
@@ -156,14 +156,14 @@ final class InitTest {
     }
 
     @Test
-    void withoutAProviderAndWithoutSomebodyToAskItSaysSo() {
+    void reportsAMissingProviderWhenItCannotPrompt() {
         assertThat(run("", "init")).isEqualTo(2);
         assertThat(err())
                 .contains("--provider is required when standard input is not a terminal", "specify one of aws, azure");
     }
 
     @Test
-    void whatCannotBeIsSaidBeforeAnythingIsWritten() {
+    void reportsInvalidInputBeforeWritingAnything() {
         assertThat(run("", "init", "--provider", "awz")).isEqualTo(2);
         assertThat(run("", "init", "--provider", "aws", "--cluster-name", "No Name"))
                 .isEqualTo(2);

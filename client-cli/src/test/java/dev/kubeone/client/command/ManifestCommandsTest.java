@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how commands load manifests: errors, warnings, sources and the output of the config commands. */
 final class ManifestCommandsTest extends CommandCase {
     @Test
-    void allProblemsOfAManifestAreToldAtOnceAndNothingIsAsked() throws IOException {
+    void reportsAllManifestErrorsAtOnceOffline() throws IOException {
         var bad = MANIFEST.replace("1.34.4", "banana").replace("hostname: w-1", "hostnam: w-1");
         Files.writeString(folder.resolve("kubeone.yaml"), bad);
 
@@ -25,7 +25,7 @@ final class ManifestCommandsTest extends CommandCase {
     }
 
     @Test
-    void whatTerraformMadeIsLaidOverTheManifest() throws IOException {
+    void terraformOutputOverlaysTheManifest() throws IOException {
         var outputs = """
                 {"kubeone_hosts": {"value": {"control_plane": {
                   "cluster_name": "blue", "public_address": ["192.0.2.31", "https://192.0.2.32"]}}}}
@@ -44,7 +44,7 @@ final class ManifestCommandsTest extends CommandCase {
     }
 
     @Test
-    void namesInACredentialsFileThatNothingReadsAreTold() throws IOException {
+    void reportsUnusedNamesInACredentialsFile() throws IOException {
         Files.writeString(folder.resolve("credentials.yaml"), """
                 HCLOUD_TOKNE: mark3r-1
                 CCM_HCLOUD_TOKEN: mark3r-2
@@ -63,7 +63,7 @@ final class ManifestCommandsTest extends CommandCase {
     }
 
     @Test
-    void aDeviceWithoutAnEndIsNoManifest() {
+    void rejectsAnEndlessDeviceAsManifest() {
         assertThat(run("validate", "-m", "/dev/zero")).isEqualTo(15);
         assertThat(err()).contains("larger than 8 MB");
         forget();
@@ -75,7 +75,7 @@ final class ManifestCommandsTest extends CommandCase {
     }
 
     @Test
-    void aCredentialsFileThatIsWrongIsToldWithoutItsValues() throws IOException {
+    void reportsAnInvalidCredentialsFileWithoutValues() throws IOException {
         Files.writeString(folder.resolve("credentials.yaml"), "HCLOUD_TOKEN: {token: marker-4a1e}\n");
 
         assertThat(run("plan", "-c", "credentials.yaml")).isEqualTo(15);
@@ -84,7 +84,7 @@ final class ManifestCommandsTest extends CommandCase {
     }
 
     @Test
-    void aPublicKeyThatIsNoneIsRefusedBeforeAnythingStarts() throws IOException {
+    void rejectsAnInvalidPublicKeyBeforeAnythingStarts() throws IOException {
         Files.writeString(folder.resolve("kubeone.yaml"), MANIFEST + """
                 containerRuntime:
                   containerd:
@@ -100,7 +100,7 @@ final class ManifestCommandsTest extends CommandCase {
     }
 
     @Test
-    void whatIsNotCarriedOutIsAWarning() throws IOException {
+    void warnsAboutUnimplementedFields() throws IOException {
         Files.writeString(
                 folder.resolve("kubeone.yaml"),
                 MANIFEST.replace("none: {}", "equinixmetal: {}") + "machineController: {deploy: false}\n");
@@ -110,7 +110,7 @@ final class ManifestCommandsTest extends CommandCase {
     }
 
     @Test
-    void machinesOfAControlPlaneAreGoodInAManifestAndRefusedByAPlan() throws IOException {
+    void controlPlaneMachinesPassValidationButAreRefusedByAPlan() throws IOException {
         var hetzner = MANIFEST.replace("none: {}", "hetzner: {networkID: net, controlPlane: {}}")
                 .replaceFirst(
                         "(?s)controlPlane:\\R.*staticWorkers", "controlPlane: {nodeSets: [{name: cp}]}\nstaticWorkers");
@@ -122,7 +122,7 @@ final class ManifestCommandsTest extends CommandCase {
     }
 
     @Test
-    void aPrintedManifestIsGood() throws IOException {
+    void aPrintedManifestIsValid() throws IOException {
         assertThat(run("config", "print")).isZero();
         Files.writeString(folder.resolve("printed.yaml"), out());
         assertThat(run("validate", "-m", "printed.yaml")).isZero();
@@ -144,7 +144,7 @@ final class ManifestCommandsTest extends CommandCase {
     }
 
     @Test
-    void aMissingManifestIsSaid() {
+    void reportsAMissingManifest() {
         assertThat(run("validate", "-m", "none.yaml")).isEqualTo(15);
         assertThat(err())
                 .isEqualTo("error: none.yaml: read the manifest: no such file → specify the manifest with -m FILE\n");

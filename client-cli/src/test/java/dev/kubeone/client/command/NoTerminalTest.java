@@ -23,7 +23,7 @@ final class NoTerminalTest extends CommandCase {
 
     @ParameterizedTest
     @ValueSource(strings = {"start-install", "start-upgrade", "apply", "reconcile"})
-    void withoutATerminalAndWithoutYesNothingToDoIsAGoodEnd(String command) {
+    void withoutATerminalAndWithoutYesAnEmptyPlanSucceeds(String command) {
         cluster.plans(Samples.nothingToDo());
 
         assertThat(run(command)).isZero();
@@ -31,7 +31,7 @@ final class NoTerminalTest extends CommandCase {
     }
 
     @Test
-    void withoutATerminalAndWithoutYesAResetOfNothingIsAGoodEnd() {
+    void withoutATerminalAndWithoutYesAnEmptyResetSucceeds() {
         cluster.plans(Samples.reset());
 
         assertThat(run("start-reset")).isZero();
@@ -39,7 +39,7 @@ final class NoTerminalTest extends CommandCase {
     }
 
     @Test
-    void withoutATerminalAndWithoutYesBlockersAreTold() {
+    void withoutATerminalAndWithoutYesBlockersAreShown() {
         cluster.plans(Samples.blocked());
 
         assertThat(run("start-install")).isEqualTo(21);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Tests drift detection, reconciliation and reconcile schedules. */
 final class ReconcileTest extends CommandCase {
     @Test
-    void driftTellsWhatIsAndWhatShouldBeAndSinceWhen() {
+    void driftShowsActualAndDesiredStateAndAge() {
         cluster.plans(Samples.drift());
 
         assertThat(run("drift")).isEqualTo(25);
@@ -56,7 +56,7 @@ final class ReconcileTest extends CommandCase {
     }
 
     @Test
-    void onlyWhatCanBeBroughtBackMayBeNamed() {
+    void acceptsOnlyFixableDriftKinds() {
         assertThat(run("reconcile", "-y", "--fix", "labels,nodes")).isEqualTo(2);
         assertThat(err()).contains("\"nodes\" is not a repairable kind of drift", "os, repositories");
     }

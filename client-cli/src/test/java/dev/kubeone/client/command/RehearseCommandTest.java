@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class RehearseCommandTest extends CommandCase {
     @Test
-    void aRehearsalIsToldAndEndsAsItsRunWould() {
+    void aRehearsalIsPrintedAndExitsLikeItsRun() {
         assertThat(run(
                         "rehearse",
                         "--upgrade",
@@ -30,7 +30,7 @@ final class RehearseCommandTest extends CommandCase {
     }
 
     @Test
-    void aRehearsalForProgramsIsOneDocument() throws IOException {
+    void aRehearsalAsJsonIsOneDocument() throws IOException {
         assertThat(run("rehearse", "-o", "json")).isEqualTo(21);
 
         assertThat(json().path("blockers").path(0).path("guard").asText()).isEqualTo("FreePorts");
@@ -38,7 +38,7 @@ final class RehearseCommandTest extends CommandCase {
     }
 
     @Test
-    void aRehearsalThatIsNotUnderstoodAsksNoServer() {
+    void anInvalidRehearsalContactsNoServer() {
         assertThat(run("rehearse", "--from", "yesterday")).isEqualTo(2);
         assertThat(err()).contains("--from must be a version such as 1.33.13, not 'yesterday'");
         assertThat(run("rehearse", "--at", "tonight")).isEqualTo(2);

@@ -50,7 +50,7 @@ final class StartInstallTest extends CommandCase {
     }
 
     @Test
-    void endOfInputIsNoYes() {
+    void endOfInputDeclines() {
         cluster.plans(Samples.plan());
         answer("");
 
@@ -78,7 +78,7 @@ final class StartInstallTest extends CommandCase {
     }
 
     @Test
-    void blockersRefuseTheInstallAndSayWhatToDo() {
+    void blockersRefuseTheInstallAndShowAdvice() {
         cluster.plans(Samples.blocked());
 
         assertThat(run("start-install", "-y")).isEqualTo(21);
@@ -91,7 +91,7 @@ final class StartInstallTest extends CommandCase {
     }
 
     @Test
-    void aPlanThatChangedIsShownWithTheDifferenceAndAskedForAgain() {
+    void aChangedPlanShowsTheDifferenceAndPromptsAgain() {
         cluster.plans(Samples.plan(), Samples.changed(), Samples.changed(), Samples.nothingToDo());
         answer("yes\nyes\n");
 
@@ -102,7 +102,7 @@ final class StartInstallTest extends CommandCase {
     }
 
     @Test
-    void aSecondStartIsToldWhoHoldsTheCluster() {
+    void aSecondStartReportsTheLockHolder() {
         cluster.plans(Samples.plan(), Samples.nothingToDo());
         cluster.failing("PrepareOs");
         run("start-install", "-y");

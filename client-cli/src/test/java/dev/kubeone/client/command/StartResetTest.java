@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what a reset destroys and which runs it terminates. */
 final class StartResetTest extends CommandCase {
     @Test
-    void aResetSaysWhatItDestroysAndRunsAfterTheClustersName() {
+    void aResetShowsWhatItDestroysAndRequiresTheClusterName() {
         cluster.plans(Samples.reset("cp-1", "w-1"), Samples.reset("cp-1", "w-1"), Samples.reset());
         answer("prod\n");
 
@@ -36,7 +36,7 @@ final class StartResetTest extends CommandCase {
     }
 
     @Test
-    void aResetThatFindsNothingSaysSo() {
+    void reportsAnEmptyReset() {
         cluster.plans(Samples.reset());
 
         assertThat(run("start-reset", "-y")).isZero();
@@ -78,7 +78,7 @@ final class StartResetTest extends CommandCase {
     }
 
     @Test
-    void aResetThatGetsOnIsNotCancelledByASecondOne() {
+    void aProgressingResetIsNotCancelledByASecondOne() {
         cluster.plans(Samples.reset("cp-1"), Samples.reset());
         cluster.holdSteps();
         assertThat(run("start-reset", "-y", "--detach")).isZero();

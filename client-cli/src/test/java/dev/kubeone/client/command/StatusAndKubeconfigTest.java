@@ -29,13 +29,13 @@ final class StatusAndKubeconfigTest extends CommandCase {
     }
 
     @Test
-    void theTestServerSaysThatItKeepsNoList() {
+    void reportsThatTheTestServerCannotList() {
         assertThat(run("list")).isEqualTo(2);
         assertThat(err()).contains("cannot list runs").contains("kubeone-client status CLUSTER");
     }
 
     @Test
-    void theKubeconfigGoesToAFileForItsOwnerAndStandsInNoHistory() throws IOException {
+    void theKubeconfigFileIsOwnerOnlyAndNotInAnyHistory() throws IOException {
         cluster.plans(Samples.nothingToDo());
         run("start-install", "-y");
 

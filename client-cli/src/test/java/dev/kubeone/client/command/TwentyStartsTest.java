@@ -58,7 +58,7 @@ final class TwentyStartsTest {
     }
 
     @Test
-    void oneUpgradesAndNineteenAreToldWhoHoldsTheClusterSinceWhenAndAtWhichStep() throws Exception {
+    void oneUpgradesAndNineteenReportTheLockHolderStartTimeAndStep() throws Exception {
         startWorker();
         cluster.plans(Samples.oneBatch());
         cluster.holdSteps();

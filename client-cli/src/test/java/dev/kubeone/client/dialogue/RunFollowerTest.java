@@ -36,7 +36,7 @@ final class RunFollowerTest {
     private final PrintStream out = new PrintStream(bytes, true, UTF_8);
 
     @Test
-    void whatPassesIsReplacedByWhatFollows() {
+    void aTransientBlockIsReplacedByTheNext() {
         var follow = follow(Samples.running(), Samples.done());
         follow.passing(status -> status.state() == RunState.RUNNING);
         var before = text();
@@ -47,7 +47,7 @@ final class RunFollowerTest {
     }
 
     @Test
-    void whatSomethingIsSaidAfterStays() {
+    void anEndedBlockIsNotReplaced() {
         var follow = follow(Samples.running(), Samples.running(), Samples.done());
         follow.until(status -> status.state() == RunState.RUNNING);
         follow.passing(status -> status.state() == RunState.RUNNING);

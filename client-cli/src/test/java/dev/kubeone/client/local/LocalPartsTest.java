@@ -62,7 +62,7 @@ final class LocalPartsTest {
     }
 
     @Test
-    void halfARecordIsNone() throws IOException {
+    void ignoresAPartialRecord() throws IOException {
         Files.writeString(folder.resolve("server.properties"), "pid=12\n");
 
         assertThat(ProcessRecord.any(folder.resolve("server.properties"))).isEmpty();
@@ -86,7 +86,7 @@ final class LocalPartsTest {
     }
 
     @Test
-    void aFileIsTakenOutOfAnArchiveThatTarMade() throws Exception {
+    void extractsAFileFromATarArchive() throws Exception {
         Files.writeString(folder.resolve("LICENSE"), "MIT");
         Files.writeString(folder.resolve("temporal"), "program");
         var tar = new ProcessBuilder("tar", "-cf", "a.tar", "LICENSE", "temporal")

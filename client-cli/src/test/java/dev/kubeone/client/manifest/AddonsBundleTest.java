@@ -24,7 +24,7 @@ final class AddonsBundleTest {
     private Path folder;
 
     @Test
-    void theSameContentGivesTheSameBytesWhateverTheTimesAndTheOrder() throws IOException {
+    void bundleBytesAreIndependentOfTimestampsAndOrder() throws IOException {
         write("one/b.yaml", "b");
         write("one/a.yaml", "a");
         write("two/a.yaml", "a");
@@ -87,7 +87,7 @@ final class AddonsBundleTest {
     }
 
     @Test
-    void whatWouldNotFitIsRefusedWithItsSize() throws IOException {
+    void rejectsAnOversizedBundleWithItsSize() throws IOException {
         var noise = new byte[33_000_000];
         new Random(1).nextBytes(noise);
         Files.createDirectories(folder.resolve("in"));
@@ -99,7 +99,7 @@ final class AddonsBundleTest {
     }
 
     @Test
-    void secretsAreFoundHoweverTheyAreWrittenAndWhateverTheirFileIsCalled() throws IOException {
+    void findsSecretsRegardlessOfSyntaxAndFileName() throws IOException {
         write("in/block.yaml", "apiVersion: v1\nkind: Secret # mine\nmetadata:\n  name: a\n");
         write("in/flow.yml", "{'kind': \"Secret\", apiVersion: v1, metadata: {name: b}}\r\n");
         write("in/json.json", "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"c\"}}");
@@ -117,7 +117,7 @@ final class AddonsBundleTest {
     }
 
     @Test
-    void aManifestThatIsNoneIsNamedWithItsPlace() throws IOException {
+    void reportsAnInvalidManifestWithItsLocation() throws IOException {
         write("in/a.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\nkind: {x: y\n");
 
         assertThatThrownBy(() -> AddonsBundle.secrets(folder.resolve("in")))
@@ -127,7 +127,7 @@ final class AddonsBundleTest {
     }
 
     @Test
-    void aMissingFolderIsSaid() {
+    void reportsAMissingDirectory() {
         assertThatThrownBy(() -> AddonsBundle.pack(folder.resolve("nowhere")))
                 .hasMessageContaining("no such directory");
     }

@@ -50,7 +50,7 @@ class DirectoryFilesTest {
     }
 
     @Test
-    void pathsStartAtTheFolderOfTheManifest() throws IOException {
+    void pathsAreRelativeToTheManifest() throws IOException {
         write("in/sub/a", "here");
         write("next/a", "there");
         var files = new DirectoryFiles(folder.resolve("in"));
@@ -66,7 +66,7 @@ class DirectoryFilesTest {
     }
 
     @Test
-    void whatCannotBeTakenAlongIsSaidOnceAndClearly() throws IOException {
+    void reportsUnbundlableFilesOnce() throws IOException {
         write("in/large", "12345678901");
         write("secret", "x");
         Files.createSymbolicLink(folder.resolve("in/link"), folder.resolve("secret"));
@@ -84,7 +84,7 @@ class DirectoryFilesTest {
     }
 
     @Test
-    void aLinkWithinTheFolderIsFollowed() throws IOException {
+    void followsALinkWithinTheDirectory() throws IOException {
         write("in/real", "real");
         Files.createSymbolicLink(folder.resolve("in/link"), Path.of("real"));
 
@@ -152,7 +152,7 @@ class DirectoryFilesTest {
     }
 
     @Test
-    void allThatIsWrongWithFilesIsToldAtOnceWithItsLine() throws IOException {
+    void reportsAllFileErrorsAtOnceWithLineNumbers() throws IOException {
         write("in/kubeone.yaml", LEAST + """
                 addons: {path: nowhere}
                 features: {staticAuditLog: {enable: true, config: {policyFilePath: ./audit.yaml}}}

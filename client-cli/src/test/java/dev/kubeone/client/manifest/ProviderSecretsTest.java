@@ -72,7 +72,7 @@ class ProviderSecretsTest {
     }
 
     @Test
-    void whatNobodyInTheClusterUsesStaysHere() {
+    void unusedCredentialsAreNotSent() {
         var around = around(Map.of("DIGITALOCEAN_TOKEN", "t"));
 
         assertThat(ProviderSecrets.of(provider("digitalocean", "secretProviderClassName: vault"), Map.of(), around)
@@ -109,7 +109,7 @@ class ProviderSecretsTest {
     }
 
     @Test
-    void aProfileThatIsNotThereIsSaid() throws IOException {
+    void reportsAMissingProfile() throws IOException {
         Files.writeString(folder.resolve("aws"), "[default]\naws_access_key_id = A\n");
         var none = around(Map.of("AWS_PROFILE", "work", "AWS_SHARED_CREDENTIALS_FILE", "aws"));
         var nowhere = around(Map.of("AWS_PROFILE", "work", "AWS_SHARED_CREDENTIALS_FILE", "nowhere"));

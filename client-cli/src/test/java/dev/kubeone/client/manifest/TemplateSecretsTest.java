@@ -51,14 +51,14 @@ class TemplateSecretsTest {
     }
 
     @Test
-    void credentialsThatATemplateNamesTravel() {
+    void sendsCredentialsThatATemplateUses() {
         assertThat(of(Map.of()))
                 .containsExactly(Map.entry("template/Credentials/AWS_ACCESS_KEY_ID", "of the environment"));
         assertThat(of(Map.of("AWS_ACCESS_KEY_ID", "of the file"))).containsValue("of the file");
     }
 
     @Test
-    void soDoThoseOfAComponentThatIsAskedForByName() throws IOException {
+    void sendsCredentialsThatANamedComponentUses() throws IOException {
         Files.delete(folder.resolve("restic/a.yaml"));
 
         assertThat(of(Map.of())).isEmpty();
@@ -67,14 +67,14 @@ class TemplateSecretsTest {
     }
 
     @Test
-    void whatIsForAddonsTravelsByTheirNames() {
+    void sendsAddonSecretsByName() {
         assertThat(of(Map.of("customSecrets", "key: c", "addonParams", PARAMETERS)))
                 .containsEntry("template/CustomCredentials/key", "c")
                 .containsEntry("template/Params/restic/password", "p");
     }
 
     @Test
-    void mistakesAreToldWithoutValues() {
+    void reportsErrorsWithoutValues() {
         for (var name : List.of("customSecrets", "addonParams")) {
             assertThatThrownBy(() -> of(Map.of(name, "mark3r")))
                     .isInstanceOf(OperatorException.class)

@@ -26,13 +26,13 @@ class RetriesTest {
             Failure.newBuilder().setMessage("the API server did not answer").build();
 
     @Test
-    void aStepWhoseWorkerWasLostSaysSo() {
+    void reportsAStepsLostWorker() {
         assertThat(tries(scheduled(5, "cp-1: kubeadm init"), started(5, 2, LOST)))
                 .containsExactly(new Retry(9_500, "cp-1: kubeadm init", 2, "its worker's heartbeat timed out"));
     }
 
     @Test
-    void aStepWhoseTryFailedSaysOfWhat() {
+    void reportsWhyAnAttemptFailed() {
         assertThat(tries(scheduled(5, "w-1: drain the node"), started(5, 3, REFUSED)))
                 .containsExactly(new Retry(9_500, "w-1: drain the node", 3, "the API server did not answer"));
     }

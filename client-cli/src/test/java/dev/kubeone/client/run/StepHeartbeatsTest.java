@@ -20,7 +20,7 @@ final class StepHeartbeatsTest {
     private static final String WAIT = "waiting for node w-1 to be empty: budget shop/web keeps shop/web-1";
 
     @Test
-    void whatAStepWaitsForIsWhatTheRunWaitsFor() {
+    void theRunShowsItsStepsWaitReason() {
         var told = heartbeats(activity(new StepHeartbeat("w-1/DrainNode", WAIT, "node w-1 to be empty"), 1))
                 .into(status());
 
@@ -29,7 +29,7 @@ final class StepHeartbeatsTest {
     }
 
     @Test
-    void laterAttemptsSayThatTheyAre() {
+    void retriesAreMarkedAsRetries() {
         var told = heartbeats(activity(new StepHeartbeat("w-1/DrainNode", WAIT, "node w-1 to be empty"), 3))
                 .into(status());
 
@@ -37,7 +37,7 @@ final class StepHeartbeatsTest {
     }
 
     @Test
-    void laterAttemptsSayWhatTheOneBeforeFailedOf() {
+    void retriesShowThePreviousFailure() {
         var again = activity(new StepHeartbeat("w-1/DrainNode", "", ""), 2).toBuilder()
                 .setLastFailure(Failure.newBuilder().setMessage("the API server did not answer"))
                 .build();
@@ -59,7 +59,7 @@ final class StepHeartbeatsTest {
     }
 
     @Test
-    void whatIsWaitedForIsSaidByTheStepAndNotReadOutOfItsWords() {
+    void theWaitReasonComesFromTheStepAndIsNotParsedFromText() {
         var words = heartbeats(activity(new StepHeartbeat("w-1/DrainNode", "nobody is waiting for w-1", ""), 1));
         var waits = heartbeats(activity(new StepHeartbeat("w-1/DrainNode", "3 pods left", "node w-1 to be empty"), 1));
 

@@ -80,7 +80,7 @@ final class TerraformProgramTest {
     }
 
     @Test
-    void theExampleWithoutAProviderIsAppliedAndReadFromItsFolder() throws Exception {
+    void theProviderlessExampleIsAppliedAndReadFromItsDirectory() throws Exception {
         copy(EXAMPLES.resolve("none"));
         Files.writeString(folder.resolve("hosts.tfvars"), """
                 cluster_name   = "applied"

@@ -52,7 +52,7 @@ final class TerraformSourceTest {
     }
 
     @Test
-    void aFolderWithAStateNeedsNoProgram() throws IOException {
+    void localStateNeedsNoBinary() throws IOException {
         write("tf/terraform.tfstate", state("from-state"));
 
         assertThat(cluster(read("tf"))).isEqualTo("from-state");
@@ -71,7 +71,7 @@ final class TerraformSourceTest {
     }
 
     @Test
-    void terraformIsAskedWhereTheStateIsElsewhere() throws IOException {
+    void runsTerraformForRemoteState() throws IOException {
         write("tf/terraform.tfstate", state("left-over"));
         write("tf/.terraform/terraform.tfstate", "{\"version\": 3, \"backend\": {\"type\": \"s3\"}}");
         write("tf/answer.json", outputs("from-program"));
@@ -81,7 +81,7 @@ final class TerraformSourceTest {
     }
 
     @Test
-    void openTofuIsAskedWhereThereIsNoTerraform() throws IOException {
+    void fallsBackToOpenTofuWithoutTerraform() throws IOException {
         write("tf/terraform.tfstate", "{\"serial\": 1, \"encrypted_data\": \"x\"}");
         write("tf/answer.json", outputs("from-tofu"));
         program("tofu", "cat answer.json");
@@ -90,7 +90,7 @@ final class TerraformSourceTest {
     }
 
     @Test
-    void whatIsMissingIsSaid() {
+    void reportsMissingInput() {
         assertThatThrownBy(() -> read("tf"))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("neither terraform nor tofu is on PATH");
@@ -98,7 +98,7 @@ final class TerraformSourceTest {
     }
 
     @Test
-    void aProgramThatFailsIsQuotedWithoutItsOutput() throws IOException {
+    void reportsAFailedProcessWithoutItsOutput() throws IOException {
         program("terraform", "echo hunter2; echo 'Error: Backend initialization required' >&2; exit 1");
 
         assertThatThrownBy(() -> read("tf"))
@@ -108,7 +108,7 @@ final class TerraformSourceTest {
     }
 
     @Test
-    void aProgramThatTalksWithoutEndIsCutOffAndRefused() throws IOException {
+    void stopsAndRejectsAProcessWithEndlessOutput() throws IOException {
         program("terraform", "/usr/bin/head -c 9000000 /dev/zero | /usr/bin/tr '\\0' ' '");
 
         var reading = ManifestReader.of(manifest()).over(read("tf")).read();

@@ -23,7 +23,7 @@ class ForecastTest {
     }
 
     @Test
-    void whatIsOverTakesNoTimeAndWhatRunsTakesTheRest() {
+    void countsOnlyTheRemainingTimeOfUnfinishedSteps() {
         var forecast = Forecast.by(List.of(run(3 * MINUTE, 2 * MINUTE)));
         var now = Samples.ZERO + 10 * MINUTE;
         var running = Samples.status(
@@ -37,7 +37,7 @@ class ForecastTest {
     }
 
     @Test
-    void aStepThatTakesFarLongerThanUsualSaysNothingOfTheEnd() {
+    void aFarOverdueStepGivesNoEstimate() {
         var forecast = Forecast.by(List.of(run(3 * MINUTE, 2 * MINUTE)));
         var prepare = Samples.done(Samples.prepare("cp-1"), 1, 0, 0).toBuilder()
                 .state(StepState.RUNNING)
@@ -51,7 +51,7 @@ class ForecastTest {
     }
 
     @Test
-    void aWorkerIsForeseenByWorkers() {
+    void estimatesAWorkerFromOtherWorkers() {
         var earlier = Samples.status(
                 RunState.DONE,
                 List.of(
@@ -67,7 +67,7 @@ class ForecastTest {
     }
 
     @Test
-    void nothingIsSaidOfStepsThatNeverRan() {
+    void noEstimateForStepsThatNeverRan() {
         assertThat(Forecast.by(List.of()).whole(Samples.plan())).isEmpty();
         assertThat(Forecast.by(List.of(run(MINUTE, MINUTE))).whole(Samples.batches()))
                 .as("the gate has never run")

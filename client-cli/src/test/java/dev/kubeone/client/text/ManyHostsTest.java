@@ -19,7 +19,7 @@ class ManyHostsTest {
             IntStream.rangeClosed(1, 500).mapToObj(n -> "w-" + n).toList();
 
     @Test
-    void hostsOfWhichTheSameIsToldShareAnEntryUnlessAllAreAskedFor() {
+    void identicalHostsShareAnEntryUnlessAllAreRequested() {
         var plan = plan();
         assertThat(PlanText.lines(plan, Colors.PLAIN, false))
                 .hasSizeLessThan(20)
@@ -28,7 +28,7 @@ class ManyHostsTest {
     }
 
     @Test
-    void hostsWithNothingToDoAreToldInOneLineUnlessAllIsAskedFor() {
+    void upToDateHostsShareOneLineUnlessAllAreRequested() {
         var hosts = List.of("cp-1", "w-1");
         var titles = List.of("time", "containerd", "kubelet", "files");
         var plan = Samples.plan().toBuilder()

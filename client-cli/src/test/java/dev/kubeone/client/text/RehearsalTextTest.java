@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Test;
 
 final class RehearsalTextTest {
     @Test
-    void aRehearsalTellsOrderWaitsQuestionsAndHowLong() {
+    void aRehearsalShowsOrderWaitsPromptsAndDuration() {
         Golden.check("rehearsal.txt", RehearsalText.lines(SampleRehearsals.eventful(), true, Colors.PLAIN));
     }
 
     @Test
-    void aRefusedRehearsalTellsWhy() {
+    void aRefusedRehearsalShowsWhy() {
         Golden.check("rehearsal-refused.txt", RehearsalText.lines(SampleRehearsals.refused(), false, Colors.PLAIN));
     }
 }

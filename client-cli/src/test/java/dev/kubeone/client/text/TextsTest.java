@@ -29,29 +29,29 @@ final class TextsTest {
     }
 
     @Test
-    void aPlanTellsPerHostWhatAndWhyAndWhatIsRight() {
+    void aPlanShowsStepsReasonsAndUpToDateStepsPerHost() {
         Golden.check("plan.txt", PlanText.lines(Samples.plan(), Colors.PLAIN, false));
     }
 
     @Test
-    void aBlockedPlanTellsWhatStandsInTheWayAndWhatToDo() {
+    void aBlockedPlanShowsBlockersAndAdvice() {
         Golden.check("plan-blocked.txt", PlanText.lines(Samples.blocked(), Colors.PLAIN, false));
     }
 
     @Test
-    void aPlanTellsWhichWorkersAreAwayAtTheSameTime() {
+    void aPlanShowsWhichWorkersAreDownAtTheSameTime() {
         Golden.check("plan-batches.txt", PlanText.lines(Samples.batches(), Colors.PLAIN, false));
     }
 
     @Test
-    void aPlanCountsObjectsAndTellsTheirFieldsWhenAsked() {
+    void aPlanCountsObjectsAndShowsFieldsOnRequest() {
         var plan = Samples.objects();
         Golden.check("plan-objects.txt", PlanText.lines(plan, Colors.PLAIN, false));
         Golden.check("plan-diff.txt", PlanText.withDifferences(plan, Colors.PLAIN, false));
     }
 
     @Test
-    void aLongWaitIsToldWithTheMomentOfItsEnd() {
+    void aLongWaitShowsItsDeadline() {
         var waiting = Samples.waiting(Samples.running(), "the maintenance window", NOW - 60_000, NOW + 7_200_000);
         assertThat(StatusText.waiting(waiting, NOW))
                 .contains("the maintenance window for 1 m 00 s, at most 2 h 00 m more, until "
@@ -59,12 +59,12 @@ final class TextsTest {
     }
 
     @Test
-    void anEmptyPlanSaysThatNothingIsToDo() {
+    void anEmptyPlanReportsNothingToDo() {
         Golden.check("plan-empty.txt", PlanText.lines(Samples.nothingToDo(), Colors.PLAIN, false));
     }
 
     @Test
-    void aPlanThatGoesOnWithoutAHostDoesNotCallTheClusterRight() {
+    void aPlanThatSkipsAHostDoesNotCallTheClusterUpToDate() {
         var plan = PlanBuilder.builder(Samples.nothingToDo())
                 .quarantined(Map.of(
                         "w-1",
@@ -76,24 +76,24 @@ final class TextsTest {
     }
 
     @Test
-    void aRunningRunTellsProgressAndWhatItWaitsFor() {
+    void anActiveRunShowsProgressAndWaitReason() {
         Golden.check("status-running.txt", StatusText.lines(Samples.running(), NOW, Colors.PLAIN, false));
     }
 
     @Test
-    void aParkedRunTellsTheCommandsThatAnswerIt() {
+    void aParkedRunShowsItsDecisionCommands() {
         Golden.check("status-parked.txt", StatusText.lines(Samples.parked(), NOW, Colors.PLAIN, false));
     }
 
     @Test
-    void theEndTellsWhereTheTimeWentAndWhatIsNext() {
+    void theSummaryShowsTimingsAndNextSteps() {
         var lines = SummaryText.withTimings(Samples.done(), Samples.plan().stages(), "http://ui/run", Colors.PLAIN);
 
         Golden.check("end-done.txt", lines);
     }
 
     @Test
-    void aStoryTellsStepsAndDecisionsInTheirOrder() {
+    void aHistoryShowsStepsAndDecisionsInOrder() {
         var again = new Retry(
                 Samples.done().startedAtMs() + 40_000, "cp-1: kubeadm init", 2, "its worker's heartbeat timed out");
 
@@ -108,14 +108,14 @@ final class TextsTest {
     }
 
     @Test
-    void withoutAPlanTheTimesOfStepsAreStillTold() {
+    void showsStepTimesWithoutAPlan() {
         assertThat(TimeReport.lines(Samples.done(), List.of()))
                 .anyMatch(line -> line.startsWith("all steps"))
                 .anyMatch(line -> line.contains("kubeadm init") && line.contains("48.5 s"));
     }
 
     @Test
-    void durationsReadAsPeopleSayThem() {
+    void durationsAreHumanReadable() {
         assertThat(Durations.text(440)).isEqualTo("0.4 s");
         assertThat(Durations.text(59_990)).isEqualTo("1 m 00 s");
         assertThat(Durations.text(65_000)).isEqualTo("1 m 05 s");

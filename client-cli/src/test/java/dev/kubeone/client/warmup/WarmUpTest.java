@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class WarmUpTest {
     @Test
-    void everyUsualCommandEndsWell() {
+    void everyCommonCommandSucceeds() {
         assertThatCode(WarmUp::all).doesNotThrowAnyException();
     }
 }

@@ -33,7 +33,7 @@ final class ViewsTest {
     }
 
     @Test
-    void nothingNewIsNothingSaidForHalfAMinute() {
+    void printsNothingForHalfAMinuteWithoutChanges() {
         var view = new PlainView(out);
         view.show(Samples.running(), Samples.ZERO + 16_000);
         view.show(Samples.running(), Samples.ZERO + 16_250);
@@ -47,7 +47,7 @@ final class ViewsTest {
     }
 
     @Test
-    void whatAStepWaitsForIsToldEveryFiveSecondsAtMost() {
+    void printsAWaitReasonAtMostEveryFiveSeconds() {
         var view = new PlainView(out);
         var running = Samples.running();
         view.show(running, Samples.ZERO + 16_000);
@@ -82,7 +82,7 @@ final class ViewsTest {
     }
 
     @Test
-    void ctrlCSaysHowToComeBackAndLeavesTheRunAlone() {
+    void ctrlCShowsHowToReattachAndLeavesTheRunAlone() {
         var code = new int[1];
         Detach.goAway(List.of("come back with watch"), out, status -> code[0] = status);
 

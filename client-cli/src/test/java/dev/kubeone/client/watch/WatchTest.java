@@ -36,7 +36,7 @@ final class WatchTest {
     }
 
     @Test
-    void staysWhileNobodyAnswersAndTellsSinceWhen() {
+    void keepsWaitingWithoutAResponseAndShowsSinceWhen() {
         looks(answered(Samples.running()), silent(), silent(), answered(Samples.done()));
 
         watch().until(status -> false);
@@ -45,7 +45,7 @@ final class WatchTest {
     }
 
     @Test
-    void restsLongerWhileNothingMovesAndLooksQuicklyWhenItDoes() {
+    void backsOffWhileIdleAndPollsQuicklyOnProgress() {
         var running = answered(Samples.running());
         looks(
                 running,
@@ -65,7 +65,7 @@ final class WatchTest {
     }
 
     @Test
-    void endsWhenTheServerSaysThatTheRunWasTerminated() {
+    void exitsWhenTheServerReportsATerminatedRun() {
         var server = new RunDescription("prod", "cluster/prod", "r", ServerState.TERMINATED, "", "", 1, 2, "");
         looks(new RunSnapshot(null, "the run was terminated from outside", server));
 

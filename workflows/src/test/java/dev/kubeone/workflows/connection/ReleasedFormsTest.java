@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Payloads in the form that released versions stored. */
 class ReleasedFormsTest {
     @Test
-    void foreignFactsBecomeFactsOfChecks() {
+    void legacyFactsBecomeFactsOfChecks() {
         var facts = read("""
                 {"host": "cp-1", "foreign": [{"kind": "SWAP", "what": "/dev/zram0", "detail": "zramswap.service"}, {"kind": "KUBELET"}]}""", HostFacts.class);
 

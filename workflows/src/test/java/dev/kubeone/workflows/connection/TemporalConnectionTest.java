@@ -45,7 +45,7 @@ class TemporalConnectionTest {
     Path folder;
 
     @Test
-    void theServerThatTheEnvironmentNamesIsAskedAndASilentOneIsUnreachable() throws IOException {
+    void usesTheServerFromTheEnvironmentAndReportsASilentOneUnreachable() throws IOException {
         var nobody = "127.0.0.1:" + freePort();
         var profile = ServerProfile.read(environment("TEMPORAL_ADDRESS", nobody));
         assertThat(profile.address()).contains(nobody);
@@ -58,7 +58,7 @@ class TemporalConnectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http://127.0.0.1:7233", "temporal.example.com", "two words:7233"})
-    void anAddressThatIsNoneIsRefusedBeforeAnybodyIsAsked(String address) {
+    void rejectsAnInvalidAddressBeforeConnecting(String address) {
         var profile = ServerProfile.read(environment("TEMPORAL_ADDRESS", address));
         assertThatThrownBy(() -> TemporalConnection.open(profile, RpcDeadlines.COMMAND))
                 .isInstanceOfSatisfying(
@@ -68,7 +68,7 @@ class TemporalConnectionTest {
     }
 
     @Test
-    void aNameThatDoesNotResolveIsToldInOneSentence() {
+    void reportsAnUnresolvableNameInOneSentence() {
         assertThatThrownBy(
                         () -> TemporalConnection.open(ServerProfile.plain("nosuch.invalid:7233"), RpcDeadlines.COMMAND))
                 .isInstanceOf(OperatorException.class)
@@ -82,7 +82,7 @@ class TemporalConnectionTest {
         "true, HTTP/1.1 400 Bad Request, TEMPORAL_TLS=false",
         "false, '', TEMPORAL_TLS=true"
     })
-    void whatAnswersInPlaceOfAServerHasItsOwnCure(String tls, String answer, String cure) throws IOException {
+    void eachUnexpectedResponseHasItsOwnAdvice(String tls, String answer, String cure) throws IOException {
         try (var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             var answered =
                     CompletableFuture.runAsync(() -> answerOnce(server, answer), work -> new Thread(work).start());
@@ -138,7 +138,7 @@ class TemporalConnectionTest {
     }
 
     @Test
-    void withoutAnyServerItSaysWhatToSet() {
+    void withoutAServerReportsWhatToSet() {
         assertThatThrownBy(() -> TemporalConnection.open(ServerProfile.read(environment()), RpcDeadlines.COMMAND))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("TEMPORAL_ADDRESS");
@@ -185,7 +185,7 @@ class TemporalConnectionTest {
     }
 
     @Test
-    void aWorkersCallsWaitForAServerThatIsAwayAndGoOnWhenItIsBack() throws IOException {
+    void workerCallsWaitForAnUnavailableServerAndResume() throws IOException {
         var port = freePort();
         TemporalConnection connection;
         try (var server = TestServer.createPortBoundServer(port)) {

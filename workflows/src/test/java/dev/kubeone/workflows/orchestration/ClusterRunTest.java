@@ -147,7 +147,7 @@ class ClusterRunTest {
     }
 
     @Test
-    void whatStartsInAClusterThatWasBroughtBackIsNoFindingAndWhatWasDownBeforeIs() {
+    void componentsStartingAfterARepairAreNotDriftUnlessDownBefore() {
         var starting =
                 Finding.of("dns", DriftKind.system, "cluster", List.of(Difference.because("DNS is down")), "", 0);
         var world = new FakeWorld().wants("All", lane(step("cp-1", "A")));
@@ -172,7 +172,7 @@ class ClusterRunTest {
     }
 
     @Test
-    void aHostThatIsSilentAtTheLastLookIsAskedAgain() {
+    void retriesASilentHostInTheFinalObservation() {
         var world = new FakeWorld().wants("All", lane(step("cp-1", "A")));
         world.fails("cp-1/A", FailureKind.WAITING_FOR_DECISION);
         world.isSilentAfter("cp-1/A", "cp-1", 2);
@@ -188,7 +188,7 @@ class ClusterRunTest {
     }
 
     @Test
-    void aStepIsToldItsHostTheLeaderAndTheFenceOfTheRun() {
+    void aStepReceivesItsHostTheLeaderAndTheRunsFence() {
         var world = new FakeWorld().wants("All", lane(step("w-1", "A"), step("cluster", "B")));
         var status = new Run(world).autoApproved().end();
 
@@ -228,7 +228,7 @@ class ClusterRunTest {
     }
 
     @Test
-    void whoListensIsToldOfEachWaitOnceAndOfNothingElseWhenItEndsWell() {
+    void notifiesOncePerWaitAndNotOnSuccess() {
         var world = new FakeWorld().wants("All", lane(step("w-1", "A")), lane(step("cp-1", "A")));
         world.tells = true;
         world.fails("w-1/A", FailureKind.WAITING_FOR_DECISION, FailureKind.WAITING_FOR_DECISION);
@@ -258,7 +258,7 @@ class ClusterRunTest {
     }
 
     @Test
-    void lanesOfAStageRunSideBySide() {
+    void lanesOfAStageRunInParallel() {
         var world = new FakeWorld().wants("All", lane(step("cp-1", "A")), lane(step("cp-2", "A")));
         world.holds("cp-1/A");
         world.holds("cp-2/A");
@@ -302,7 +302,7 @@ class ClusterRunTest {
     }
 
     @Test
-    void aFailureThatMayPassIsTriedAgain() {
+    void aTransientFailureIsRetried() {
         var world = new FakeWorld().wants("All", lane(step("cp-1", "A")));
         world.fails("cp-1/A", FailureKind.HOST_UNREACHABLE);
         var status = new Run(world).autoApproved().end();
@@ -312,7 +312,7 @@ class ClusterRunTest {
     }
 
     @Test
-    void aFinalFailureParksAtOnceOthersGoOnAndRetryFinishes() {
+    void aFinalFailureParksAtOnceOthersContinueAndRetryFinishes() {
         var world = new FakeWorld()
                 .wants("All", lane(step("cp-1", "A"), step("cp-1", "B")), lane(step("cp-2", "A"), step("cp-2", "B")));
         world.fails("cp-1/A", FailureKind.NO_SUDO);
@@ -359,7 +359,7 @@ class ClusterRunTest {
     }
 
     @Test
-    void aStepThatLeavesItsHostOutAsksNobodyAndTheNextHostsGoOn() {
+    void aStepThatSkipsItsHostDoesNotParkAndLaterHostsContinue() {
         var world = new FakeWorld()
                 .wants("All", lane(step("w-1", "A"), step("w-1", "B"), step("w-2", "A")), lane(step("w-3", "A")));
         world.fails("w-1/A", FailureKind.DONE_IN_PART);
@@ -510,7 +510,7 @@ class ClusterRunTest {
     }
 
     @Test
-    void aClusterThatIsRightIsLeftAlone() {
+    void anUpToDateClusterIsUnchanged() {
         var world = new FakeWorld();
         var ended = new Run(world).waiting().end();
         assertThat(ended.state()).isEqualTo(RunState.NOTHING_TO_DO);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class PlanDifferenceTest {
     @Test
-    void namesWhatCameWentAndChangedButNoValues() {
+    void listsAddedRemovedAndChangedWithoutValues() {
         var shown = plan(List.of(), step("cp-1", "A"), step("cp-1", "B"));
         var now = plan(
                 List.of(Blocker.of("FreePorts", "cp-2", "port 6443 is taken", "free it")),
@@ -43,7 +43,7 @@ class PlanDifferenceTest {
     }
 
     @Test
-    void saysWhatAStepIsNeededForSinceThePlanWasShown() {
+    void reportsAStepsNewReasonSinceThePlanWasShown() {
         var old = Difference.of("containerd", "1.7.2", "2.2");
         var lines = PlanDifference.of(
                 plan(List.of(), needed(old)),
@@ -65,7 +65,7 @@ class PlanDifferenceTest {
     }
 
     @Test
-    void saysSoWhenOnlyTheOrderDiffers() {
+    void reportsAnOrderOnlyDifference() {
         var lines = PlanDifference.of(
                 plan(List.of(), step("cp-1", "A"), step("cp-1", "B")),
                 plan(List.of(), step("cp-1", "B"), step("cp-1", "A")));

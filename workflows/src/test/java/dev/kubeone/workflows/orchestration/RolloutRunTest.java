@@ -104,7 +104,7 @@ class RolloutRunTest {
     }
 
     @Test
-    void oneDeadWorkerIsLeftOutAndTheOthersGoOn() {
+    void oneDeadWorkerIsSkippedAndOthersContinue() {
         var world = workers(5, "2", 1);
         world.fails("w-3/A", FailureKind.NO_SUDO);
         var status = new Run(world).end();
@@ -148,7 +148,7 @@ class RolloutRunTest {
     }
 
     @Test
-    void aCancelInterruptsADrainAndOpensWhatTheRunHasDrained() {
+    void aCancelInterruptsADrainAndUncordonsDrainedNodes() {
         var world = new FakeWorld();
         var waits = new StepPolicy(60, 1, true, true);
         world.wants(new Stage(
@@ -197,7 +197,7 @@ class RolloutRunTest {
     }
 
     @Test
-    void whatFailsOnTheCanaryIsNeverCoveredByTheBudget() {
+    void canaryFailuresAreNeverCoveredByTheBudget() {
         var world = workers(3, "2", 2);
         world.fails("w-1/A", FailureKind.NO_SUDO);
         var run = new Run(world);
@@ -208,7 +208,7 @@ class RolloutRunTest {
     }
 
     @Test
-    void aWorkerThatNobodyReachesBesideTheBatchesIsLeftOutAndOtherFailuresAreNot() {
+    void anUnreachableWorkerOutsideBatchesIsSkippedButOtherFailuresAreNot() {
         var world =
                 new FakeWorld().wants("Fetch", lane(step("w-1", "F")), lane(step("w-2", "F")), lane(step("cp-1", "F")));
         batches(world, 2, "1", 2);
@@ -227,7 +227,7 @@ class RolloutRunTest {
     }
 
     @Test
-    void batchesThatHaveNotBegunAreCutAnew() {
+    void pendingBatchesAreRegrouped() {
         var world = workers(7, "1", 0);
         world.holds("w-2/A");
         var run = new Run(world);
@@ -355,7 +355,7 @@ class RolloutRunTest {
     }
 
     @Test
-    void onlyWhatWasAskedForWaits() {
+    void onlyRequestedGatesWait() {
         var world = controlPlanes("cp-1");
         batches(world, 2, "1", 0);
         var run = new Run(world, List.of(), ApproveEach.BATCH);
@@ -369,7 +369,7 @@ class RolloutRunTest {
     }
 
     @Test
-    void outsideItsWindowARunWaitsAtASafePointAndGoesOnInTheNext() {
+    void outsideItsWindowARunWaitsAtASafePointAndResumesInTheNext() {
         var world = new FakeWorld().wants("Fetch", lane(step("cp-1", "F")));
         world.wants(new Stage("Upgrade control plane cp-1", List.of(lane(step("cp-1", "C"))), Part.CONTROL_PLANE));
         var opens = Instant.ofEpochMilli(environment.currentTimeMillis())

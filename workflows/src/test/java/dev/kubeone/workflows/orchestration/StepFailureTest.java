@@ -20,7 +20,7 @@ class StepFailureTest {
     }
 
     @Test
-    void aBugIsToldAsOne() {
+    void reportsABugAsABug() {
         var failure = read(ApplicationFailure.newFailure("index 3 of 2", "java.lang.IndexOutOfBoundsException"));
         assertThat(failure.kind()).isEqualTo(FailureKind.UNFORESEEN);
         assertThat(failure.sentence()).contains("cp-1", "kubeadm init", "index 3 of 2");
@@ -33,7 +33,7 @@ class StepFailureTest {
     }
 
     @Test
-    void aSilentOrStoppedWorkerSaysNothingAboutTheStep() {
+    void aSilentOrStoppedWorkerImpliesNothingAboutTheStep() {
         assertThat(StepFailure.workerLost(activity(timeout(TimeoutType.TIMEOUT_TYPE_HEARTBEAT))))
                 .isTrue();
         assertThat(StepFailure.workerLost(activity(

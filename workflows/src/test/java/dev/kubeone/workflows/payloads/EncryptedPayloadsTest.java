@@ -25,7 +25,7 @@ class EncryptedPayloadsTest extends PayloadStoreContract {
     }
 
     @Test
-    void theStoreSeesNothingAndAnotherKeyOpensNothing() {
+    void storedPayloadsAreEncryptedAndNeedTheSameKey() {
         var key = new PayloadStore.Key("cluster/demo", "ab".repeat(32));
         store().put(key, "marker-of-a-private-thing".getBytes(StandardCharsets.UTF_8));
         assertThat(new String(new PayloadDirectory(folder).get(key), StandardCharsets.ISO_8859_1))

@@ -43,7 +43,7 @@ class LargePayloadsTest {
     }
 
     @Test
-    void whatWasChangedInTheStoreIsNotTaken() throws IOException {
+    void rejectsAPayloadModifiedInTheStore() throws IOException {
         var claims = driver().store(DEMO, List.of(PAYLOAD)).join();
         try (var files = Files.walk(folder)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {

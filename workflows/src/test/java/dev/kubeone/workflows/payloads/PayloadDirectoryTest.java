@@ -19,7 +19,7 @@ class PayloadDirectoryTest extends PayloadStoreContract {
     }
 
     @Test
-    void nobodyElseReadsIt() throws IOException {
+    void onlyTheOwnerCanRead() throws IOException {
         store().put(new PayloadStore.Key("../../up", "cd".repeat(32)), new byte[1]);
         try (var files = Files.walk(folder.resolve("payloads"))) {
             assertThat(files.filter(Files::isRegularFile))

@@ -15,7 +15,7 @@ abstract class PayloadStoreContract {
     abstract PayloadStore store();
 
     @Test
-    void whatWasPutComesBackAndIsListedOnceUntilItIsRemoved() {
+    void aStoredPayloadIsReadableAndListedOnceUntilRemoved() {
         var store = store();
         store.put(KEY, BYTES);
         store.put(KEY, BYTES);
@@ -28,7 +28,7 @@ abstract class PayloadStoreContract {
     }
 
     @Test
-    void whatIsNotThereIsToldInOneSentence() {
+    void reportsAMissingPayloadInOneSentence() {
         assertThatThrownBy(() -> store().get(KEY))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("cluster/demo")

@@ -18,7 +18,7 @@ class FailedUpgradeE2E {
     private static final String IMAGE = "registry.k8s.io/kube-apiserver:v" + TO;
 
     @Test
-    void theRunParksTheOldApiServerAnswersAndWhenTheImageIsMendedItGoesOn() {
+    void theRunParksWithTheOldApiServerUpAndResumesOnceTheImageIsFixed() {
         try (var cluster = new LabCluster(3, 0, Map.of())) {
             var hosts = cluster.hosts();
             var first = hosts.controlPlane(1);

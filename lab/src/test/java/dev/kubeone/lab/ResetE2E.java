@@ -77,7 +77,7 @@ class ResetE2E {
     }
 
     @Test
-    void anInstallInTheMiddleIsCancelledAndTakenAway() {
+    void aRunningInstallIsCancelledAndReset() {
         try (var cluster = new LabCluster(1, 1, Map.of())) {
             var hosts = cluster.hosts();
             var all = List.of(hosts.controlPlane(1), hosts.worker(1));
@@ -101,7 +101,7 @@ class ResetE2E {
     }
 
     @Test
-    void aClusterWhoseLeaderAndApiAreDeadIsTakenAway() {
+    void aClusterWhoseLeaderAndApiAreDeadIsReset() {
         try (var cluster = new LabCluster(3, 1, Map.of())) {
             var hosts = cluster.hosts();
             var dead = List.of(hosts.controlPlane(1), hosts.controlPlane(2));

@@ -41,7 +41,7 @@ class ResetHostE2E {
             """;
 
     @Test
-    void onlyWhatIsTheClustersGoesAndTwiceIsTheSameAsOnce() {
+    void removesOnlyClusterStateAndIsIdempotent() {
         try (var hosts = new LabHosts(1, 0)) {
             var host = hosts.controlPlane(1);
             var folder = Checkout.outputs();

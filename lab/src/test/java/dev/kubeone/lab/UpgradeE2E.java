@@ -30,12 +30,12 @@ class UpgradeE2E {
     private static final double MOST_BAD = 0.01;
 
     @Test
-    void aClusterIsUpgradedWhileItsApiAndItsWorkloadGoOn() throws Exception {
+    void aClusterIsUpgradedWhileApiAndWorkloadStayUp() throws Exception {
         upgrade((cluster, client) -> {});
     }
 
     @Test
-    void onABadDayToo() throws Exception {
+    void upgradesDespiteFaults() throws Exception {
         upgrade((cluster, client) -> {
             var hosts = cluster.hosts();
             var rebooted = CompletableFuture.runAsync(() -> {

@@ -41,7 +41,7 @@ class GatesSimulatedIT {
     private final AtomicInteger answer = new AtomicInteger(200);
 
     @Test
-    void whatBreaksAfterTheFirstBatchKeepsTheSecondFromBeginning(@TempDir Path folder) throws IOException {
+    void aRegressionAfterTheFirstBatchBlocksTheSecond(@TempDir Path folder) throws IOException {
         var shop = shop();
         try (var site = new Site(folder, 40)) {
             site.startWorker();

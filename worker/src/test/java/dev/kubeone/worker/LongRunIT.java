@@ -34,7 +34,7 @@ class LongRunIT {
             List.of("--dynamic-config-value", "limit.historyCount.suggestContinueAsNew=100");
 
     @Test
-    void anUpgradeIsOneRunInManyHistoriesWhosoeverCarriesItOut(@TempDir Path folder) throws IOException {
+    void anUpgradeIsOneRunAcrossHistoriesAndWorkers(@TempDir Path folder) throws IOException {
         var owner = TestSigner.in(folder.resolve("owner"));
         Files.createDirectories(folder.resolve("state"));
         Files.writeString(folder.resolve("state/allowed_signers"), owner.line("owner@example.org", ""));

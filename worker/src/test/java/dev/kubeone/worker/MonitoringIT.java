@@ -30,7 +30,7 @@ class MonitoringIT {
             Set.of("kubeone_ssh_connections", "kubeone_certificate_end_timestamp_seconds");
 
     @Test
-    void prometheusKnowsWhatAlertsAndDashboardAskFor(@TempDir Path folder) throws IOException {
+    void prometheusHasTheMetricsOfAlertsAndDashboard(@TempDir Path folder) throws IOException {
         var address = "127.0.0.1:" + DevServer.freePort();
         try (var traces = new TraceReceiver();
                 var prometheus = new Prometheus(folder, address);

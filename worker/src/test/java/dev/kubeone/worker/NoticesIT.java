@@ -58,7 +58,7 @@ class NoticesIT {
     }
 
     @Test
-    void aRunThatWaitsForAPersonSaysSoOnceAlthoughTheWebhookWasAwayAndTheWorkerDied(@TempDir Path folder)
+    void aWaitingRunNotifiesOnceDespiteAWebhookOutageAndAWorkerCrash(@TempDir Path folder)
             throws IOException {
         away = true;
         var fault = Files.createDirectories(folder.resolve("state/simulated/faults"))
@@ -89,7 +89,7 @@ class NoticesIT {
     }
 
     @Test
-    void aWebhookThatIsAwayHoldsNoRun(@TempDir Path folder) throws IOException {
+    void aWebhookOutageBlocksNoRun(@TempDir Path folder) throws IOException {
         away = true;
         // The notification is sent independently of the run, but must still prove who started the run.
         var owner = TestSigner.in(folder.resolve("owner"));

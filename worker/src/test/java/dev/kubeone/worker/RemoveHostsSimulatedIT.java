@@ -23,7 +23,7 @@ class RemoveHostsSimulatedIT {
     private static final KubeOneCluster WHOLE = ExampleCluster.named("demo", "1.34.4", 2);
 
     @Test
-    void hostsThatWereTakenOutOfTheManifestLeaveOnlyWhenAsked(@TempDir Path folder) throws IOException {
+    void hostsMissingFromTheManifestAreRemovedOnlyOnRequest(@TempDir Path folder) throws IOException {
         try (var site = new Site(folder, 40)) {
             site.startWorker();
             assertThat(site.result(site.start(WHOLE), 180).state()).isEqualTo(RunState.DONE);

@@ -34,7 +34,7 @@ class ScheduleIT {
 
     @Test
     @Tag("long")
-    void aScheduleIsNeverBesideAnotherRunAndOutlivesItsServer(@TempDir Path folder) {
+    void aScheduleNeverOverlapsAnotherRunAndOutlivesItsServer(@TempDir Path folder) {
         try (var site = new Site(folder, 25)) {
             var manifest = ExampleCluster.named("demo", "1.33.13", 3);
             site.startWorker();

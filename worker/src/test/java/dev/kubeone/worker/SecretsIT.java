@@ -169,7 +169,7 @@ class SecretsIT {
 
     /** Every manifest field that can contain a secret has one, even if this version does not use the field. */
     @Test
-    void norIsAnySecretThatAManifestMayHold(@TempDir Path folder) throws IOException {
+    void noManifestSecretIsLeaked(@TempDir Path folder) throws IOException {
         try (var site = new Site(folder, 50, Map.of())) {
             site.startWorker();
             var key = workerKey(site);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.Execution;
 @Execution(CONCURRENT)
 class ServerKillIT {
     @Test
-    void aRunGoesOnWhenItsServerIsKilledAndStartedAgain(@TempDir Path folder) {
+    void aRunResumesWhenItsServerIsKilledAndRestarted(@TempDir Path folder) {
         try (var site = new Site(folder, 10)) {
             var manifest = ExampleCluster.named("demo");
             site.startWorker();

@@ -73,7 +73,7 @@ class TrustIT {
     }
 
     @Test
-    void nobodyElseStartsARunOrGetsAKubeconfig() throws IOException {
+    void othersCannotStartRunsOrGetAKubeconfig() throws IOException {
         try (var stranger = connection(Optional.empty())) {
             assertRefused(
                     start(stranger.client(), "InstallWorkflow", "cluster/demo", request()), "the request is unsigned");
@@ -106,7 +106,7 @@ class TrustIT {
     }
 
     @Test
-    void whoMayOnlyLookPlansAndDoesNothingElse() throws IOException {
+    void aReadOnlyUserCanOnlyPlan() throws IOException {
         var viewer = TestSigner.in(folder.resolve("viewer"));
         allow(viewer.line("viewer@example.org", "namespaces=\"kubeone:view\" "));
         try (var connection = connection(Optional.of(viewer))) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.Execution;
 @Execution(CONCURRENT)
 class TwoWorkersIT {
     @Test
-    void anUpgradeGoesOnWhenOneWorkerAndThenTheServerDie(@TempDir Path folder) {
+    void anUpgradeSurvivesAWorkerAndThenAServerCrash(@TempDir Path folder) {
         try (var site = new Site(folder, 20)) {
             site.startWorker();
             site.awaitWorker();

@@ -38,7 +38,7 @@ class WebUiIT {
     private static final String FIRST = "";
 
     @Test
-    void aRunsPageSaysWhatHappenedWhatHappensAndWhatItWaitsFor(@TempDir Path folder) throws IOException {
+    void aRunsPageShowsHistoryProgressAndWaitReason(@TempDir Path folder) throws IOException {
         var server = DevServer.started(folder, List.of());
         try (var browser = Browser.in(folder);
                 var site = new Site(folder, 40, Map.of(), Optional.empty(), server)) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
 class ProbePodsIT {
     @Test
-    void aPodThatWasEvictedIsToldAndReplaced(@TempDir Path folder) throws Exception {
+    void anEvictedPodIsReportedAndReplaced(@TempDir Path folder) throws Exception {
         try (var server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder);
                 var client = server.client()) {
             var probes = new ProbePods(client);

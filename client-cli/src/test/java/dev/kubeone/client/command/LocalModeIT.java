@@ -99,7 +99,7 @@ final class LocalModeIT {
     }
 
     @Test
-    void withoutAWorkerEveryCommandAnswersSoonAndSaysWhatIsMissing() {
+    void withoutAWorkerEveryCommandReportsWhatIsMissingQuickly() {
         startWithoutWorker();
         var began = System.nanoTime();
 
@@ -115,7 +115,7 @@ final class LocalModeIT {
     }
 
     @Test
-    void aRunThatNobodyCanCarryOnIsTerminatedOnRecordAndTheClusterIsFree() {
+    void anOrphanedRunIsTerminatedOnRecordAndTheClusterIsUnlocked() {
         startWithoutWorker();
         assertThat(run("cancel", "prod")).isEqualTo(14);
         assertThat(run("cancel", "prod", "--now")).isEqualTo(2);
@@ -133,7 +133,7 @@ final class LocalModeIT {
     }
 
     @Test
-    void endedRunsAreKeptForMonthsAndTheNewestForGood() throws Exception {
+    void finishedRunsAreKeptForMonthsAndTheNewestForever() throws Exception {
         try (var server = LocalMode.of(around()).open(Purpose.LOOK)) {
             var client = server.client();
             var namespace = client.getWorkflowServiceStubs()
@@ -166,7 +166,7 @@ final class LocalModeIT {
 
     /** Uses a database created by Temporal CLI 1.5.1, with an open run and a schedule. */
     @Test
-    void whatAnEarlierServerKeptIsStillThere() throws IOException {
+    void dataOfAnEarlierServerIsPreserved() throws IOException {
         var state = Files.createDirectories(folder.resolve("state/kubeone"));
         try (var kept = new GZIPInputStream(LocalModeIT.class.getResourceAsStream("/local/temporal-1.5.1.db.gz"))) {
             Files.copy(kept, state.resolve("temporal.db"));
@@ -191,7 +191,7 @@ final class LocalModeIT {
     }
 
     @Test
-    void aDatabaseThatIsNoneIsNamedWithWhatIsLost() throws IOException {
+    void reportsAnInvalidDatabaseAndTheDataLoss() throws IOException {
         var state = Files.createDirectories(folder.resolve("state/kubeone"));
         Files.writeString(state.resolve("temporal.db"), "not a database, but long enough to have a header");
 
@@ -201,7 +201,7 @@ final class LocalModeIT {
     }
 
     @Test
-    void aServerThatIsNotThereIsSaidInOneSentence() {
+    void reportsAMissingServerInOneSentence() {
         assertThat(run("--address", "127.0.0.1:1", "status", "prod")).isEqualTo(14);
 
         assertThat(err().lines()).hasSize(1);

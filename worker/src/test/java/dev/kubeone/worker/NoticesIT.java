@@ -58,8 +58,7 @@ class NoticesIT {
     }
 
     @Test
-    void aWaitingRunNotifiesOnceDespiteAWebhookOutageAndAWorkerCrash(@TempDir Path folder)
-            throws IOException {
+    void aWaitingRunNotifiesOnceDespiteAWebhookOutageAndAWorkerCrash(@TempDir Path folder) throws IOException {
         away = true;
         var fault = Files.createDirectories(folder.resolve("state/simulated/faults"))
                 .resolve("w-1.yaml");

@@ -16,6 +16,6 @@ class PackedTextTest {
         assertThatThrownBy(() -> PackedText.unpack(PackedText.pack(more), PackedText.digest(more)))
                 .hasMessageContaining("exceeds 4000000 bytes");
         assertThatThrownBy(() -> PackedText.unpack(PackedText.pack("a"), PackedText.digest("b")))
-                .hasMessageContaining("damaged");
+                .hasMessageContaining("corrupt");
     }
 }

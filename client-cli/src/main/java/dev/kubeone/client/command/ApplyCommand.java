@@ -24,12 +24,18 @@ final class ApplyCommand extends StartRunCommand {
             description = "Remove hosts that are no longer in the manifest from the cluster, and reset them.")
     private boolean removeHosts;
 
+    @Option(
+            names = "--adopt",
+            description = "Adopt a running cluster that KubeOne or kubeadm made. Takes an etcd snapshot and records "
+                    + "ownership; restarts nothing.")
+    private boolean adopt;
+
     ApplyCommand() {
         super(RunKind.APPLY);
     }
 
     @Override
     RunOptions options() {
-        return RunOptions.of(new RunKind.ApplyOptions(fix.kinds("all"), removeHosts));
+        return RunOptions.of(new RunKind.ApplyOptions(fix.kinds("all"), removeHosts, adopt, false));
     }
 }

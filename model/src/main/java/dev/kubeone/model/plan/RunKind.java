@@ -65,7 +65,15 @@ public enum RunKind {
      */
     public record ResetOptions(boolean removeBinaries, boolean keepMachines) {}
 
-    public record ApplyOptions(Set<DriftKind> fix, boolean removeHosts) {}
+    /**
+     * @param adopt whether a cluster made by KubeOne or kubeadm is adopted; the run then changes nothing else
+     * @param adoptKubeOne whether a cluster made by KubeOne is adopted as the first stage of the usual plan
+     */
+    public record ApplyOptions(Set<DriftKind> fix, boolean removeHosts, boolean adopt, boolean adoptKubeOne) {
+        public ApplyOptions(Set<DriftKind> fix, boolean removeHosts) {
+            this(fix, removeHosts, false, false);
+        }
+    }
 
     /**
      * @param verb one lowercase word; also determines the workflow type and the operation's package

@@ -3,6 +3,7 @@ package dev.kubeone.worker;
 import dev.kubeone.activities.kubernetes.TunnelledApis;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.notices.Webhook;
+import dev.kubeone.activities.observe.HostKeyActivitiesImpl;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.activities.run.ObservationHeartbeats;
 import dev.kubeone.activities.run.RunLogs;
@@ -12,6 +13,7 @@ import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
 import dev.kubeone.helm.NativeHelm;
+import dev.kubeone.hosts.FirstContact;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.hosts.ssh.SshHosts;
 import dev.kubeone.hosts.ssh.SshOptions;
@@ -139,6 +141,7 @@ final class Wiring implements AutoCloseable {
                         .<WorkerInterceptor>flatMap(Optional::stream)
                         .toList(),
                 look,
+                new HostKeyActivitiesImpl(world.firstContact(), config.forbidNewHostKeys()),
                 rehearsals,
                 schedules,
                 steps);
@@ -219,12 +222,12 @@ final class Wiring implements AutoCloseable {
     private static World real(WorkerConfig config) {
         var strict = SshOptions.withKnownHosts(config.knownHosts());
         var hosts = new SshHosts(config.acceptNewHostKeys() ? strict.acceptingNewHostKeys() : strict);
-        return new World(hosts, new TunnelledApis(hosts));
+        return new World(hosts, new TunnelledApis(hosts), hosts.firstContact());
     }
 
     private static World simulated(WorkerConfig config) {
         var world = new SimulatedWorld(config.state().resolve("simulated"), config.simulationSpeed());
-        return new World(world.hosts(), world.apis());
+        return new World(world.hosts(), world.apis(), FirstContact.NONE);
     }
 
     private static Optional<WorkerDeploymentOptions> deployment(WorkerConfig config) {
@@ -237,5 +240,5 @@ final class Wiring implements AutoCloseable {
                         .build());
     }
 
-    private record World(Hosts hosts, ClusterApis apis) {}
+    private record World(Hosts hosts, ClusterApis apis, FirstContact firstContact) {}
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys KUBEONE_KEYS: the directory with the key pair for sealed secrets; defaults to the state directory
  * @param knownHosts KUBEONE_KNOWN_HOSTS: the file with accepted host keys; default {@code ~/.ssh/known_hosts}
  * @param acceptNewHostKeys KUBEONE_ACCEPT_NEW_HOST_KEYS=true: accept and record unknown host keys on first use
+ * @param forbidNewHostKeys KUBEONE_ACCEPT_NEW_HOST_KEYS=false: do not record keys that a client has confirmed either
  * @param buildId KUBEONE_BUILD_ID: enables Worker Versioning with this build ID
  * @param allowedSigners KUBEONE_ALLOWED_SIGNERS: the file with the keys that may sign requests; default {@code
  *     allowed_signers} in the state directory. Empty with KUBEONE_TRUST=server, which trusts all clients of the server
@@ -32,6 +33,7 @@ record WorkerConfig(
         Path keys,
         Path knownHosts,
         boolean acceptNewHostKeys,
+        boolean forbidNewHostKeys,
         Optional<String> buildId,
         Optional<Path> allowedSigners,
         Optional<URI> webhook,
@@ -54,6 +56,7 @@ record WorkerConfig(
                         "KUBEONE_KNOWN_HOSTS", home.resolve(".ssh/known_hosts").toString())),
                 choice(environment, "KUBEONE_ACCEPT_NEW_HOST_KEYS", "false", "true")
                         .equals("true"),
+                "false".equals(environment.get("KUBEONE_ACCEPT_NEW_HOST_KEYS")),
                 Optional.of(environment.getOrDefault("KUBEONE_BUILD_ID", "")).filter(build -> !build.isBlank()),
                 allowedSigners(environment, state),
                 webhook(environment),

@@ -25,6 +25,9 @@ final class DriftCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
 
+    @Mixin
+    private HostKeysOption hostKeys;
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -53,6 +56,7 @@ final class DriftCommand implements Callable<Integer> {
                 var sealed = manifest.sealed(file, server, root.around());
                 request = new RunRequest(sealed.manifest(), sealed.files(), false, true, who, RunOptions.NONE);
             }
+            hostKeys.confirm(request.manifest(), server, root.around());
             return new PlanDialogue(RunKind.RECONCILE, output.screen(root)).run(request, server);
         }
     }

@@ -10,6 +10,7 @@ import dev.kubeone.client.terraform.TerraformSource;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -25,6 +26,9 @@ import picocli.CommandLine.ParentCommand;
 final class KubeconfigCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
+
+    @Mixin
+    private HostKeysOption hostKeys;
 
     @ArgGroup(multiplicity = "1")
     private Which which;
@@ -70,6 +74,7 @@ final class KubeconfigCommand implements Callable<Integer> {
         var name = which.cluster == null ? "" : ClusterName.checked(which.cluster);
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
             var manifest = loaded == null ? new Kubeconfigs(server).manifestOf(name) : loaded;
+            hostKeys.confirm(manifest, server, root.around());
             return new KubeconfigDialogue(new Screen(root.around(), root.ink(), OutputFormat.text))
                     .run(manifest, file, server);
         }

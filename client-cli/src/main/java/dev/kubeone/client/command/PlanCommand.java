@@ -28,6 +28,9 @@ final class PlanCommand implements Callable<Integer> {
     private RootCommand root;
 
     @Mixin
+    private HostKeysOption hostKeys;
+
+    @Mixin
     private ManifestOption manifest;
 
     @Mixin
@@ -63,6 +66,7 @@ final class PlanCommand implements Callable<Integer> {
         var file = manifest.load(root.around());
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+            hostKeys.confirm(file.manifest(), server, root.around());
             return new PlanDialogue(kind.kind(), output.screen(root).naming(all), diff)
                     .run(manifest.sealed(file, server, root.around()), server);
         }

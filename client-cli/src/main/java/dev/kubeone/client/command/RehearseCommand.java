@@ -30,6 +30,9 @@ final class RehearseCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
 
+    @Mixin
+    private HostKeysOption hostKeys;
+
     @Spec
     private CommandSpec spec;
 
@@ -77,6 +80,9 @@ final class RehearseCommand implements Callable<Integer> {
         var file = manifest.load(root.around());
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+            if (from.isEmpty()) {
+                hostKeys.confirm(file.manifest(), server, root.around());
+            }
             return new RehearseDialogue(wish, output.screen(root))
                     .run(manifest.sealed(file, server, root.around()), server);
         }

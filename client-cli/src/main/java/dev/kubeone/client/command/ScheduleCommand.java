@@ -52,11 +52,12 @@ final class ScheduleCommand implements Runnable {
             })
     int create(
             @Mixin ManifestOption manifest,
+            @Mixin HostKeysOption hostKeys,
             @Mixin FixOption fix,
             @Mixin TimesOption times,
             @Mixin OutputOption output) {
         var when = times.complete();
-        return withManifest(manifest, fix, output, (dialogue, run) -> dialogue.create(run, when));
+        return withManifest(manifest, hostKeys, fix, output, (dialogue, run) -> dialogue.create(run, when));
     }
 
     @Command(
@@ -69,15 +70,18 @@ final class ScheduleCommand implements Runnable {
             footer = {"", "Example:", "  kubeone-client schedule update -m kubeone.yaml --every 1h"})
     int update(
             @Mixin ManifestOption manifest,
+            @Mixin HostKeysOption hostKeys,
             @Mixin FixOption fix,
             @Mixin TimesOption times,
             @Mixin OutputOption output) {
         var when = times.changes();
-        return withManifest(manifest, fix, output, (dialogue, run) -> dialogue.update(run, !fix.given(), when));
+        return withManifest(
+                manifest, hostKeys, fix, output, (dialogue, run) -> dialogue.update(run, !fix.given(), when));
     }
 
     private int withManifest(
             ManifestOption manifest,
+            HostKeysOption hostKeys,
             FixOption fix,
             OutputOption output,
             ToIntBiFunction<ScheduleDialogue, RunRequest> action) {
@@ -85,6 +89,7 @@ final class ScheduleCommand implements Runnable {
         var file = manifest.load(root.around());
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+            hostKeys.confirm(file.manifest(), server, root.around());
             var sealed = manifest.sealed(file, server, root.around());
             var run = new RunRequest(
                     sealed.manifest(),

@@ -21,6 +21,9 @@ abstract class StartRunCommand implements Callable<Integer> {
     private RootCommand root;
 
     @Mixin
+    private HostKeysOption hostKeys;
+
+    @Mixin
     private ManifestOption manifest;
 
     @Mixin
@@ -59,6 +62,7 @@ abstract class StartRunCommand implements Callable<Integer> {
         ReleaseWarnings.of(kind, file.manifest(), root.around().clock())
                 .forEach(warning -> root.around().err().println("warning: " + warning));
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+            hostKeys.confirm(file.manifest(), server, root.around());
             return carryOut(dialogue, screen, manifest.sealed(file, server, root.around()), server);
         }
     }

@@ -15,6 +15,7 @@ import dev.kubeone.workflows.connection.WorkflowJson;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RehearseActivities;
 import dev.kubeone.workflows.orchestration.ApplyWorkflowImpl;
+import dev.kubeone.workflows.orchestration.HostKeysWorkflowImpl;
 import dev.kubeone.workflows.orchestration.InstallWorkflowImpl;
 import dev.kubeone.workflows.orchestration.KubeconfigWorkflowImpl;
 import dev.kubeone.workflows.orchestration.MachinesWorkflowImpl;
@@ -81,6 +82,7 @@ abstract class CommandCase {
                     .build())
             .build());
     final ScriptedCluster cluster = new ScriptedCluster();
+    final ScriptedHostKeys hostKeys = new ScriptedHostKeys();
     final List<RehearsalRequest> rehearsed = new CopyOnWriteArrayList<>();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -103,11 +105,13 @@ abstract class CommandCase {
                 ResetWorkflowImpl.class,
                 ReconcileWorkflowImpl.class,
                 UpgradeWorkflowImpl.class,
+                HostKeysWorkflowImpl.class,
                 KubeconfigWorkflowImpl.class,
                 MachinesWorkflowImpl.class,
                 RehearseWorkflowImpl.class,
                 WorkerKeyWorkflowImpl.class);
-        worker.registerActivitiesImplementations(cluster, (RehearseActivities) this::rehearsed, cluster.steps());
+        worker.registerActivitiesImplementations(
+                cluster, (RehearseActivities) this::rehearsed, hostKeys, cluster.steps());
         temporal.start();
     }
 

@@ -48,6 +48,34 @@ final class HostKeys {
         if (!options.acceptNewHostKeys()) {
             throw unknown(at, came);
         }
+        remember(at, came);
+    }
+
+    /** Whether the host would be rejected only because no key is pinned or recorded for it. */
+    boolean needsConfirmation(HostAddress at) {
+        return !options.acceptNewHostKeys() && expected(at).isEmpty();
+    }
+
+    /** Records a key that has the confirmed fingerprint, unless the host already has a key. */
+    void trust(HostAddress at, HostKey came, String confirmed) {
+        if (!came.fingerprint().equals(confirmed)) {
+            throw Failures.of(
+                    Kind.HOST_KEY_MISMATCH,
+                    at,
+                    Failures.where(at) + " presented the host key " + came.fingerprint() + ", but " + confirmed
+                            + " was confirmed. Several hosts may share its address, or this may be a man-in-the-middle attack.",
+                    "Verify the key on the host's console, and pin it with sshHostPublicKey.",
+                    null);
+        }
+        var expected = expected(at);
+        if (expected.isEmpty()) {
+            remember(at, came);
+        } else {
+            check(at, expected, came);
+        }
+    }
+
+    private void remember(HostAddress at, HostKey came) {
         try {
             // A concurrent connection may have recorded a different key first.
             check(at, file.remember(nameOf(at), came), came);
@@ -76,8 +104,8 @@ final class HostKeys {
                 at,
                 Failures.where(at) + " presented the unknown host key " + came.fingerprint() + ". No key is pinned and "
                         + file.path() + " has no entry for this host.",
-                "Pin the key (sshHostPublicKey or bastionHostPublicKey; ssh_hosts_keys in Terraform), add it to known_hosts,"
-                        + " or start the worker with KUBEONE_ACCEPT_NEW_HOST_KEYS=true.",
+                "Run the command on a terminal to confirm the key, or with --accept-new-host-keys. You can also pin the key"
+                        + " (sshHostPublicKey or bastionHostPublicKey; ssh_hosts_keys in Terraform) or add it to known_hosts.",
                 null);
     }
 

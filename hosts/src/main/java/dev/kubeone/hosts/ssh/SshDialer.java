@@ -18,6 +18,7 @@ import net.schmizz.sshj.common.DisconnectReason;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.ConnectionException;
 import net.schmizz.sshj.transport.TransportException;
+import net.schmizz.sshj.transport.verification.HostKeyVerifier;
 import net.schmizz.sshj.userauth.method.AuthMethod;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,29 @@ final class SshDialer {
     }
 
     private SSHClient dial(HostAddress at, Identities identities, List<AuthMethod> methods) {
+        return handshake(at, client -> {
+            connect(client, at);
+            authenticate(client, at, identities, methods);
+            return client;
+        });
+    }
+
+    /** Returns the key that the host presents, without verifying it or logging in. */
+    HostKey scan(HostAddress at) {
+        return handshake(at, client -> {
+            var scan = new KeyScan();
+            try {
+                connect(client, at, scan);
+                throw new IllegalStateException("connected to " + Failures.where(at) + " with a rejected host key");
+            } catch (IOException e) {
+                var key = scan.presented().orElseThrow(() -> ConnectionErrors.to(at, e));
+                giveUp(client);
+                return key;
+            }
+        });
+    }
+
+    private <T> T handshake(HostAddress at, Function<SSHClient, T> steps) {
         var client = new SSHClient(config);
         // A frozen host can accept the connection and never respond.
         var letIn = new CompletableFuture<Void>();
@@ -70,9 +94,7 @@ final class SshDialer {
                     return null;
                 });
         try {
-            connect(client, at);
-            authenticate(client, at, identities, methods);
-            return client;
+            return steps.apply(client);
         } catch (RuntimeException e) {
             giveUp(client);
             throw letIn.isCompletedExceptionally()
@@ -88,23 +110,24 @@ final class SshDialer {
 
     private void connect(SSHClient client, HostAddress at) {
         var check = hostKeys.checkOf(at);
-        client.addHostKeyVerifier(check);
+        try {
+            connect(client, at, check);
+        } catch (IOException e) {
+            throw check.refusal().orElseGet(() -> ConnectionErrors.to(at, e));
+        }
+    }
+
+    private void connect(SSHClient client, HostAddress at, HostKeyVerifier verifier) throws IOException {
+        client.addHostKeyVerifier(verifier);
         client.setConnectTimeout((int) options.connectTimeout().toMillis());
         var keepAlive = (KeepAliveRunner) client.getConnection().getKeepAlive();
         keepAlive.setKeepAliveInterval((int) Math.max(1, options.keepAlive().toSeconds()));
         keepAlive.setMaxAliveCount(KEEP_ALIVES_WITHOUT_ANSWER);
-        try {
-            if (at.bastion() == null) {
-                client.connect(at.host(), at.port());
-            } else {
-                client.connectVia(bastions.apply(at.bastion())
-                        .opened(bastion -> bastion.newDirectConnection(at.host(), at.port())));
-            }
-        } catch (IOException e) {
-            check.refusal().ifPresent(refusal -> {
-                throw refusal;
-            });
-            throw ConnectionErrors.to(at, e);
+        if (at.bastion() == null) {
+            client.connect(at.host(), at.port());
+        } else {
+            client.connectVia(
+                    bastions.apply(at.bastion()).opened(bastion -> bastion.newDirectConnection(at.host(), at.port())));
         }
     }
 

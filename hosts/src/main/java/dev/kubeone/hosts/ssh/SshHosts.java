@@ -1,5 +1,6 @@
 package dev.kubeone.hosts.ssh;
 
+import dev.kubeone.hosts.FirstContact;
 import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostSession;
 import dev.kubeone.hosts.Hosts;
@@ -22,6 +23,7 @@ public final class SshHosts implements Hosts {
     private final Map<HostAddress, SshConnection> connections = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newCachedThreadPool(daemons("ssh-hosts-"));
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final HostKeys keys;
     private final SshDialer dialer;
 
     private final ScheduledExecutorService clock;
@@ -33,8 +35,8 @@ public final class SshHosts implements Hosts {
 
     /** @param every the interval between checks for idle connections */
     SshHosts(SshOptions options, Duration idle, Duration every) {
-        dialer = new SshDialer(
-                options, new HostKeys(options), address -> connection(address).carryingOthers());
+        keys = new HostKeys(options);
+        dialer = new SshDialer(options, keys, address -> connection(address).carryingOthers());
         clock = Executors.newSingleThreadScheduledExecutor(daemons("ssh-idle-"));
         var unused = clock.scheduleWithFixedDelay(
                 () -> connections.values().forEach(one -> one.closeIfIdle(idle)),
@@ -46,6 +48,10 @@ public final class SshHosts implements Hosts {
     @Override
     public HostSession session(HostAddress address) {
         return new SshSession(connection(address), threads, closed);
+    }
+
+    public FirstContact firstContact() {
+        return new SshFirstContact(dialer, keys);
     }
 
     /** The number of open connections. */

@@ -37,7 +37,7 @@ class HostKeyIT extends SshTestBase {
         try (var strict = new SshHosts(strict())) {
             assertRefused(strict, server.address(), Kind.HOST_KEY_MISMATCH)
                     .withMessageContaining("presented the unknown host key")
-                    .matches(failure -> failure.next().contains("KUBEONE_ACCEPT_NEW_HOST_KEYS"));
+                    .matches(failure -> failure.next().contains("--accept-new-host-keys"));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.kubeone.workflows.connection;
 
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.orchestration.HostKeysWorkflowImpl;
 import dev.kubeone.workflows.orchestration.KubeconfigWorkflowImpl;
 import dev.kubeone.workflows.orchestration.MachinesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.NoticeWorkflowImpl;
@@ -77,6 +78,7 @@ public final class WorkerSetup {
         worker.registerWorkflowImplementationTypes(
                 ScheduledReconcileWorkflowImpl.class,
                 NoticeWorkflowImpl.class,
+                HostKeysWorkflowImpl.class,
                 KubeconfigWorkflowImpl.class,
                 MachinesWorkflowImpl.class,
                 RehearseWorkflowImpl.class,

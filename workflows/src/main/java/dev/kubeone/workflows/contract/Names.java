@@ -84,6 +84,10 @@ public final class Names {
         return "kubeconfig/" + cluster + "/" + unique;
     }
 
+    public static String hostKeysWorkflow(String cluster, String unique) {
+        return "host-keys/" + cluster + "/" + unique;
+    }
+
     public static String machinesWorkflow(String cluster, String unique) {
         return "machines/" + cluster + "/" + unique;
     }

@@ -65,6 +65,15 @@ final class StepOptions {
                 .build();
     }
 
+    /** A user is waiting for the result, and each SSH handshake has its own timeout. */
+    static ActivityOptions hostKeys(String summary) {
+        return ActivityOptions.newBuilder()
+                .setStartToCloseTimeout(LOOK)
+                .setRetryOptions(retry(1))
+                .setSummary(summary)
+                .build();
+    }
+
     /** A rehearsal takes seconds. One that reaches this timeout is stuck in a loop. */
     static ActivityOptions rehearsal(String summary) {
         return ActivityOptions.newBuilder(observation(summary))

@@ -1,5 +1,6 @@
 package dev.kubeone.workflows.trust;
 
+import dev.kubeone.model.messages.HostKeysRequest;
 import dev.kubeone.model.messages.MachinesRequest;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
@@ -23,6 +24,7 @@ final class ProvenRuns {
     private static final int REMEMBERED = 10_000;
     private static final String RECONCILE = "ReconcileWorkflow";
     private static final String NOTICE = "NoticeWorkflow";
+    private static final String HOST_KEYS = "HostKeysWorkflow";
     private static final String MACHINES = "MachinesWorkflow";
 
     /** The maximum combined clock skew and request latency between client and server. */
@@ -172,6 +174,9 @@ final class ProvenRuns {
     }
 
     private static @Nullable Object decoded(RunStart start) {
+        if (start.type().equals(HOST_KEYS)) {
+            return start.input(HostKeysRequest.class);
+        }
         if (start.type().equals(MACHINES)) {
             return start.input(MachinesRequest.class);
         }

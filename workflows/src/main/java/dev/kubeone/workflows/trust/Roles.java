@@ -1,5 +1,6 @@
 package dev.kubeone.workflows.trust;
 
+import dev.kubeone.model.messages.HostKeysRequest;
 import dev.kubeone.model.messages.MachinesRequest;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
@@ -25,6 +26,9 @@ final class Roles {
         }
         if (input instanceof RunRequest run && run.planOnly()) {
             return Role.VIEW;
+        }
+        if (input instanceof HostKeysRequest keys) {
+            return keys.confirmed().isEmpty() ? Role.VIEW : Role.OPERATE;
         }
         if (input instanceof MachinesRequest machines) {
             return machines.change() == MachinesRequest.Change.NONE ? Role.VIEW : Role.OPERATE;

@@ -1,0 +1,87 @@
+package dev.kubeone.client.dialogue;
+
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.console.Question;
+import dev.kubeone.client.run.HostKeyRequests;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.HostKeysAnswer;
+import dev.kubeone.model.messages.HostKeysRequest;
+import dev.kubeone.workflows.contract.Names;
+import java.util.List;
+
+/** Shows the keys of hosts that the worker does not know, and has the worker record those that the user accepts. */
+public final class HostKeysDialogue {
+    private final ConsoleContext around;
+    private final boolean accepted;
+
+    /** @param accepted whether new keys are accepted without prompting */
+    public HostKeysDialogue(ConsoleContext around, boolean accepted) {
+        this.around = around;
+        this.accepted = accepted;
+    }
+
+    /**
+     * Does nothing if keys can be neither accepted nor confirmed. The command then reports unknown keys itself.
+     *
+     * @throws OperatorException if the user or the worker refuses a key
+     */
+    public void run(KubeOneCluster manifest, Server server) {
+        var hosts = manifest.hosts().stream().filter(host -> !pinned(host)).toList();
+        var simulated = server.taskQueue().equals(Names.SIMULATED_TASK_QUEUE);
+        if (hosts.isEmpty() || simulated || !(accepted || around.inputIsTerminal())) {
+            return;
+        }
+        // The hosts behind a bastion can be reached only after its key is recorded.
+        var answer = send(server, manifest.name(), new HostKeysRequest(hosts, List.of()));
+        while (!answer.keys().isEmpty()) {
+            confirm(answer);
+            answer = send(server, manifest.name(), new HostKeysRequest(hosts, answer.keys()));
+        }
+    }
+
+    private static boolean pinned(HostConfig host) {
+        return !host.sshHostPublicKey().isBlank()
+                && (host.bastion().isEmpty() || !host.bastionHostPublicKey().isBlank());
+    }
+
+    private HostKeysAnswer send(Server server, String cluster, HostKeysRequest request) {
+        var wanted = accepted || !request.confirmed().isEmpty();
+        var answer = new HostKeyRequests(server).send(cluster, request, wanted);
+        if (answer.isEmpty() && wanted) {
+            around.err()
+                    .println("warning: the worker is too old to accept new host keys; upgrade it, or in local mode"
+                            + " run: kubeone-client local stop");
+        }
+        // Without the flag, the command treats a host with an unknown key like any host that it cannot use.
+        return answer.filter(keys -> accepted || !keys.forbidden()).orElse(HostKeysAnswer.NONE);
+    }
+
+    private void confirm(HostKeysAnswer answer) {
+        if (answer.forbidden()) {
+            throw new OperatorException(HostKeysAnswer.refusal(answer.keys()));
+        }
+        around.err().println(accepted ? "Accepting new host keys:" : "The worker does not know these host keys:");
+        answer.keys()
+                .forEach(key -> around.err()
+                        .println("  " + key.name() + " (" + key.host() + " port " + key.port() + ")  "
+                                + key.fingerprint()));
+        if (!accepted && !confirmedByUser()) {
+            throw new OperatorException(
+                    FailureKind.HOST_KEY_MISMATCH,
+                    "accept new host keys",
+                    "",
+                    "the keys were not confirmed; nothing was changed",
+                    "verify the fingerprints and run the command again, or pin the keys with sshHostPublicKey");
+        }
+    }
+
+    private boolean confirmedByUser() {
+        around.err().println("Compare them with the output of this command on each host's console:");
+        around.err().println("  for key in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf $key; done");
+        return Question.confirmed(around, "Trust these keys? Enter \"yes\" to continue: ", "yes");
+    }
+}

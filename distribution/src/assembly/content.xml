@@ -5,7 +5,7 @@
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
       <excludes>
-        <exclude>java.sh</exclude>
+        <exclude>*.sh</exclude>
       </excludes>
     </fileSet>
     <fileSet>
@@ -13,7 +13,7 @@
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
       <includes>
-        <include>java.sh</include>
+        <include>*.sh</include>
       </includes>
     </fileSet>
     <fileSet>

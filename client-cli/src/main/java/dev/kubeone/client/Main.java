@@ -1,15 +1,24 @@
 package dev.kubeone.client;
 
 import dev.kubeone.client.command.Program;
+import dev.kubeone.client.compat.Dialect;
+import dev.kubeone.client.compat.MessageStreams;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.local.ServerDiscovery;
+import java.nio.file.Path;
 
-/** Entry point of {@code kubeone-client}. */
+/** Entry point of {@code kubeone-client} and {@code kubeone}. The launcher sets its name as a system property. */
 public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
-        var around = ConsoleContext.ofProcess();
-        System.exit(Program.run(arguments, around, new ServerDiscovery(around)));
+        var dialect = Dialect.KUBEONE.executable().equals(System.getProperty("kubeone.launcher"))
+                ? Dialect.KUBEONE
+                : Dialect.CLIENT;
+        var around = MessageStreams.formatted(ConsoleContext.ofProcess(), arguments);
+        if (dialect == Dialect.KUBEONE) {
+            around = MessageStreams.locatingClient(around, Path.of(System.getProperty("kubeone.home", "")), arguments);
+        }
+        System.exit(Program.run(dialect, arguments, around, new ServerDiscovery(around)));
     }
 }

@@ -38,6 +38,10 @@ record MachinePool(long atMs, Spec spec, String template, int numbered, boolean 
             return new Spec(name, ours, autoscaled, generation + 1, other, kubelet, paused, "scaled manually");
         }
 
+        Spec at(String version) {
+            return new Spec(name, ours, autoscaled, generation + 1, replicas, version, paused, "upgraded");
+        }
+
         Spec paused(boolean whether) {
             return new Spec(name, ours, autoscaled, generation + 1, replicas, kubelet, whether, digest);
         }

@@ -190,6 +190,11 @@ record SimulatedMachines(ClusterStore store) implements Machines {
     }
 
     @Override
+    public boolean setKubelet(String name, String version) {
+        return change(name, pool -> pool.with(pool.spec().at(version), pool.template() + version));
+    }
+
+    @Override
     public boolean replaceAll(String name) {
         return change(name, pool -> pool.with(pool.spec(), pool.template() + "'"));
     }

@@ -25,6 +25,7 @@ import dev.kubeone.model.messages.HostRequest;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.messages.RunScope;
 import dev.kubeone.model.messages.StepInputBuilder;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.messages.WorkerFacts;
@@ -168,6 +169,58 @@ class MachinesOnSimulatedHostsTest {
 
         assertThat(kubelets()).hasSize(6).containsOnly("1.34.4");
         assertThat(ids(plan(RunKind.APPLY, newer, ALL))).isEmpty();
+    }
+
+    @Test
+    void kubeOnesScopeCreatesMachinesOnlyWithTheClusterAndUpgradesThemOnlyOnRequest() {
+        var kept = ALL.and(new RunScope(true, false, false, true, false));
+        carryOut(plan(RunKind.APPLY, manifest, kept), manifest);
+        assertThat(kubelets()).hasSize(6);
+        var newer = with(manifest, 1, "pool-a", "pool-c").toBuilder()
+                .versions(new Versions("1.34.4"))
+                .build();
+
+        carryOut(plan(RunKind.APPLY, newer, kept), newer);
+
+        assertThat(kubelets()).hasSize(6).containsOnly("1.33.13");
+        var last = plan(RunKind.APPLY, newer, kept);
+        assertThat(ids(last)).isEmpty();
+        assertThat(last.findings()).isEmpty();
+        // WARNINGS
+
+        var upgrade = ALL.and(new RunScope(true, true, false, true, false));
+        carryOut(plan(RunKind.APPLY, newer, upgrade), newer);
+
+        assertThat(kubelets()).as("both pools keep their size").hasSize(6).containsOnly("1.34.4");
+        last = plan(RunKind.APPLY, newer, upgrade);
+        assertThat(ids(last)).isEmpty();
+        assertThat(last.findings()).isEmpty();
+    }
+
+    @Test
+    void skippedMachineDeploymentsAreNotDrift() {
+        var none = ALL.and(new RunScope(false, false, true, false, false));
+
+        carryOut(plan(RunKind.APPLY, manifest, none), manifest);
+
+        assertThat(kubelets()).isEmpty();
+        var last = plan(RunKind.APPLY, manifest, none);
+        assertThat(ids(last)).isEmpty();
+        assertThat(last.findings()).isEmpty();
+    }
+
+    @Test
+    void hostsCanBePreparedWithoutCreatingTheCluster() {
+        var prepare = ALL.and(new RunScope(false, false, false, false, true));
+        var plan = plan(RunKind.APPLY, manifest, prepare);
+        assertThat(ids(plan)).contains("w-1/PrepareOs").noneMatch(id -> id.matches(".*(KubeadmInit|Join|cluster/).*"));
+
+        carryOut(plan, manifest);
+
+        assertThat(ids(plan(RunKind.APPLY, manifest, prepare))).isEmpty();
+        assertThat(ids(plan(RunKind.APPLY, manifest, ALL)))
+                .contains("cp-1/KubeadmInit")
+                .doesNotContain("w-1/PrepareOs");
     }
 
     @Test

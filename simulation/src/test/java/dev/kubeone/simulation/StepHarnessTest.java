@@ -43,7 +43,8 @@ class StepHarnessTest {
             "RestorePackages",
             "RollOutMachines",
             "TrustCertificates",
-            "UninstallHelmReleases");
+            "UninstallHelmReleases",
+            "UpgradeMachineDeployment");
 
     @TempDir
     Path folder;

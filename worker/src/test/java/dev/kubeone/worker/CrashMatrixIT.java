@@ -71,6 +71,7 @@ class CrashMatrixIT {
             "PublishMachineCredentials",
             "RemoveMachines",
             "RollOutMachines",
+            "UpgradeMachineDeployment",
             "ApplyHelmRelease",
             "UninstallHelmReleases",
             "RemoveComponents",

@@ -78,6 +78,11 @@ record Fabric8Machines(ApiCalls api) implements Machines {
     }
 
     @Override
+    public boolean setKubelet(String name, String version) {
+        return merge("upgrade", name, api -> api.settingKubelet(version));
+    }
+
+    @Override
     public boolean replaceAll(String name) {
         return merge("roll out", name, MachineApi::replacingAll);
     }

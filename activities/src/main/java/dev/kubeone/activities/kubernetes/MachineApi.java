@@ -92,6 +92,14 @@ enum MachineApi {
     /** An existing MachineDeployment and its API. */
     record Found(MachineApi api, Resource<GenericKubernetesResource> deployment) {}
 
+    /** Returns the patch that sets the kubelet version. Only Cluster API requires a leading v. */
+    String settingKubelet(String version) {
+        var field = this == MACHINE_CONTROLLER
+                ? "\"versions\": {\"kubelet\": \"" + version + "\"}"
+                : "\"version\": \"v" + version + "\"";
+        return "{\"spec\": {\"template\": {\"spec\": {" + field + "}}}}";
+    }
+
     /** Returns the patch that triggers the replacement of all machines. */
     String replacingAll() {
         return this == MACHINE_CONTROLLER

@@ -87,6 +87,14 @@ class Fabric8MachinesIT {
                 .singleElement()
                 .satisfies(difference -> assertThat(difference.sentence())
                         .endsWith("spec.template.spec.versions.kubelet is 1.34.4, not 1.35.0"));
+
+        assertThat(machines.setKubelet("pool-a", "1.35.0")).isTrue();
+        assertThat(machines.differences(deployment(1, "1.35.0"))).isEmpty();
+        assertThat(machines.setKubelet("pool-z", "1.35.0")).isFalse();
+        assertThat(machines.apply(deployment(1, "1.35.1")))
+                .as("the manifest takes the field back")
+                .isTrue();
+        assertThat(pool().wanted().kubelet()).isEqualTo("1.35.1");
         assertThat(machines.delete("pool-a", true)).isTrue();
     }
 

@@ -1,5 +1,6 @@
 package dev.kubeone.client.command;
 
+import java.util.LinkedHashMap;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Column;
@@ -22,7 +23,9 @@ final class CommandGroups {
     private static String render(Help help) {
         var width = help.commandSpec().usageMessage().width();
         var text = new StringBuilder();
-        Commands.groups().forEach((heading, names) -> {
+        var groups = new LinkedHashMap<>(Commands.groups());
+        groups.put("KubeOne commands", KubeOneCommands.additional());
+        groups.forEach((heading, names) -> {
             var table = TextTable.forColumns(
                     help.colorScheme(),
                     new Column(NAME_WIDTH, INDENT, Column.Overflow.SPAN),

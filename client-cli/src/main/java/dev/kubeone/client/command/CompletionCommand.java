@@ -41,10 +41,11 @@ final class CompletionCommand implements Callable<Integer> {
 
     private String script() {
         var program = spec.root().commandLine();
+        var name = program.getCommandName();
         return switch (shell) {
-            case bash -> AutoComplete.bash(RootCommand.NAME, program);
+            case bash -> AutoComplete.bash(name, program);
             // The generated script loads zsh's compatibility layer for bash completions.
-            case zsh -> "#compdef " + RootCommand.NAME + "\n" + AutoComplete.bash(RootCommand.NAME, program);
+            case zsh -> "#compdef " + name + "\n" + AutoComplete.bash(name, program);
             case fish -> FishCompletion.script(program);
         };
     }

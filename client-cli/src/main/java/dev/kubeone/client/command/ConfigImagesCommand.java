@@ -1,8 +1,13 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.client.compat.Dialect;
+import dev.kubeone.client.compat.KubeOneImages;
 import dev.kubeone.client.dialogue.ImagesDialogue;
 import dev.kubeone.client.manifest.ManifestImages;
+import dev.kubeone.model.images.ClusterImage;
 import dev.kubeone.model.images.ClusterImages;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -42,7 +47,7 @@ final class ConfigImagesCommand implements Runnable {
     int list(
             @Mixin ManifestOption manifest,
             @Option(
-                            names = "--kubernetes-version",
+                            names = {"-k", "--kubernetes-version"},
                             defaultValue = "",
                             paramLabel = "VERSION",
                             description = "List images for this Kubernetes version instead of a manifest.")
@@ -55,22 +60,52 @@ final class ConfigImagesCommand implements Runnable {
                                     "Image filter: none (all images), base (Kubernetes and the sandbox image), or optional "
                                             + "(enabled components and addons). Default: ${DEFAULT-VALUE}.")
                     ImagesDialogue.Filter filter,
+            @Option(
+                            names = {"-a", "--all"},
+                            description = "List the images of all components and supported versions.")
+                    boolean all,
             @Mixin OutputOption output) {
-        var dialogue = new ImagesDialogue(output.screen(config.root()));
+        var root = config.root();
+        var dialogue = new ImagesDialogue(output.screen(root));
         var list = Objects.requireNonNull(spec.subcommands().get("list"), "this command has the subcommand list");
-        if (version.isEmpty()) {
-            var file = manifest.read(config.root().around());
-            return dialogue.run(
-                    ManifestImages.of(file), file.manifest().versions().kubernetes(), filter, file.warnings());
+        var named = list.getParseResult().hasMatchedOption("-m")
+                || list.getParseResult().hasMatchedOption("-t");
+        var standard = KubernetesReleases.bundled().defaultVersion();
+        if (all) {
+            return dialogue.run(ofAllVersions(), standard, filter, List.of());
         }
-        if (list.getParseResult().hasMatchedOption("-m")
-                || list.getParseResult().hasMatchedOption("-t")) {
+        // Without a manifest, KubeOne lists the images of its default version.
+        var absent = root.dialect() == Dialect.KUBEONE
+                && !named
+                && !Files.exists(root.around().directory().resolve(manifest.file()));
+        if (version.isEmpty() && !absent) {
+            var file = manifest.read(root.around());
+            var wanted = file.manifest().versions().kubernetes();
+            return dialogue.run(classified(ManifestImages.of(file), wanted), wanted, filter, file.warnings());
+        }
+        if (named) {
             throw new ParameterException(list, "--kubernetes-version cannot be combined with --manifest or --tfjson");
         }
+        var wanted = version.isEmpty() ? standard : KubeOneImages.version(version);
         try {
-            return dialogue.run(ClusterImages.ofVersion(version), version, filter, List.of());
+            return dialogue.run(classified(ClusterImages.ofVersion(wanted), wanted), wanted, filter, List.of());
         } catch (IllegalArgumentException unknown) {
             throw new ParameterException(list, "--kubernetes-version: " + unknown.getMessage(), unknown);
         }
+    }
+
+    private List<ClusterImage> ofAllVersions() {
+        return KubernetesReleases.bundled().releases().stream()
+                .flatMap(release -> classified(ClusterImages.ofVersion(release.newest()), release.newest()).stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<ClusterImage> classified(List<ClusterImage> images, String version) {
+        return images.stream()
+                .map(each -> config.root().dialect() == Dialect.KUBEONE && KubeOneImages.isBase(each.image(), version)
+                        ? new ClusterImage(each.image(), ClusterImage.Part.base)
+                        : each)
+                .toList();
     }
 }

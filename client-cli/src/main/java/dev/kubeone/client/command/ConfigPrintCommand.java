@@ -1,25 +1,99 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.client.scaffold.ExampleManifest;
+import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.reference.ManifestExample;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "print",
-        description = "Print a commented example manifest.",
+        description = {
+            "Print an example manifest.",
+            "Without flags that set fields, prints a commented example with one host."
+        },
+        modelTransformer = ExampleFields.class,
         footer = {"", "Example:", "  kubeone-client config print > kubeone.yaml"})
 final class ConfigPrintCommand implements Callable<Integer> {
     @ParentCommand
     private ConfigCommand config;
 
-    @Option(names = "--full", description = "Include all fields, with optional ones commented out.")
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = {"-f", "--full"},
+            description = "Include all fields, with optional ones commented out.")
     private boolean full;
+
+    @Option(
+            names = {"-n", "--cluster-name"},
+            defaultValue = "demo-cluster",
+            paramLabel = "NAME",
+            description = "Set name.")
+    private String name;
+
+    @Option(
+            names = {"-k", "--kubernetes-version"},
+            paramLabel = "VERSION",
+            description = "Set versions.kubernetes.")
+    private Optional<String> version;
+
+    @Option(
+            names = {"-p", "--provider"},
+            defaultValue = "none",
+            paramLabel = "NAME",
+            description = "Set cloudProvider.")
+    private String provider;
+
+    @Option(
+            names = "--control-plane-hosts",
+            paramLabel = "HOSTS",
+            description = "Set controlPlane.hosts, separated by spaces, such as publicAddress:192.0.2.11,sshPort:22.")
+    private Optional<String> hosts;
+
+    @Option(names = "--enable-pod-security-policy", hidden = true)
+    private boolean podSecurityPolicy;
 
     @Override
     public Integer call() {
-        config.root().around().out().print(full ? ManifestExample.full() : ManifestExample.least());
+        var around = config.root().around();
+        if (podSecurityPolicy) {
+            around.err()
+                    .println("warning: --enable-pod-security-policy has no effect: Kubernetes 1.25 removed the API");
+        }
+        var setsFields = spec.commandLine().getParseResult().matchedOptions().stream()
+                .anyMatch(option -> !option.inherited() && !option.longestName().equals("--full"));
+        if (!setsFields) {
+            around.out().print(full ? ManifestExample.full() : ManifestExample.least());
+        } else {
+            around.out().print(manifest().yaml());
+            around.out().print(full ? "\n" + ManifestExample.full().replaceAll("(?m)^(?=[^#\\n])", "#") : "");
+        }
         return 0;
+    }
+
+    private ExampleManifest manifest() {
+        if (!CloudProvider.NAMES.contains(provider)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--provider must be one of " + String.join(", ", CloudProvider.NAMES));
+        }
+        var manifest =
+                new ExampleManifest(name, version.orElseGet(KubernetesReleases.bundled()::defaultVersion), provider);
+        try {
+            manifest.set("controlPlane.hosts", hosts.map(ExampleManifest::hosts).orElse(null));
+        } catch (IllegalArgumentException malformed) {
+            throw new ParameterException(
+                    spec.commandLine(), "--control-plane-hosts: " + malformed.getMessage(), malformed);
+        }
+        ExampleFields.apply(spec, manifest);
+        return manifest;
     }
 }

@@ -7,34 +7,33 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Completions for the fish shell, derived from the same model as parsing and help. */
 final class FishCompletion {
-    private static final String COMPLETE = "complete -c " + RootCommand.NAME;
-
     private FishCompletion() {}
 
     static String script(CommandLine program) {
+        var complete = "complete -c " + program.getCommandName();
         var lines = new ArrayList<String>();
-        lines.add("# fish completion for " + RootCommand.NAME);
-        lines.add(COMPLETE + " -f");
+        lines.add("# fish completion for " + program.getCommandName());
+        lines.add(complete + " -f");
         program.getSubcommands().forEach((name, command) -> {
-            lines.add(COMPLETE + " -n __fish_use_subcommand -a " + name + " -d " + quoted(about(command)));
-            lines.addAll(command(name, command));
+            lines.add(complete + " -n __fish_use_subcommand -a " + name + " -d " + quoted(about(command)));
+            lines.addAll(command(complete, name, command));
         });
         return String.join("\n", lines);
     }
 
-    private static List<String> command(String name, CommandLine command) {
+    private static List<String> command(String complete, String name, CommandLine command) {
         var seen = "'__fish_seen_subcommand_from " + name + "'";
         var lines = new ArrayList<String>();
         command.getCommandSpec().options().stream()
                 .filter(option -> !option.hidden())
-                .forEach(option -> lines.add(COMPLETE + " -n " + seen + option(option)));
+                .forEach(option -> lines.add(complete + " -n " + seen + option(option)));
         command.getSubcommands()
                 .forEach((inner, spec) ->
-                        lines.add(COMPLETE + " -n " + seen + " -a " + inner + " -d " + quoted(about(spec))));
+                        lines.add(complete + " -n " + seen + " -a " + inner + " -d " + quoted(about(spec))));
         command.getCommandSpec().positionalParameters().forEach(parameter -> {
             if (parameter.completionCandidates() != null) {
                 lines.add(
-                        COMPLETE + " -n " + seen + " -a " + quoted(String.join(" ", parameter.completionCandidates())));
+                        complete + " -n " + seen + " -a " + quoted(String.join(" ", parameter.completionCandidates())));
             }
         });
         return lines;

@@ -1,12 +1,17 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.dialogue.InitDialogue;
+import dev.kubeone.client.scaffold.Scaffold;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "init",
@@ -18,6 +23,9 @@ import picocli.CommandLine.ParentCommand;
 final class InitCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
+
+    @Spec
+    private CommandSpec spec;
 
     @Option(
             names = "--provider",
@@ -41,6 +49,14 @@ final class InitCommand implements Callable<Integer> {
             description = "Include the provider's Terraform example, which provisions the hosts.")
     private Optional<Boolean> terraform;
 
+    @Option(names = "--path", paramLabel = "DIR", description = "Output directory, in place of the argument.")
+    private Optional<String> path;
+
+    @Option(
+            names = {"-i", "--interactive"},
+            description = "Prompt for missing values. Default: on a terminal; with kubeone, never.")
+    private boolean interactive;
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -51,10 +67,24 @@ final class InitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var around = root.around();
-        return new InitDialogue(around)
+        var kubeOne = root.dialect() == Dialect.KUBEONE;
+        var prompts = interactive || (!kubeOne && root.around().inputIsTerminal());
+        if (path.isPresent() && !folder.equals(".")) {
+            throw new ParameterException(spec.commandLine(), "specify the directory with either --path or DIR");
+        }
+        var name = provider.map(given -> given.replace("vmware-cloud-director", "vmwareCloudDirector"));
+        var flags = kubeOne && !prompts
+                ? kubeOneDefaults(name.orElse("none"))
+                : new InitDialogue.Flags(name, cluster, version, terraform);
+        return new InitDialogue(root.around(), prompts)
                 .run(
-                        new InitDialogue.Flags(provider, cluster, version, terraform),
-                        around.directory().resolve(folder).normalize());
+                        flags,
+                        root.around().directory().resolve(path.orElse(folder)).normalize());
+    }
+
+    /** KubeOne includes the Terraform example by default, and ignores the flag for the provider none. */
+    private InitDialogue.Flags kubeOneDefaults(String name) {
+        var example = !name.equals("none") && terraform.orElse(Scaffold.offersTerraform(name));
+        return new InitDialogue.Flags(Optional.of(name), cluster, version, Optional.of(example));
     }
 }

@@ -1,14 +1,18 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.ImagesDialogue.Filter;
+import dev.kubeone.client.compat.Dialect;
+import dev.kubeone.client.compat.KubeOneImages;
 import dev.kubeone.client.dialogue.MirrorImagesDialogue;
 import dev.kubeone.client.images.ImageMirror;
 import dev.kubeone.client.manifest.ManifestImages;
 import dev.kubeone.client.server.Logging;
+import dev.kubeone.model.images.ClusterImage.Part;
 import dev.kubeone.model.images.ClusterImages;
 import dev.kubeone.model.images.ImageCopy;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,19 +62,33 @@ final class MirrorImagesCommand implements Callable<Integer> {
     private ManifestOption manifest;
 
     @Option(
-            names = "--kubernetes-version",
+            names = {"-k", "--kubernetes-version", "--kubernetes-versions"},
             defaultValue = "",
             paramLabel = "VERSION",
-            description = "Copy images for this Kubernetes version instead of a manifest.")
+            description = "Copy images for these comma-separated versions instead of a manifest. Default with "
+                    + "kubeone: all supported versions.")
     private String version;
 
     @Option(
             names = "--filter",
             defaultValue = "none",
             paramLabel = "PART",
-            description = "Image filter: none (all images), base (Kubernetes and the sandbox image), or optional "
-                    + "(enabled components and addons). Default: ${DEFAULT-VALUE}.")
+            description = "Image filter: none (all images), base or control-plane (Kubernetes and the sandbox "
+                    + "image), or optional (enabled components and addons). Default: ${DEFAULT-VALUE}.")
     private Filter filter;
+
+    /** picocli also matches a value with the text of a constant. */
+    enum Filter {
+        NONE,
+        BASE,
+        OPTIONAL,
+        CONTROL_PLANE;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
 
     @Option(names = "--dry-run", description = "Print the source and target of each image without copying.")
     private boolean dryRun;
@@ -79,7 +97,7 @@ final class MirrorImagesCommand implements Callable<Integer> {
     private boolean insecure;
 
     @Option(
-            names = "--parallel",
+            names = {"-p", "--parallel", "--parallel-image-copy-limit"},
             defaultValue = "4",
             paramLabel = "N",
             description = "Number of images to copy in parallel. Default: ${DEFAULT-VALUE}.")
@@ -100,28 +118,54 @@ final class MirrorImagesCommand implements Callable<Integer> {
         if (!root.debug()) {
             Logging.quiet();
         }
-        var copies = copies().stream().filter(copy -> filter.takes(copy.part())).toList();
+        var copies = copies().distinct().toList();
         var dialogue = new MirrorImagesDialogue(output.screen(root));
         return dryRun ? dialogue.plan(copies) : dialogue.run(copies, new ImageMirror(insecure), parallel);
     }
 
-    private List<ImageCopy> copies() {
+    private Stream<ImageCopy> copies() {
+        var given = spec.commandLine().getParseResult();
+        var named = given.hasMatchedOption("-m") || given.hasMatchedOption("-t");
+        if (version.isEmpty() && !named && root.dialect() == Dialect.KUBEONE) {
+            return KubeOneImages.allVersions().stream().flatMap(this::copies);
+        }
         if (version.isEmpty()) {
             var file = manifest.read(root.around());
-            warnOfUnknownTags(file.manifest().versions().kubernetes());
-            return ManifestImages.copies(file, registry);
+            var wanted = file.manifest().versions().kubernetes();
+            warnOfUnknownTags(wanted);
+            return filtered(ManifestImages.copies(file, registry), wanted);
         }
-        var given = spec.commandLine().getParseResult();
-        if (given.hasMatchedOption("-m") || given.hasMatchedOption("-t")) {
+        if (named) {
             throw new ParameterException(
                     spec.commandLine(), "--kubernetes-version cannot be combined with --manifest or --tfjson");
         }
+        var versions =
+                Stream.of(version.split(",", -1)).map(KubeOneImages::version).toList();
         try {
-            warnOfUnknownTags(version);
-            return ClusterImages.copiesOfVersion(version, registry);
+            versions.forEach(this::warnOfUnknownTags);
         } catch (IllegalArgumentException unknown) {
             throw new ParameterException(spec.commandLine(), "--kubernetes-version: " + unknown.getMessage(), unknown);
         }
+        return versions.stream().flatMap(this::copies);
+    }
+
+    private Stream<ImageCopy> copies(String kubernetes) {
+        return filtered(ClusterImages.copiesOfVersion(kubernetes, registry), kubernetes);
+    }
+
+    /** In KubeOne, every filter includes the control plane, and the default components count as base images. */
+    private Stream<ImageCopy> filtered(List<ImageCopy> copies, String kubernetes) {
+        var kubeOne = root.dialect() == Dialect.KUBEONE;
+        return copies.stream().filter(copy -> {
+            var core = copy.part() == Part.base;
+            var base = core || (kubeOne && KubeOneImages.isBase(copy.from(), kubernetes));
+            return switch (filter) {
+                case NONE -> true;
+                case CONTROL_PLANE -> core;
+                case BASE -> base;
+                case OPTIONAL -> !base || (kubeOne && core);
+            };
+        });
     }
 
     private void warnOfUnknownTags(String kubernetes) {

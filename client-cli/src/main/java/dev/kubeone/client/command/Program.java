@@ -2,10 +2,12 @@ package dev.kubeone.client.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kubeone.client.compat.Dialect;
+import dev.kubeone.client.compat.GoBoolean;
+import dev.kubeone.client.compat.Invocation;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.ServerAccess;
 import java.io.PrintWriter;
-import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
@@ -14,25 +16,38 @@ public final class Program {
     private Program() {}
 
     public static int run(String[] arguments, ConsoleContext around, ServerAccess servers) {
-        return line(around, servers, Commands.in(arguments)).execute(arguments);
+        return run(Dialect.CLIENT, arguments, around, servers);
+    }
+
+    public static int run(Dialect dialect, String[] arguments, ConsoleContext around, ServerAccess servers) {
+        var line = line(dialect, around, servers, arguments);
+        return line.execute(Invocation.arranged(dialect, line.getCommandSpec(), arguments));
     }
 
     static CommandLine line(ConsoleContext around, ServerAccess servers) {
-        return line(around, servers, Commands.all());
+        return line(Dialect.CLIENT, around, servers);
     }
 
-    private static CommandLine line(ConsoleContext around, ServerAccess servers, List<Object> commands) {
-        var root = new RootCommand(around, servers);
-        var line = new CommandLine(root);
-        commands.forEach(line::addSubcommand);
+    /** Creates the parser with the commands that the arguments need; without arguments, with all commands. */
+    static CommandLine line(Dialect dialect, ConsoleContext around, ServerAccess servers, String... arguments) {
+        var root = new RootCommand(dialect, around, servers);
+        var line = new CommandLine(root).setCommandName(dialect.executable());
+        KubeOneCommands.register(line, dialect, arguments);
         line.setOut(new PrintWriter(around.out(), true, UTF_8));
         line.setErr(new PrintWriter(around.err(), true, UTF_8));
         line.setUsageHelpWidth(100);
         CommandGroups.install(line);
         line.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
         line.setCaseInsensitiveEnumValuesAllowed(true);
+        line.registerConverter(boolean.class, new GoBoolean());
+        line.registerConverter(Boolean.class, new GoBoolean());
         line.setExecutionExceptionHandler(new FailureReport(root));
         line.setParameterExceptionHandler(new UsageReport(around));
+        if (dialect == Dialect.KUBEONE) {
+            line.setOverwrittenOptionsAllowed(true);
+            line.setExpandAtFiles(false);
+            KubeOneHelp.install(line);
+        }
         return line;
     }
 }

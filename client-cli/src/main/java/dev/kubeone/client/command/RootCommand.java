@@ -1,5 +1,6 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.console.Colors;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.ServerAccess;
@@ -34,6 +35,7 @@ public final class RootCommand implements Runnable {
     /** The name of the executable. */
     public static final String NAME = "kubeone-client";
 
+    private final Dialect dialect;
     private final ConsoleContext around;
     private final ServerAccess servers;
 
@@ -86,20 +88,52 @@ public final class RootCommand implements Runnable {
     private boolean noColor;
 
     @Option(
-            names = "--debug",
+            names = {"-d", "--debug"},
             scope = ScopeType.INHERIT,
             description = "Print stack traces and library logs to standard error.")
     private boolean debug;
 
-    public RootCommand(ConsoleContext around, ServerAccess servers) {
+    @Option(
+            names = {"-v", "--verbose"},
+            scope = ScopeType.INHERIT,
+            description = "List all hosts, and the steps that are up to date.")
+    private boolean verbose;
+
+    @Option(
+            names = {"-l", "--log-format"},
+            scope = ScopeType.INHERIT,
+            paramLabel = "text|json",
+            description = "With json, write messages and progress to standard error as JSON lines.")
+    @SuppressWarnings("UnusedVariable") // applied by MessageStreams
+    private LogFormat logFormat;
+
+    enum LogFormat {
+        text,
+        json
+    }
+
+    RootCommand(Dialect dialect, ConsoleContext around, ServerAccess servers) {
+        this.dialect = dialect;
         this.around = around;
         this.servers = servers;
     }
 
     @Override
     public void run() {
+        if (dialect == Dialect.KUBEONE) {
+            spec.commandLine().usage(around.out());
+            return;
+        }
         spec.commandLine().usage(around.err());
         throw new ParameterException(spec.commandLine(), "missing command");
+    }
+
+    Dialect dialect() {
+        return dialect;
+    }
+
+    boolean verbose() {
+        return verbose;
     }
 
     ConsoleContext around() {

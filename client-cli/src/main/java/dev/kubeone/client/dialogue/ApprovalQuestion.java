@@ -8,11 +8,18 @@ import dev.kubeone.model.plan.RunKind;
 final class ApprovalQuestion {
     private ApprovalQuestion() {}
 
+    /** Asks for "yes" even if the plan is destructive, as KubeOne does. */
+    static boolean approvedWithYes(ConsoleContext around, RunKind kind, String cluster) {
+        var warning = kind.removesCluster() ? "This plan destroys the cluster. " : "";
+        return Question.confirmed(
+                around, warning + "Run this plan on " + cluster + "? Only 'yes' is accepted: ", "yes");
+    }
+
     /** A destructive plan requires the cluster name, because "yes" is too easy to type by habit. */
     static boolean approved(ConsoleContext around, RunKind kind, String cluster) {
         return kind.confirmedByName()
                 ? Question.confirmed(
                         around, "This plan destroys the cluster. Enter the cluster name to confirm: ", cluster)
-                : Question.confirmed(around, "Run this plan on " + cluster + "? Only 'yes' is accepted: ", "yes");
+                : approvedWithYes(around, kind, cluster);
     }
 }

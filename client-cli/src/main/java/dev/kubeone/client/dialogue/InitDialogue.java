@@ -14,13 +14,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Creates the directory for a new cluster. On a terminal, it prompts for the values that were not given as flags. */
+/** Creates the directory for a new cluster. It can prompt for the values that were not given as flags. */
 public final class InitDialogue {
     private static final String CLUSTER = "demo";
 
     private final ConsoleContext around;
+    private final boolean prompts;
 
-    public InitDialogue(ConsoleContext around) {
+    public InitDialogue(ConsoleContext around, boolean prompts) {
+        this.prompts = prompts;
         this.around = around;
     }
 
@@ -32,7 +34,7 @@ public final class InitDialogue {
             Optional<Boolean> terraform) {}
 
     public int run(Flags flags, Path folder) {
-        var options = around.inputIsTerminal() ? prompted(flags) : fromFlags(flags);
+        var options = prompts ? prompted(flags) : fromFlags(flags);
         var problems = Scaffold.problems(options);
         if (!problems.isEmpty()) {
             throw refused(String.join("; ", problems), "correct the input and try again; no files were written");

@@ -28,6 +28,7 @@ public final class RunDialogue {
     private final boolean detach;
     private final RunOptions options;
     private String approvedHash = "";
+    private boolean yesSuffices;
 
     /**
      * @param approved whether to run the plan without prompting
@@ -39,6 +40,11 @@ public final class RunDialogue {
         this.screen = screen;
         this.approved = approved;
         this.detach = detach;
+    }
+
+    /** Accepts "yes" where the prompt would otherwise require the cluster name. */
+    public void acceptYes() {
+        yesSuffices = true;
     }
 
     /** Returns the exit code. */
@@ -200,7 +206,9 @@ public final class RunDialogue {
 
     private boolean confirmed(RunStatus status) {
         screen.say(NextActions.change(status, screen.ink()));
-        return ApprovalQuestion.approved(screen.around(), kind, status.cluster());
+        return yesSuffices
+                ? ApprovalQuestion.approvedWithYes(screen.around(), kind, status.cluster())
+                : ApprovalQuestion.approved(screen.around(), kind, status.cluster());
     }
 
     private void showPlan(Runs runs, TemporalRun run, RunFollower follow) {

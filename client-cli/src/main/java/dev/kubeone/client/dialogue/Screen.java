@@ -25,7 +25,7 @@ public record Screen(ConsoleContext around, Colors ink, OutputFormat format, boo
 
     /** Returns a copy that lists every host if {@code everyHost} is true. */
     public Screen naming(boolean everyHost) {
-        return new Screen(around, ink, format, everyHost, timings);
+        return new Screen(around, ink, format, all || everyHost, timings);
     }
 
     public Screen withTimings(boolean enabled) {

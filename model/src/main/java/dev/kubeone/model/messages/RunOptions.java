@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.plan.ApproveEach;
 import dev.kubeone.model.plan.DriftKind;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -50,6 +51,12 @@ public record RunOptions(
     /** From the options record of an operation. */
     public static RunOptions of(Record options) {
         return JSON.convertValue(options, RunOptions.class);
+    }
+
+    /** Returns these options together with those of another record. */
+    public RunOptions and(Record more) {
+        ObjectNode all = JSON.valueToTree(this);
+        return JSON.convertValue(all.setAll(JSON.<ObjectNode>valueToTree(more)), RunOptions.class);
     }
 
     /** As the options record of an operation. */

@@ -38,7 +38,7 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
 
     @Override
     public boolean wanted(ClusterView view) {
-        return !view.manifest().dynamicWorkers().isEmpty();
+        return !new MachineScope(view).applied().isEmpty();
     }
 
     @Override
@@ -48,9 +48,10 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
 
     @Override
     public List<PlannedStep> all(ClusterView view) {
-        return WantedMachines.of(view.manifest()).objects().stream()
-                .flatMap(object -> planned(object, view).stream())
-                .toList();
+        return new MachineScope(view)
+                .applied().stream()
+                        .flatMap(object -> planned(object, view).stream())
+                        .toList();
     }
 
     private Optional<PlannedStep> planned(KubeObject object, ClusterView view) {

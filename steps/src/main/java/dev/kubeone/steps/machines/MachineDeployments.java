@@ -16,6 +16,10 @@ public final class MachineDeployments extends Feature {
 
     @Override
     public List<ClusterStep<?>> onMachines() {
-        return List.of(new ApplyMachineDeployment(), new RollOutMachines(), new RemoveMachines());
+        return List.of(
+                new ApplyMachineDeployment(),
+                new UpgradeMachineDeployment(),
+                new RollOutMachines(),
+                new RemoveMachines());
     }
 }

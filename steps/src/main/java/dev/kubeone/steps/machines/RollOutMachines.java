@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Waits until all machines of a MachineDeployment are Ready at the desired kubelet version and no old ones remain. If a
@@ -34,7 +35,7 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
 
     @Override
     public boolean wanted(ClusterView view) {
-        return !view.manifest().dynamicWorkers().isEmpty();
+        return !new MachineScope(view).applied().isEmpty();
     }
 
     @Override
@@ -44,8 +45,10 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
 
     @Override
     public List<PlannedStep> all(ClusterView view) {
-        return WantedMachines.of(view.manifest()).objects().stream()
-                .flatMap(object -> planned(object.name(), view).stream())
+        var scope = new MachineScope(view);
+        return Stream.concat(
+                        scope.applied().stream().flatMap(object -> planned(object.name(), view).stream()),
+                        scope.upgraded().stream().flatMap(facts -> planned(facts.name(), "").stream()))
                 .toList();
     }
 
@@ -59,6 +62,10 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
                 && ApplyMachineDeployment.differences(view, name).isEmpty()) {
             return Optional.empty();
         }
+        return planned(name, unfinished);
+    }
+
+    private Optional<PlannedStep> planned(String name, String unfinished) {
         return Need.of(
                         this,
                         Difference.because(unfinished.isEmpty() ? "the MachineDeployment is changing" : unfinished))

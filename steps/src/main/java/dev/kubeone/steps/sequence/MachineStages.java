@@ -6,6 +6,7 @@ import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.machines.MachineScope;
 import dev.kubeone.steps.machines.RemoveMachines;
 import dev.kubeone.steps.machines.WantedMachines;
 import dev.kubeone.steps.operation.OutlineBuilder;
@@ -35,7 +36,9 @@ public final class MachineStages {
         } else {
             roll(steps);
         }
-        others();
+        if (new MachineScope(view).followsManifest()) {
+            others();
+        }
     }
 
     /** Groups the steps by subject, in manifest order. */

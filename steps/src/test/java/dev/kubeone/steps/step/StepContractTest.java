@@ -87,7 +87,8 @@ class StepContractTest {
                         "UncordonNode",
                         "UninstallHelmReleases",
                         "UpgradeKubeadm",
-                        "UpgradeKubelet");
+                        "UpgradeKubelet",
+                        "UpgradeMachineDeployment");
         // No longer planned, but kept so that waiting runs whose plan includes it can resume.
         assertThat(Operations.step("DeployMetricsServer").name()).isEqualTo("DeployMetricsServer");
     }

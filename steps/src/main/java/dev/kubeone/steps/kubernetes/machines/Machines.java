@@ -41,6 +41,14 @@ public interface Machines {
     /** Pauses or resumes a MachineDeployment and returns whether it exists. */
     boolean pause(String name, boolean paused);
 
+    /**
+     * Sets the kubelet version, which starts a rolling replacement.
+     *
+     * @param version without a leading v
+     * @return whether the MachineDeployment exists
+     */
+    boolean setKubelet(String name, String version);
+
     /** Starts a rolling replacement of all machines and returns whether the MachineDeployment exists. */
     boolean replaceAll(String name);
 

@@ -1,13 +1,16 @@
 package dev.kubeone.steps.operation.install;
 
+import dev.kubeone.model.messages.RunScope;
 import dev.kubeone.steps.cloud.CheckCloudNodes;
 import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
+import dev.kubeone.steps.feature.Phase;
 import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.network.CheckPodNetwork;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.Sequence;
 import dev.kubeone.steps.operation.SequenceSteps;
+import dev.kubeone.steps.packages.PullImages;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.sequence.ClusterFindings;
@@ -38,6 +41,16 @@ public final class InstallSequence implements Sequence {
     @Override
     public Outline outline(ClusterView view) {
         var outline = new OutlineBuilder(view);
+        if (preparesOnly(view)) {
+            // Images are pulled until a host has joined, so that step would never be up to date.
+            var steps = Features.onHosts(Phase.PREPARE).stream()
+                    .filter(step -> !(step instanceof PullImages))
+                    .toList();
+            return outline.stage("Prepare hosts")
+                    .eachHost(waiting(view), steps)
+                    .end()
+                    .outline();
+        }
         complete(view.fixingAll(), outline, false);
         // Check the whole cluster after any change. Skip the checks if nothing changes.
         if (!outline.nothingYet() || !view.hosts().stream().allMatch(InstallSequence::ready)) {
@@ -83,6 +96,11 @@ public final class InstallSequence implements Sequence {
         if (view.toInitialise().isPresent() || view.facts().api().reachable()) {
             new MachineStages(view, outline).outline();
         }
+    }
+
+    /** Whether the run stops after it has prepared the hosts that are not nodes yet. */
+    public static boolean preparesOnly(ClusterView view) {
+        return view.options(RunScope.class).prepareOnly() && !waiting(view).isEmpty();
     }
 
     public static List<HostView> waiting(ClusterView view) {

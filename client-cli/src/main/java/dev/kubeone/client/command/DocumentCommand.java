@@ -1,0 +1,68 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.compat.CommandDocuments;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+@Command(
+        name = "document",
+        description = "Write the help of each command to a file.",
+        footer = {"", "Example:", "  kubeone-client document man -o man1"})
+final class DocumentCommand implements Callable<Integer> {
+    @ParentCommand
+    private RootCommand root;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "FORMAT", description = "Document format: ${COMPLETION-CANDIDATES}.")
+    private CommandDocuments.Format format;
+
+    @Option(
+            names = {"-o", "--output-dir"},
+            defaultValue = "/tmp",
+            paramLabel = "DIR",
+            description = "Output directory. Default: ${DEFAULT-VALUE}.")
+    private String directory;
+
+    @Override
+    public Integer call() {
+        var target = root.around().directory().resolve(directory);
+        var files = CommandDocuments.of(spec.root().commandLine(), format);
+        try {
+            Files.createDirectories(target);
+            for (var file : files.entrySet()) {
+                // The default directory is shared, so another user may have placed a link there.
+                Files.writeString(
+                        target.resolve(file.getKey()),
+                        file.getValue(),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.TRUNCATE_EXISTING,
+                        LinkOption.NOFOLLOW_LINKS);
+            }
+        } catch (IOException cause) {
+            throw new OperatorException(
+                    new Failure(
+                            FailureKind.USAGE,
+                            "write the documents",
+                            directory,
+                            cause.toString(),
+                            "specify a writable directory with -o"),
+                    cause);
+        }
+        root.around().err().println("Wrote " + files.size() + " files to " + target);
+        return 0;
+    }
+}

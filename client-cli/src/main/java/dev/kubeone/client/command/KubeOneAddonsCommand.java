@@ -1,0 +1,52 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.catalog.components.Component;
+import dev.kubeone.catalog.components.ComponentCatalog;
+import dev.kubeone.client.manifest.ListedAddon;
+import dev.kubeone.client.text.Table;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.ParentCommand;
+
+/** Lists addons with KubeOne's names, columns and JSON document. */
+@Command(
+        name = "addons",
+        description = "Inspect the addons and built-in components of a cluster.",
+        footer = {"", "Example:", "  kubeone addons list -m kubeone.yaml"})
+final class KubeOneAddonsCommand {
+    @ParentCommand
+    private RootCommand root;
+
+    record Addon(String name, String status) {}
+
+    @Command(
+            name = "list",
+            description = "List addons and built-in components.",
+            footer = {"", "Example:", "  kubeone addons list -m kubeone.yaml -o json"})
+    int list(@Mixin ManifestOption manifest, @Mixin OutputOption output) {
+        var file = manifest.read(root.around());
+        file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
+        var addons = new TreeMap<String, Addon>();
+        for (var listed : ListedAddon.of(file)) {
+            var name = kubeOneName(listed);
+            // An addon and the component that it replaces share one entry.
+            addons.merge(
+                    name,
+                    new Addon(name, listed.state()),
+                    (first, second) -> first.status().equals("inactive") ? second : first);
+        }
+        var table = new Table("Name", "Status");
+        addons.values().forEach(addon -> table.row(addon.name(), addon.status()));
+        output.screen(root).answer(addons, table.lines());
+        return 0;
+    }
+
+    private static String kubeOneName(ListedAddon addon) {
+        return ComponentCatalog.bundled()
+                .find(addon.name())
+                .filter(component -> addon.source().equals("component"))
+                .map(Component::kubeone)
+                .orElse(addon.name());
+    }
+}

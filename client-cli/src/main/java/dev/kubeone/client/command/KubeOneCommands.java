@@ -1,0 +1,65 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.compat.Dialect;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import picocli.CommandLine;
+
+/** Adds KubeOne's command names to those in {@link Commands}. */
+final class KubeOneCommands {
+    private static final Map<String, Supplier<Object>> ALL = new TreeMap<>(Map.of(
+            "addons", KubeOneAddonsCommand::new,
+            "certificates", CertificatesCommand::new,
+            "document", DocumentCommand::new,
+            "etcd", EtcdCommand::new,
+            "migrate", MigrateCommand::new,
+            "reset", StartResetCommand::new,
+            "version", KubeOneVersionCommand::new));
+
+    /** {@code kubeone-client} accepts these too, but does not list them. */
+    private static final Set<String> SHARED = Set.of("certificates", "document", "etcd", "migrate", "reset");
+
+    private KubeOneCommands() {}
+
+    /** Registers the commands that the words name, or all commands if they name none or one that lists them. */
+    static void register(CommandLine root, Dialect dialect, String... words) {
+        var given = List.of(words);
+        var own = ALL.keySet().stream()
+                .filter(name -> dialect == Dialect.KUBEONE || (SHARED.contains(name) && given.contains(name)))
+                .toList();
+        var namesOwn = own.stream().anyMatch(given::contains);
+        var namesOther = others().stream().anyMatch(given::contains);
+        var all = given.contains("completion") || given.contains("document") || (!namesOwn && !namesOther);
+        if (all || namesOther) {
+            for (var command : all ? Commands.all() : Commands.in(words)) {
+                var line = new CommandLine(command);
+                if (!own.contains(line.getCommandName())) {
+                    root.addSubcommand(line);
+                }
+            }
+        }
+        ALL.forEach((name, command) -> {
+            if (own.contains(name) && (all || given.contains(name))) {
+                root.addSubcommand(renamed(new CommandLine(command.get()), name));
+            }
+        });
+    }
+
+    /** Returns the names that are not in {@link Commands}. */
+    static List<String> additional() {
+        var others = others();
+        return ALL.keySet().stream().filter(name -> !others.contains(name)).toList();
+    }
+
+    private static List<String> others() {
+        return Commands.groups().values().stream().flatMap(List::stream).toList();
+    }
+
+    private static CommandLine renamed(CommandLine command, String name) {
+        KubeOneHelp.replaceInExamples(command, " " + command.getCommandName(), " " + name);
+        return command.setCommandName(name);
+    }
+}

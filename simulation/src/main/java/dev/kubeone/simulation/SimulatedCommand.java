@@ -35,6 +35,12 @@ final class SimulatedCommand {
                 host.model().controlPlane()
                         ? success(sharedCertificates())
                         : failed("tar: /etc/kubernetes/pki: Cannot open: No such file or directory");
+            case "read-keys" ->
+                success(
+                        host.model().controlPlane()
+                                ? SimulatedKeys.output(command.environment().getOrDefault("FILES", ""))
+                                : "");
+            case "host-health" -> health();
             case "etcd-health" ->
                 host.model().controlPlane()
                         ? success(etcdHealth())
@@ -62,11 +68,21 @@ final class SimulatedCommand {
         return success("");
     }
 
-    private CommandResult observe() {
+    private CommandResult health() {
+        settle();
+        var controlPlane = Boolean.parseBoolean(command.environment().get("CONTROL_PLANE"));
+        return success(SimulatedHealth.output(world, host.model(), controlPlane));
+    }
+
+    private void settle() {
         host.locked(() -> {
             host.settle();
             return host;
         });
+    }
+
+    private CommandResult observe() {
+        settle();
         return success(
                 new Observation(host, command.environment(), world.clock().nowMs()).text());
     }

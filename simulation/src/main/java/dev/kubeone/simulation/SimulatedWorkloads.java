@@ -22,6 +22,13 @@ record SimulatedWorkloads(ClusterStore store) implements Workloads {
                 .toList();
     }
 
+    @Override
+    public List<Workload> ofSystem() {
+        return all().stream()
+                .filter(workload -> workload.key().startsWith("Deployment kube-"))
+                .toList();
+    }
+
     private boolean broken(String key) {
         return store.world().clusterFaults().failing().containsKey("deployment " + key)
                 || store.cluster().whyNotAvailable(key).isPresent();

@@ -11,10 +11,20 @@ import java.util.stream.Stream;
 /** Implements {@link Workloads} with the Fabric8 client. */
 record Fabric8Workloads(ApiCalls api) implements Workloads {
     private static final String SYSTEM = "kube-system";
+    private static final String FLANNEL = "kube-flannel";
 
     @Override
     public List<Workload> all() {
         return api.call("list workloads", client -> new WorkloadReading(client).workloads());
+    }
+
+    @Override
+    public List<Workload> ofSystem() {
+        return api.call(
+                "list system workloads",
+                client -> Stream.of(SYSTEM, FLANNEL)
+                        .flatMap(new WorkloadReading(client)::workloads)
+                        .toList());
     }
 
     @Override
@@ -35,7 +45,7 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
                 client -> Stream.of(
                                 new ControlPlaneSymptoms(client).all(),
                                 new WorkloadReading(client).symptoms(SYSTEM),
-                                new WorkloadReading(client).symptoms("kube-flannel"),
+                                new WorkloadReading(client).symptoms(FLANNEL),
                                 new WebhookReading(client).symptoms(),
                                 new StuckObjects(client).all(),
                                 new KubeletConnectivity(client).missing(nodes))

@@ -44,6 +44,17 @@ final class WorkloadReading {
         return Stream.concat(deployments, sets).toList();
     }
 
+    /** Returns the Deployments and DaemonSets in a namespace. */
+    Stream<Workload> workloads(String namespace) {
+        var deployments = client.apps().deployments().inNamespace(namespace).list().getItems().stream()
+                .map(each ->
+                        workload(each, available(each).wanted(), available(each).is(), refused(each)));
+        var sets = client.apps().daemonSets().inNamespace(namespace).list().getItems().stream()
+                .map(each ->
+                        workload(each, available(each).wanted(), available(each).is(), ""));
+        return Stream.concat(deployments, sets);
+    }
+
     /** Returns the unavailable workloads in a namespace for which a cause is known. */
     List<Symptom> symptoms(String namespace) {
         var deployments = client.apps().deployments().inNamespace(namespace).list().getItems().stream()

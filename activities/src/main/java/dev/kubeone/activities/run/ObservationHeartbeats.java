@@ -1,5 +1,6 @@
 package dev.kubeone.activities.run;
 
+import dev.kubeone.workflows.contract.AccessActivities;
 import dev.kubeone.workflows.contract.ObservationActivities;
 import io.temporal.activity.ActivityExecutionContext;
 import io.temporal.common.interceptors.ActivityInboundCallsInterceptor;
@@ -9,16 +10,17 @@ import io.temporal.common.metadata.POJOActivityInterfaceMetadata;
 import io.temporal.common.metadata.POJOActivityMethodMetadata;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Sends heartbeats for all {@link ObservationActivities}, so that the loss of a worker is detected quickly. Steps send
+ * Sends heartbeats for all {@link ObservationActivities} and {@link AccessActivities}, so that the loss of a worker is detected quickly. Steps send
  * separate heartbeats that include their progress.
  */
 public final class ObservationHeartbeats extends WorkerInterceptorBase {
-    private static final Set<String> TYPES =
-            POJOActivityInterfaceMetadata.newInstance(ObservationActivities.class).getMethodsMetadata().stream()
-                    .map(POJOActivityMethodMetadata::getActivityTypeName)
-                    .collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> TYPES = Stream.of(ObservationActivities.class, AccessActivities.class)
+            .flatMap(type -> POJOActivityInterfaceMetadata.newInstance(type).getMethodsMetadata().stream())
+            .map(POJOActivityMethodMetadata::getActivityTypeName)
+            .collect(Collectors.toUnmodifiableSet());
 
     @Override
     public ActivityInboundCallsInterceptor interceptActivity(ActivityInboundCallsInterceptor next) {

@@ -5,12 +5,14 @@ import dev.kubeone.client.dialogue.HostKeysDialogue;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
 
 /** The flag of every command that contacts the hosts of a manifest. */
 final class HostKeysOption {
 
     @Option(
             names = "--accept-new-host-keys",
+            scope = ScopeType.INHERIT,
             description = "Trust the SSH keys of unknown hosts without prompting. A changed key is still refused.")
     private boolean accepted;
 

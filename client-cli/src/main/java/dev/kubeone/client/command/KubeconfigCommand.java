@@ -1,22 +1,23 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.dialogue.KubeconfigDialogue;
-import dev.kubeone.client.dialogue.Screen;
-import dev.kubeone.client.manifest.ManifestSource;
-import dev.kubeone.client.output.OutputFormat;
 import dev.kubeone.client.run.Kubeconfigs;
 import dev.kubeone.client.server.Purpose;
-import dev.kubeone.client.terraform.TerraformSource;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.ArgGroup;
+import java.util.function.BiFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.ScopeType;
 
 @Command(
         name = "kubeconfig",
+        subcommands = KubeconfigGenerateCommand.class,
         description = {
             "Download the admin kubeconfig of a cluster.",
             "The kubeconfig grants full administrative access. It is encrypted for this process in "
@@ -27,56 +28,51 @@ final class KubeconfigCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
 
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            defaultValue = "",
+            paramLabel = "CLUSTER",
+            description = "Cluster name. Uses the hosts from its latest run instead of a manifest. For a cluster named "
+                    + "generate, put -- before the name.")
+    private String cluster;
+
+    @Mixin
+    private ClusterOption manifest;
+
     @Mixin
     private HostKeysOption hostKeys;
 
-    @ArgGroup(multiplicity = "1")
-    private Which which;
-
     @Option(
             names = {"-o", "--output-file"},
+            scope = ScopeType.INHERIT,
             defaultValue = "",
             paramLabel = "FILE",
             description = "Write to this file with mode 0600. Default: standard output.")
     private String file;
 
-    @Option(
-            names = {"-t", "--tfjson", "--terraform"},
-            defaultValue = "",
-            paramLabel = "SOURCE",
-            description = "Terraform or OpenTofu output to merge into the manifest given by -m.")
-    private String terraform;
-
-    /** Selects the cluster by name or by manifest. */
-    static final class Which {
-        @Parameters(
-                index = "0",
-                paramLabel = "CLUSTER",
-                description = "Cluster name. Uses the hosts from its latest run.")
-        private String cluster;
-
-        @Option(
-                names = {"-m", "--manifest"},
-                paramLabel = "FILE",
-                description = "Path to the manifest. Use this if the server has no run for the cluster.")
-        private String manifest;
-    }
-
     @Override
     public Integer call() {
-        var directory = root.around().directory();
-        var loaded = which.manifest == null
-                ? null
-                : ManifestSource.of(which.manifest, directory)
-                        .over(TerraformSource.read(terraform, root.around()))
-                        .load()
-                        .manifest();
-        var name = which.cluster == null ? "" : ClusterName.checked(which.cluster);
+        var dialogue = dialogue();
+        return withCluster("", dialogue::admin);
+    }
+
+    ConsoleContext around() {
+        return root.around();
+    }
+
+    KubeconfigDialogue dialogue() {
+        return new KubeconfigDialogue(root.around(), file);
+    }
+
+    /** @param named the cluster name that follows a subcommand, or "" */
+    int withCluster(String named, BiFunction<KubeOneCluster, Server, Integer> action) {
+        var name = manifest.name(named.isEmpty() ? cluster : named);
+        var loaded = name.isEmpty() ? manifest.read(root.around()) : null;
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            var manifest = loaded == null ? new Kubeconfigs(server).manifestOf(name) : loaded;
-            hostKeys.confirm(manifest, server, root.around());
-            return new KubeconfigDialogue(new Screen(root.around(), root.ink(), OutputFormat.text))
-                    .run(manifest, file, server);
+            var found = loaded == null ? new Kubeconfigs(server).manifestOf(name) : loaded;
+            hostKeys.confirm(found, server, root.around());
+            return action.apply(found, server);
         }
     }
 }

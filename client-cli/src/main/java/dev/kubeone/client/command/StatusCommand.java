@@ -1,5 +1,7 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.dialogue.HealthDialogue;
+import dev.kubeone.client.dialogue.Screen;
 import dev.kubeone.client.dialogue.StatusDialogue;
 import dev.kubeone.client.server.Purpose;
 import java.util.concurrent.Callable;
@@ -12,18 +14,26 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "status",
         description = {
-            "Show the status of the latest run of one or all clusters.",
-            "Estimates the remaining time from earlier runs of the same steps."
+            "Show the status of the latest runs, or the health of a cluster.",
+            "For a run, estimates the remaining time from earlier runs of the same steps.",
+            "With -m, -t or -c, checks nodes, control plane, etcd, components and certificates without changing them. "
+                    + "Exits with 10 if any is unhealthy, or else with 14 if any could not be checked."
         },
-        footer = {"", "Example:", "  kubeone-client status prod"})
+        footer = {"", "Examples:", "  kubeone-client status prod", "  kubeone-client status -m kubeone.yaml"})
 final class StatusCommand implements Callable<Integer> {
     @ParentCommand
     private RootCommand root;
 
     @Mixin
+    private ClusterOption manifest;
+
+    @Mixin
     private OutputOption output;
 
-    @Option(names = "--all", description = "Show all hosts, even in a large cluster.")
+    @Mixin
+    private HostKeysOption hostKeys;
+
+    @Option(names = "--all", description = "Show all hosts, even in a large cluster, and all certificates.")
     private boolean all;
 
     @Parameters(
@@ -36,10 +46,22 @@ final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var name = cluster.isEmpty() ? "" : ClusterName.checked(cluster);
-        var dialogue = new StatusDialogue(output.screen(root).naming(all));
+        var name = manifest.name(cluster);
+        var screen = output.screen(root).naming(all);
+        if (name.isEmpty() && manifest.given()) {
+            return health(screen);
+        }
+        var dialogue = new StatusDialogue(screen);
         try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
             return name.isEmpty() ? dialogue.all(server) : dialogue.run(name, server);
+        }
+    }
+
+    private int health(Screen screen) {
+        var loaded = manifest.read(root.around());
+        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+            hostKeys.confirm(loaded, server, root.around());
+            return new HealthDialogue(screen).run(loaded, server);
         }
     }
 }

@@ -1,62 +1,54 @@
 package dev.kubeone.client.dialogue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kubeone.client.access.ClientIdentity;
+import dev.kubeone.client.access.GeneratedKubeconfig;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.console.PrivateFile;
 import dev.kubeone.client.run.Kubeconfigs;
 import dev.kubeone.client.server.Server;
-import dev.kubeone.model.failure.Failure;
-import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 
-/** Writes the admin kubeconfig to standard output, or to a file that only its owner can read. */
+/** Writes a kubeconfig to standard output, or to a file that only its owner can read. */
 public final class KubeconfigDialogue {
-    private final Screen screen;
-
-    public KubeconfigDialogue(Screen screen) {
-        this.screen = screen;
-    }
+    private final ConsoleContext around;
+    private final String file;
 
     /** @param file the destination, or "" for standard output */
-    public int run(KubeOneCluster manifest, String file, Server server) {
-        var kubeconfig = new Kubeconfigs(server).fetch(manifest);
-        if (file.isEmpty() || file.equals("-")) {
-            screen.around().out().writeBytes(kubeconfig);
-            screen.around().out().flush();
-        } else {
-            write(screen.around().directory().resolve(file), kubeconfig);
-            screen.around().err().println("Wrote " + file + ". Try: kubectl --kubeconfig " + file + " get nodes");
-        }
+    public KubeconfigDialogue(ConsoleContext around, String file) {
+        this.around = around;
+        this.file = file;
+    }
+
+    /** Writes the cluster's admin kubeconfig. */
+    public int admin(KubeOneCluster manifest, Server server) {
+        write(new Kubeconfigs(server).fetch(manifest), "get nodes");
         return 0;
     }
 
-    // Write a temporary file and rename it, so that the kubeconfig is never incomplete or readable by other users.
-    private static void write(Path file, byte[] content) {
-        try {
-            var folder = file.toAbsolutePath().getParent();
-            var beside = Files.createTempFile(
-                    folder,
-                    ".kubeconfig",
-                    "",
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            try {
-                Files.write(beside, content);
-                Files.move(beside, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                Files.deleteIfExists(beside);
-            }
-        } catch (IOException cause) {
-            throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "write the kubeconfig",
-                            file.toString(),
-                            cause.toString(),
-                            "specify a writable path with -o"),
-                    cause);
+    /** Writes a kubeconfig with a new client certificate. */
+    public int generate(KubeOneCluster manifest, ClientIdentity identity, Server server) {
+        var kubeconfig = GeneratedKubeconfig.issue(server, manifest, identity);
+        if (kubeconfig.limitedByCa()) {
+            around.err().println("warning: the lifetime was shortened because the cluster's CA expires first");
+        }
+        around.err()
+                .println("Issued a certificate for " + identity.user() + " in " + String.join(", ", identity.groups())
+                        + ", valid until " + UtcTime.text(kubeconfig.expiresAtMs()));
+        write(kubeconfig.text().getBytes(UTF_8), "auth whoami");
+        return 0;
+    }
+
+    private void write(byte[] kubeconfig, String example) {
+        if (file.isEmpty() || file.equals("-")) {
+            around.out().writeBytes(kubeconfig);
+            around.out().flush();
+        } else {
+            PrivateFile.write(
+                    around.directory().resolve(file), kubeconfig, "the kubeconfig", "specify a writable path with -o");
+            around.err().println("Wrote " + file + ". Try: kubectl --kubeconfig " + file + " " + example);
         }
     }
 }

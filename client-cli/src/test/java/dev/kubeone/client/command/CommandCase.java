@@ -15,10 +15,13 @@ import dev.kubeone.workflows.connection.WorkflowJson;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RehearseActivities;
 import dev.kubeone.workflows.orchestration.ApplyWorkflowImpl;
+import dev.kubeone.workflows.orchestration.ClientCertificateWorkflowImpl;
+import dev.kubeone.workflows.orchestration.HealthWorkflowImpl;
 import dev.kubeone.workflows.orchestration.HostKeysWorkflowImpl;
 import dev.kubeone.workflows.orchestration.InstallWorkflowImpl;
 import dev.kubeone.workflows.orchestration.KubeconfigWorkflowImpl;
 import dev.kubeone.workflows.orchestration.MachinesWorkflowImpl;
+import dev.kubeone.workflows.orchestration.PkiArchiveWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ReconcileWorkflowImpl;
 import dev.kubeone.workflows.orchestration.RehearseWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ResetWorkflowImpl;
@@ -82,6 +85,7 @@ abstract class CommandCase {
                     .build())
             .build());
     final ScriptedCluster cluster = new ScriptedCluster();
+    final ScriptedAccess access = new ScriptedAccess();
     final ScriptedHostKeys hostKeys = new ScriptedHostKeys();
     final List<RehearsalRequest> rehearsed = new CopyOnWriteArrayList<>();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -107,11 +111,14 @@ abstract class CommandCase {
                 UpgradeWorkflowImpl.class,
                 HostKeysWorkflowImpl.class,
                 KubeconfigWorkflowImpl.class,
+                ClientCertificateWorkflowImpl.class,
+                PkiArchiveWorkflowImpl.class,
+                HealthWorkflowImpl.class,
                 MachinesWorkflowImpl.class,
                 RehearseWorkflowImpl.class,
                 WorkerKeyWorkflowImpl.class);
         worker.registerActivitiesImplementations(
-                cluster, (RehearseActivities) this::rehearsed, hostKeys, cluster.steps());
+                cluster, (RehearseActivities) this::rehearsed, hostKeys, access, cluster.steps());
         temporal.start();
     }
 

@@ -2,10 +2,13 @@ package dev.kubeone.workflows.connection;
 
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.orchestration.ClientCertificateWorkflowImpl;
+import dev.kubeone.workflows.orchestration.HealthWorkflowImpl;
 import dev.kubeone.workflows.orchestration.HostKeysWorkflowImpl;
 import dev.kubeone.workflows.orchestration.KubeconfigWorkflowImpl;
 import dev.kubeone.workflows.orchestration.MachinesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.NoticeWorkflowImpl;
+import dev.kubeone.workflows.orchestration.PkiArchiveWorkflowImpl;
 import dev.kubeone.workflows.orchestration.RehearseWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ScheduledReconcileWorkflowImpl;
 import dev.kubeone.workflows.orchestration.WorkerKeyWorkflowImpl;
@@ -80,6 +83,9 @@ public final class WorkerSetup {
                 NoticeWorkflowImpl.class,
                 HostKeysWorkflowImpl.class,
                 KubeconfigWorkflowImpl.class,
+                ClientCertificateWorkflowImpl.class,
+                PkiArchiveWorkflowImpl.class,
+                HealthWorkflowImpl.class,
                 MachinesWorkflowImpl.class,
                 RehearseWorkflowImpl.class,
                 WorkerKeyWorkflowImpl.class);

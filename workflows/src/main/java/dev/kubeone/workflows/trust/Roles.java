@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Determines the role that a request requires. */
 final class Roles {
-    private static final Set<String> LOOKS = Set.of("RehearseWorkflow", "WorkerKeyWorkflow");
+    private static final Set<String> LOOKS = Set.of("RehearseWorkflow", "WorkerKeyWorkflow", "HealthWorkflow");
+    private static final Set<String> CREDENTIALS =
+            Set.of("KubeconfigWorkflow", "ClientCertificateWorkflow", "PkiArchiveWorkflow");
 
     private Roles() {}
 
@@ -33,7 +35,7 @@ final class Roles {
         if (input instanceof MachinesRequest machines) {
             return machines.change() == MachinesRequest.Change.NONE ? Role.VIEW : Role.OPERATE;
         }
-        if (type.equals("KubeconfigWorkflow")
+        if (CREDENTIALS.contains(type)
                 || Names.runKind(type).filter(RunKind::needsAdmin).isPresent()) {
             return Role.ADMIN;
         }

@@ -3,7 +3,7 @@ package dev.kubeone.steps.kubernetes.pods;
 import java.time.Instant;
 
 /**
- * A Deployment or StatefulSet.
+ * A Deployment, StatefulSet or DaemonSet.
  *
  * @param key for example "Deployment shop/web"
  * @param wanted the desired number of replicas

@@ -10,6 +10,9 @@ public interface Workloads {
     /** All Deployments and StatefulSets. */
     List<Workload> all();
 
+    /** The Deployments and DaemonSets in kube-system and in the namespace of the pod network. */
+    List<Workload> ofSystem();
+
     /**
      * Returns the fail-closed admission webhooks for core objects whose Service has no ready pod, as "webhook NAME of
      * ValidatingWebhookConfiguration NAME (service NAMESPACE/NAME)".

@@ -1,0 +1,66 @@
+package dev.kubeone.activities.access;
+
+import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.access.ClientCertificateAnswer;
+import dev.kubeone.model.access.ClientCertificateRequest;
+import dev.kubeone.model.access.PkiArchiveAnswer;
+import dev.kubeone.model.access.PkiArchiveRequest;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.health.ClusterHealth;
+import dev.kubeone.model.health.HealthRequest;
+import dev.kubeone.sealing.Sealer;
+import dev.kubeone.steps.access.PkiFiles;
+import dev.kubeone.steps.health.HealthObserver;
+import dev.kubeone.steps.kubernetes.ClusterApis;
+import dev.kubeone.workflows.contract.AccessActivities;
+import dev.kubeone.workflows.contract.FailureCodec;
+import java.time.Clock;
+import java.util.function.Supplier;
+
+/** Implements {@link AccessActivities}. */
+public final class AccessActivitiesImpl implements AccessActivities {
+    private final PkiFiles pki;
+    private final HealthObserver health;
+    private final Clock clock;
+
+    public AccessActivitiesImpl(Hosts hosts, ClusterApis apis, Clock clock) {
+        this.pki = new PkiFiles(hosts);
+        this.health = new HealthObserver(hosts, apis, clock);
+        this.clock = clock;
+    }
+
+    @Override
+    public PkiArchiveAnswer readPkiArchive(PkiArchiveRequest request) {
+        var manifest = request.manifest();
+        var archive = withoutRetry(() -> pki.archive(manifest.controlPlane().hosts()));
+        return new PkiArchiveAnswer(Sealer.seal(request.publicKeyset(), archive, manifest.name()));
+    }
+
+    @Override
+    public ClientCertificateAnswer signClientCertificate(ClientCertificateRequest request) {
+        return withoutRetry(
+                () -> new ClusterCa(pki.ca(request.manifest().controlPlane().hosts())).sign(request, clock.instant()));
+    }
+
+    @Override
+    public ClusterHealth observeHealth(HealthRequest request) {
+        try {
+            return health.observe(request.manifest());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw FailureCodec.encode(
+                    new Failure(FailureKind.RUNTIME, "check the cluster", "", "the worker is stopping", "retry"), e);
+        }
+    }
+
+    /** Every control plane has been tried, and an operator is waiting for the result. */
+    private static <R> R withoutRetry(Supplier<R> work) {
+        try {
+            return work.get();
+        } catch (OperatorException e) {
+            throw FailureCodec.encodeFinal(e.failure());
+        }
+    }
+}

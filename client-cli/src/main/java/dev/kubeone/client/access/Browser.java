@@ -1,0 +1,38 @@
+package dev.kubeone.client.access;
+
+import dev.kubeone.client.console.ConsoleContext;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Opens a URL in the user's browser. */
+public final class Browser {
+    private Browser() {}
+
+    /** Does nothing without a terminal or a desktop. A failure is only a warning, because the URL is also printed. */
+    public static void open(String url, ConsoleContext around) {
+        opener(around).ifPresent(program -> {
+            try {
+                new ProcessBuilder(program, url)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(ProcessBuilder.Redirect.DISCARD)
+                        .start();
+            } catch (IOException cause) {
+                around.err().println("warning: could not open a browser: " + cause.getMessage());
+            }
+        });
+    }
+
+    private static Optional<String> opener(ConsoleContext around) {
+        if (!around.outputIsTerminal()) {
+            return Optional.empty();
+        }
+        if (!around.environment("BROWSER").isEmpty()) {
+            return Optional.of(around.environment("BROWSER"));
+        }
+        if (System.getProperty("os.name", "").startsWith("Mac")) {
+            return Optional.of("open");
+        }
+        var desktop = around.environment("DISPLAY") + around.environment("WAYLAND_DISPLAY");
+        return desktop.isEmpty() ? Optional.empty() : Optional.of("xdg-open");
+    }
+}

@@ -1,0 +1,49 @@
+package dev.kubeone.client.run;
+
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import io.temporal.client.WorkflowFailedException;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A short workflow that does not lock the cluster, and whose result the client waits for.
+ *
+ * @param workflow the workflow's interface
+ * @param prefix the first part of the workflow ID
+ * @param what the action, as a verb phrase such as "fetch the CAs and keys"
+ * @param limit how long to wait; the workflow times out with the client, so that it is not executed later
+ */
+public record WorkerRequest(Class<?> workflow, String prefix, String what, Duration limit) {
+    /** @throws OperatorException if the workflow fails or no worker responds in time */
+    public <R> R send(Server server, String cluster, Object request, Class<R> result) {
+        var options = WorkflowOptions.newBuilder()
+                .setWorkflowId(prefix + "/" + cluster + "/" + UUID.randomUUID())
+                .setTaskQueue(server.taskQueue())
+                .setWorkflowExecutionTimeout(limit)
+                .setStaticSummary(cluster + ": " + what)
+                .build();
+        var stub = WorkflowStub.fromTyped(server.client().newWorkflowStub(workflow, options));
+        stub.start(request);
+        try {
+            return stub.getResult(limit.toSeconds(), TimeUnit.SECONDS, result);
+        } catch (WorkflowFailedException cause) {
+            throw TemporalFailures.explain(what, cluster, cause);
+        } catch (TimeoutException cause) {
+            throw new OperatorException(
+                    new Failure(
+                            FailureKind.HOST_UNREACHABLE,
+                            what,
+                            cluster,
+                            "no worker responded within " + limit.toSeconds() + " s",
+                            "check that a worker of this version is running: kubeone-client local status"),
+                    cause);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package dev.kubeone.model.health;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.kubeone.model.failure.Failure;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The health of a cluster. Versions have no leading v, and are "" if unknown.
+ *
+ * @param unreachable why hosts of the manifest could not be checked
+ * @param controlPlane the API server, controller manager and scheduler of each control plane host
+ * @param components the Deployments and DaemonSets in the system namespaces; empty if the API is unavailable
+ */
+public record ClusterHealth(
+        String cluster,
+        Api api,
+        List<Failure> unreachable,
+        List<Node> nodes,
+        List<StaticPod> controlPlane,
+        List<EtcdMember> etcd,
+        List<Component> components,
+        List<Certificate> certificates) {
+    public ClusterHealth {
+        unreachable = List.copyOf(unreachable);
+        nodes = List.copyOf(nodes);
+        controlPlane = List.copyOf(controlPlane);
+        etcd = List.copyOf(etcd);
+        components = List.copyOf(components);
+        certificates = List.copyOf(certificates);
+    }
+
+    /** Returns the worst result of all checks. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public Health health() {
+        var conditions = Stream.of(
+                Stream.of(api.condition()),
+                unreachable.stream().map(failure -> Condition.unknown(failure.why())),
+                nodes.stream().map(Node::condition),
+                controlPlane.stream().map(StaticPod::condition),
+                etcd.stream().map(EtcdMember::condition),
+                components.stream().map(Component::condition),
+                certificates.stream().map(Certificate::condition));
+        return conditions
+                .flatMap(each -> each)
+                .map(Condition::health)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /** Whether the Kubernetes API could be read through any control plane host. */
+    public record Api(String version, Condition condition) {}
+
+    /**
+     * @param host its name in the manifest, or "" for a node that is not listed there, such as a machine
+     * @param version the kubelet's version
+     */
+    public record Node(String name, String host, boolean controlPlane, String version, Condition condition) {}
+
+    /** @param name such as "kube-apiserver" */
+    public record StaticPod(String host, String name, String version, Condition condition) {}
+
+    /**
+     * @param host its name in the manifest, or "" for a member that is not listed there
+     * @param id in hexadecimal, as etcdctl prints it; "" if unknown
+     * @param role "leader", "follower" or "learner"; "" if unknown
+     */
+    public record EtcdMember(String name, String host, String id, String role, String version, Condition condition) {}
+
+    /** @param name such as "Deployment kube-system/coredns" */
+    public record Component(String name, int available, int wanted, Condition condition) {}
+
+    /**
+     * @param name as in {@code kubeadm certs check-expiration}, or "kubelet-client"
+     * @param expiresAtMs 0 if unknown
+     */
+    public record Certificate(String host, String name, long expiresAtMs, Condition condition) {}
+}

@@ -1,0 +1,6 @@
+package dev.kubeone.model.health;
+
+import dev.kubeone.model.manifest.KubeOneCluster;
+
+/** Requests the health of the cluster that a manifest describes. */
+public record HealthRequest(KubeOneCluster manifest) {}

@@ -1,0 +1,131 @@
+package dev.kubeone.steps.health;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.health.Condition;
+import dev.kubeone.model.manifest.HostConfig;
+import java.io.ByteArrayInputStream;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code host-health.sh} printed about one host.
+ *
+ * @param failure why the host could not be checked, or null
+ */
+record HostReport(
+        HostConfig host,
+        boolean controlPlane,
+        Map<String, String> values,
+        @Nullable Failure failure) {
+    static final Condition UNREACHABLE = Condition.unknown("the host could not be checked");
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final Pattern NODE = Pattern.compile("CN=system:node:([^,]+)");
+    private static final String CERTIFICATE = "certificate.";
+
+    static HostReport of(HostConfig host, boolean controlPlane, String output) {
+        var values = new TreeMap<String, String>();
+        output.lines()
+                .map(line -> line.split("=", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> values.put(parts[0], parts[1].strip()));
+        return new HostReport(host, controlPlane, values, null);
+    }
+
+    static HostReport failed(HostConfig host, boolean controlPlane, Failure failure) {
+        return new HostReport(host, controlPlane, Map.of(), failure);
+    }
+
+    String name() {
+        return host.displayName();
+    }
+
+    boolean reachable() {
+        return failure == null;
+    }
+
+    /** Whether the host has joined a cluster. */
+    boolean member() {
+        return values.containsKey("member");
+    }
+
+    boolean hasAdminConf() {
+        return values.containsKey("adminConf");
+    }
+
+    /** The kubelet's state according to systemd, such as "active", or "". */
+    String kubeletState() {
+        return values.getOrDefault("kubelet", "");
+    }
+
+    String version(String component) {
+        return values.getOrDefault("version." + component, "");
+    }
+
+    /** The node name in the kubelet's certificate, or else the name that the host would register with. */
+    String nodeName() {
+        return certificate("kubelet-client")
+                .map(found -> NODE.matcher(found.getSubjectX500Principal().getName()))
+                .filter(Matcher::find)
+                .map(matcher -> matcher.group(1))
+                .orElseGet(() -> (host.hostname().isEmpty() ? values.getOrDefault("hostname", name()) : name())
+                        .toLowerCase(Locale.ROOT));
+    }
+
+    boolean hasAddress(String address) {
+        return address.equals(host.privateAddress()) || address.equals(host.publicAddress());
+    }
+
+    Condition condition(String component) {
+        if (!reachable()) {
+            return UNREACHABLE;
+        }
+        var words = values.getOrDefault("health." + component, "").split(" ", 2);
+        var reason = words.length == 2 ? words[1] : "the probe returned no readable result";
+        return switch (words[0]) {
+            case "HEALTHY" -> Condition.HEALTHY;
+            case "UNHEALTHY" -> Condition.unhealthy(reason);
+            default -> Condition.unknown(reason);
+        };
+    }
+
+    /** Returns etcd's "health", "members" or "status" response, or a missing node if there is none that is readable. */
+    JsonNode etcd(String response) {
+        try {
+            return JSON.readTree(values.getOrDefault("etcd." + response, ""));
+        } catch (JsonProcessingException unreadable) {
+            return JSON.missingNode();
+        }
+    }
+
+    List<String> certificateNames() {
+        return values.keySet().stream()
+                .filter(key -> key.startsWith(CERTIFICATE))
+                .map(key -> key.substring(CERTIFICATE.length()))
+                .toList();
+    }
+
+    /** Returns empty if the certificate is missing or cannot be parsed. */
+    Optional<X509Certificate> certificate(String name) {
+        try {
+            var encoded = Base64.getMimeDecoder().decode(values.getOrDefault(CERTIFICATE + name, ""));
+            return Optional.of((X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded)));
+        } catch (CertificateException | IllegalArgumentException unreadable) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+#!/usr/bin/env bash
+# Purpose: check this host's kubelet, control plane components and certificates, without the Kubernetes API.
+# Inputs:  CONTROL_PLANE   true if the manifest lists the host as a control plane
+# Effect:  none; prints key=value lines. A "health." key has the value HEALTHY, UNHEALTHY <reason> or UNKNOWN <reason>.
+kubernetes=/etc/kubernetes
+
+# no_response <component> <exit code of curl> <its output>: only a refused connection is evidence of a fault
+no_response() {
+  if [[ $2 == 7 ]]; then
+    echo "health.$1=UNHEALTHY connection refused"
+  else
+    echo "health.$1=UNKNOWN $(curl_reason "$3" | grep . || echo "curl exited with code $2")"
+  fi
+}
+
+# has_manifest <component>: prints its version, or why it is not checked
+has_manifest() {
+  if [[ -e $kubernetes/manifests/$1.yaml ]]; then
+    sed -nE "/^ +(- )?image: *\"?[^ \"@]*:v?([^:/\"@ ]+)(\"|@.*)?\$/ {s//version.$1=\2/p; q}" "$kubernetes/manifests/$1.yaml"
+    return 0
+  fi
+  if [[ $1 == etcd && $(flag_of kube-apiserver etcd-servers 127.0.0.1) != *127.0.0.1* ]]; then
+    echo "health.$1=UNKNOWN the cluster uses an external etcd"
+  else
+    echo "health.$1=UNHEALTHY $kubernetes/manifests/$1.yaml is missing"
+  fi
+  return 1
+}
+
+# probe <component> <default port> <path>
+probe() {
+  local address response failed code=0 identity=$kubernetes/pki/apiserver-kubelet-client
+  has_manifest "$1" || return 0
+  address=$(flag_of "$1" bind-address 127.0.0.1)
+  case $address in
+    0.0.0.0 | ::) address=127.0.0.1 ;;
+    *:*) address="[$address]" ;;
+  esac
+  local request=(curl -ksS --noproxy '*' --max-time 8 -w '\n%{http_code}' "https://$address:$(flag_of "$1" secure-port "$2")$3")
+  response=$("${request[@]}" 2>&1) || code=$?
+  # Anonymous authentication may be disabled.
+  if [[ $code == 0 && ${response##*$'\n'} == 40[13] ]]; then
+    response=$("${request[@]}" --cert "$identity.crt" --key "$identity.key" 2>&1) || code=$?
+  fi
+  case $code:${response##*$'\n'} in
+    0:200) echo "health.$1=HEALTHY" ;;
+    0:5??)
+      failed=$(sed -nE 's/^\[-\]([^ ]+) .*/\1/p' <<<"$response" | sed -n 1,3p | paste -sd ,)
+      echo "health.$1=UNHEALTHY $3 returned ${response##*$'\n'}${failed:+; failed checks: ${failed//,/, }}"
+      ;;
+    0:*) echo "health.$1=UNKNOWN $3 returned ${response##*$'\n'}" ;;
+    *) no_response "$1" "$code" "$(grep -m 1 '^curl: ' <<<"$response" || true)" ;;
+  esac
+}
+
+probe_etcd() {
+  local response code=0
+  has_manifest etcd || return 0
+  # A member without quorum takes seven seconds to report it.
+  response=$(ask_etcd /health --max-time 9 2>&1) || code=$?
+  if ((code != 0)); then
+    no_response etcd "$code" "$(grep -m 1 '^curl: ' <<<"$response" || true)"
+    return 0
+  fi
+  echo "etcd.health=${response//$'\n'/ }"
+  # These only add details. Without them, the member's ID and role are reported as unknown.
+  if response=$(ask_etcd /v3/cluster/member/list -f -d '{}' 2>/dev/null); then echo "etcd.members=${response//$'\n'/ }"; fi
+  if response=$(ask_etcd /v3/maintenance/status -f -d '{}' 2>/dev/null); then echo "etcd.status=${response//$'\n'/ }"; fi
+}
+
+# certificate <name>: prints the first certificate on standard input, and never a key that follows it
+certificate() {
+  echo "certificate.$1=$(awk '/^-----END CERTIFICATE/ {done = 1} inside && !done {printf "%s", $1} /^-----BEGIN CERTIFICATE/ {inside = 1}')"
+}
+
+echo "hostname=$(uname -n)"
+if [[ -e $kubernetes/admin.conf ]]; then echo "adminConf=true"; fi
+if [[ -e $kubernetes/kubelet.conf ]]; then
+  echo "member=true"
+  echo "version.kubelet=$(timeout 5 kubelet --version 2>/dev/null | sed 's/.* v//' || true)"
+  echo "kubelet=$(timeout 5 systemctl is-active kubelet 2>/dev/null || true)"
+  client=/var/lib/kubelet/pki/kubelet-client-current.pem
+  if [[ -e $client ]]; then certificate kubelet-client <"$client"; fi
+fi
+if [[ $CONTROL_PLANE != true ]]; then exit 0; fi
+
+for name in ca apiserver apiserver-etcd-client apiserver-kubelet-client front-proxy-{ca,client} etcd/{ca,server,peer,healthcheck-client}; do
+  if [[ -e $kubernetes/pki/$name.crt ]]; then certificate "${name/\//-}" <"$kubernetes/pki/$name.crt"; fi
+done
+for name in {admin,super-admin,controller-manager,scheduler}.conf; do
+  if grep -qs 'client-certificate-data: ' "$kubernetes/$name"; then
+    { sed -n 's/^ *client-certificate-data: //p' "$kubernetes/$name" | base64 -d 2>/dev/null || true; } | certificate "$name"
+  fi
+done
+
+# Each probe prints its lines at once, so that they are not interleaved.
+at_once() { printf '%s\n' "$("$@")"; }
+at_once probe kube-apiserver 6443 /readyz &
+at_once probe kube-controller-manager 10257 /healthz &
+at_once probe kube-scheduler 10259 /healthz &
+etcd=$(probe_etcd)
+wait
+printf '%s\n' "$etcd"

@@ -1,0 +1,112 @@
+package dev.kubeone.steps.health;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.model.health.ClusterHealth;
+import dev.kubeone.model.health.Condition;
+import dev.kubeone.model.health.Health;
+import dev.kubeone.steps.Example;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs the script on a directory that stands for a control plane, with a function in place of curl. */
+class HostHealthScriptTest {
+    @TempDir
+    private Path root;
+
+    @BeforeEach
+    void writeManifests() throws IOException {
+        var manifests = Files.createDirectories(root.resolve("kubernetes/manifests"));
+        for (var name : List.of("kube-apiserver", "kube-scheduler", "etcd")) {
+            Files.writeString(
+                    manifests.resolve(name + ".yaml"), "    image: registry.example:5000/" + name + ":v1.34.4\n");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '"', textBlock = """
+            printf 'ok\\n200'                                    ~ HEALTHY   ~ ""
+            printf '[+]ping ok\\n[-]etcd failed: withheld\\n500' ~ UNHEALTHY ~ /readyz returned 500; failed checks: etcd
+            echo 'curl: (7) Failed to connect'; return 7         ~ UNHEALTHY ~ connection refused
+            printf 'curl: (28) Timed out\\n\\n000'; return 28    ~ UNKNOWN   ~ Timed out
+            return 127                                           ~ UNKNOWN   ~ curl exited with code 127
+            printf 'denied\\n401'                                ~ UNKNOWN   ~ /readyz returned 401
+            [[ $* == *--cert* ]] && echo 200 || echo 401         ~ HEALTHY   ~ ""
+            """)
+    void onlyDirectEvidenceMakesAnApiServerUnhealthy(String curl, Health health, String reason) throws Exception {
+        var report = report(curl);
+
+        assertThat(report.condition("kube-apiserver")).isEqualTo(new Condition(health, reason));
+        assertThat(report.version("kube-apiserver")).isEqualTo("1.34.4");
+        assertThat(report.condition("kube-controller-manager").reason())
+                .endsWith("kube-controller-manager.yaml is missing");
+    }
+
+    @Test
+    void anEtcdThatTimesOutIsUnknown() throws Exception {
+        assertThat(report("echo 'curl: (28) Timed out'; return 28").condition("etcd"))
+                .isEqualTo(Condition.unknown("Timed out"));
+    }
+
+    @Test
+    void printsCertificatesWithoutTheirKeys() throws Exception {
+        Files.createDirectories(root.resolve("kubernetes/pki/etcd"));
+        Files.createDirectories(root.resolve("kubelet/pki"));
+        bash("""
+                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 40 -keyout key -out crt \
+                  -subj /O=system:nodes/CN=system:node:ip-1 2>/dev/null
+                cat crt key > kubelet/pki/kubelet-client-current.pem
+                echo "    client-certificate-data: $(base64 -w 0 crt)" > kubernetes/admin.conf
+                echo "    client-key-data: $(base64 -w 0 key)" >> kubernetes/admin.conf
+                echo broken > kubernetes/pki/etcd/peer.crt
+                touch kubernetes/kubelet.conf
+                """);
+
+        var report = report("return 7");
+
+        assertThat(report.nodeName()).isEqualTo("ip-1");
+        assertThat(report.values().toString())
+                .doesNotContain(Files.readAllLines(root.resolve("key")).get(2));
+        assertThat(report.certificateNames()).containsExactly("admin.conf", "etcd-peer", "kubelet-client");
+        var unparsed = Condition.unknown("it cannot be parsed");
+        var soon = new Condition(Health.HEALTHY, "expires within 30 days");
+        assertThat(conditions(report, 0)).containsExactly(Condition.HEALTHY, unparsed, Condition.HEALTHY);
+        assertThat(conditions(report, 20)).containsExactly(soon, unparsed, soon);
+        assertThat(conditions(report, 41)).startsWith(Condition.unhealthy("expired"));
+    }
+
+    private static List<Condition> conditions(HostReport report, int daysLater) {
+        return CertificateHealth.of(report, Instant.now().plus(Duration.ofDays(daysLater)))
+                .map(ClusterHealth.Certificate::condition)
+                .toList();
+    }
+
+    private HostReport report(String curl) throws Exception {
+        var script = HealthObserver.SCRIPT
+                .withoutPrelude()
+                .replace("/etc/kubernetes", root + "/kubernetes")
+                .replace("/var/lib/kubelet", root + "/kubelet");
+        var output = bash("CONTROL_PLANE=true\ntimeout() { return 124; }\ncurl() { " + curl + "; }\n" + script);
+        return HostReport.of(Example.controlPlane("cp-1", "192.0.2.1"), true, output);
+    }
+
+    private String bash(String script) throws Exception {
+        var process = new ProcessBuilder("bash", "-euo", "pipefail", "-c", script)
+                .directory(root.toFile())
+                .redirectErrorStream(true)
+                .start();
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+}

@@ -1,0 +1,27 @@
+package dev.kubeone.workflows.orchestration;
+
+import dev.kubeone.workflows.contract.AccessActivities;
+import dev.kubeone.workflows.contract.FailureCodec;
+import io.temporal.failure.ActivityFailure;
+import io.temporal.workflow.Functions.Func1;
+import io.temporal.workflow.Promise;
+import io.temporal.workflow.Workflow;
+
+/** Runs one of the {@link AccessActivities}, and restarts it if its worker is lost. */
+final class AccessCall {
+    private AccessCall() {}
+
+    /**
+     * Returns the activity's result. A failure is encoded with {@link FailureCodec}.
+     *
+     * @param what the action, as a verb phrase
+     */
+    static <R> R result(String what, Func1<AccessActivities, Promise<R>> call) {
+        var activities = Workflow.newActivityStub(AccessActivities.class, StepOptions.observation("cluster: " + what));
+        try {
+            return WorkerLoss.survived(() -> call.apply(activities)).get();
+        } catch (ActivityFailure failed) {
+            throw FailureCodec.encode(StepFailure.read(failed, what, ""), failed);
+        }
+    }
+}

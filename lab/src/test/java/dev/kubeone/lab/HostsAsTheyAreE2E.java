@@ -56,7 +56,7 @@ class HostsAsTheyAreE2E {
               "spec": {"hostNetwork": true, "containers": [{"name": "vip", "image": "registry.k8s.io/pause:3.10.1"}]}}' \
               >/etc/kubernetes/manifests/vip.yaml
             echo 'oom_score = -999' >/etc/containerd/config.toml
-            echo 'KUBELET_EXTRA_ARGS=--container-runtime=remote' >/etc/default/kubelet
+            echo 'KUBELET_EXTRA_ARGS=--v=1' >/etc/default/kubelet
             """;
 
     /** Locks the apt lists, as apt-get update does on the first boot of a cloud image. */
@@ -92,6 +92,7 @@ class HostsAsTheyAreE2E {
         first = lab.controlPlane(1);
         balancer(600);
         lab.onHost(first, LIFE);
+        before = lab.onHost(first, THEIRS);
     }
 
     /** @param checks the number of successful health checks, one per second, required before a backend is used */
@@ -121,15 +122,15 @@ class HostsAsTheyAreE2E {
     @Test
     @Order(1)
     void thePlanShowsExistingStateBeforeAnyChange() {
+        lab.onHost(first, "echo 'KUBELET_EXTRA_ARGS=--container-runtime=remote' >/etc/default/kubelet");
         var refused = process.plan(RunKind.INSTALL, manifest);
+        lab.onHost(first, "echo 'KUBELET_EXTRA_ARGS=--v=1' >/etc/default/kubelet");
         assertThat(refused.blockers())
                 .extracting(Blocker::sentence)
                 .singleElement()
                 .satisfies(why -> assertThat(why)
                         .contains("/etc/default/kubelet sets the kubelet flag --container-runtime=remote"));
 
-        lab.onHost(first, "echo 'KUBELET_EXTRA_ARGS=--v=1' >/etc/default/kubelet");
-        before = lab.onHost(first, THEIRS);
         var plan = process.plan(RunKind.INSTALL, manifest);
 
         assertThat(plan.blockers()).isEmpty();

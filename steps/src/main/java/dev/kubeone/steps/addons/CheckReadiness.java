@@ -29,8 +29,11 @@ import java.util.stream.Stream;
 public final class CheckReadiness implements ClusterStep<CheckReadiness.Inputs> {
     private static final Set<String> WORKLOADS = Set.of("Deployment", "DaemonSet", "StatefulSet");
 
-    /** A DaemonSet rolls out node by node, so the limit that matters is the time without progress. */
-    private static final Duration STALLED = Duration.ofMinutes(5);
+    /**
+     * A DaemonSet rolls out node by node, so the limit that matters is the time without progress. It exceeds the five and
+     * a half minutes after which kube-scheduler retries a pod whose node became available unnoticed.
+     */
+    private static final Duration STALLED = Duration.ofMinutes(7);
 
     private static final Duration LIMIT = Duration.ofHours(2);
 

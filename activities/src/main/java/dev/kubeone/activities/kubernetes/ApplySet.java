@@ -118,6 +118,12 @@ final class ApplySet {
         return !Metadata.label(object, MEMBER_LABEL).isEmpty() && isAppliedByUs(object);
     }
 
+    /** Whether the original KubeOne applied the object as part of an addon. */
+    static boolean isKubeOnes(HasMetadata object) {
+        var labels = object.getMetadata().getLabels();
+        return labels != null && labels.containsKey(KUBEONE_LABEL);
+    }
+
     static boolean isAppliedByUs(HasMetadata object) {
         return object.getMetadata().getManagedFields().stream()
                 .anyMatch(entry -> Fabric8ClusterApi.MANAGER.equals(entry.getManager()));

@@ -56,6 +56,9 @@ final class ObjectApply {
         }
         try {
             var before = client.resource(object).get();
+            if (before != null) {
+                new KubeOneObjects(client).takeOver(before, object);
+            }
             var after = admitted(IgnoredFields.without(client, object, before));
             uids.add(after.getMetadata().getUid());
             // The resource version does not change if the apply is a no-op.

@@ -59,6 +59,11 @@ final class ObjectComparison {
             return found();
         }
         live = is;
+        if (new KubeOneObjects(client).mustRecreate(is, wanted)) {
+            found.add(
+                    Difference.because(title(wanted) + " is deleted and created again, because its selector differs"));
+            return found();
+        }
         var serialization = client.getKubernetesSerialization();
         var tree = content(serialization, is);
         var given = IgnoredFields.without(client, wanted, is);

@@ -36,7 +36,7 @@ final class ApiRelay implements AutoCloseable {
     private final Set<Socket> sockets = new HashSet<>();
     private boolean cut;
 
-    /** @param server a URL with a port; its certificate must be valid for 127.0.0.1, as it is for a tunnel */
+    /** @param server a URL with a port */
     ApiRelay(URI server) {
         this.server = server;
         try {

@@ -14,6 +14,7 @@ final class Kubeconfigs {
 
     static String of(Config config) {
         var cluster = new TreeMap<String, Object>(Map.of("server", config.getMasterUrl()));
+        put(cluster, "tls-server-name", NamedServerClients.SERVER_NAME);
         put(cluster, "certificate-authority-data", config.getCaCertData());
         if (config.isTrustCerts()) {
             cluster.put("insecure-skip-tls-verify", true);

@@ -112,6 +112,7 @@ public final class TunnelledApis implements ClusterApis {
         return new ApiConnection(
                 new KubernetesClientBuilder()
                         .withConfig(config(kubeconfig, tunnel))
+                        .withHttpClientFactory(new NamedServerClients())
                         .build(),
                 tunnel);
     }

@@ -3,7 +3,7 @@
 #          It is also a minimal example of the required steps.
 # Usage:   plain.sh install | upgrade
 # Inputs:  see settings.sh; LAB_PREFIX and LAB_FIRST as passed to "lab up 3 1"; LAB_KUBERNETES: the target
-#          version (default 1.34.3)
+#          version (default 1.34.3); LAB_CONTROL_PLANES: if "lab up" was given another number than 3
 # Effect:  installs or upgrades the cluster and prints the duration of each phase. The kubeconfig is kept in the cache.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
@@ -14,7 +14,9 @@ version=v${LAB_KUBERNETES:-1.34.3}
 endpoint=$subnet_prefix.${LAB_FIRST:-10}:6443
 leader=${prefix}cp-1
 worker=${prefix}w-1
-hosts=("$leader" "${prefix}cp-2" "${prefix}cp-3" "$worker")
+followers=()
+for ((n = 2; n <= ${LAB_CONTROL_PLANES:-3}; n++)); do followers+=("${prefix}cp-$n"); done
+hosts=("$leader" "${followers[@]}" "$worker")
 folder=$cache/plain
 admin=$folder/${prefix}admin.conf
 log=$folder/${prefix}output.log
@@ -130,11 +132,11 @@ SH
 }
 
 install_cluster() {
+  local host
   timed "packages on all hosts" packages_everywhere
   timed "kubeadm init" init
   timed "pod network, CoreDNS" network
-  timed "join ${prefix}cp-2" join "${prefix}cp-2" control-plane
-  timed "join ${prefix}cp-3" join "${prefix}cp-3" control-plane
+  for host in "${followers[@]}"; do timed "join $host" join "$host" control-plane; done
   timed "join $worker" join "$worker"
   timed "all nodes Ready" kubectl wait --for=condition=Ready --timeout=180s node --all
   timed "workload, service" workload
@@ -143,7 +145,7 @@ install_cluster() {
 upgrade_cluster() {
   local host
   timed "upgrade $leader" upgrade_host "$leader" kubeadm upgrade apply --yes "$version"
-  for host in "${prefix}cp-2" "${prefix}cp-3" "$worker"; do
+  for host in "${followers[@]}" "$worker"; do
     timed "upgrade $host" upgrade_host "$host" kubeadm upgrade node
   done
 }

@@ -26,6 +26,7 @@ list() {
 # Do this first, because apt fails if a managed list conflicts with a pre-existing one.
 if [[ -z $KUBERNETES_LIST ]]; then remove_file /etc/apt/sources.list.d/kubeone-kubernetes.list || true; fi
 if [[ -z $CONTAINERD_LIST ]]; then remove_file /etc/apt/sources.list.d/kubeone-containerd.list || true; fi
+supersede /etc/apt/sources.list.d/{kubernetes,docker}.list /etc/apt/keyrings/{kubernetes-apt-keyring,docker}.gpg
 for program in curl gpg; do
   if ! command -v "$program" >/dev/null; then
     finish_packages

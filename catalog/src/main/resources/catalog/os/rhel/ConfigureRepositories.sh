@@ -8,6 +8,7 @@ if ! rpm -q python3-dnf-plugin-versionlock >/dev/null 2>&1; then
   dnf -q -y install python3-dnf-plugin-versionlock
   changed "versionlock plugin installed"
 fi
+supersede /etc/yum.repos.d/{kubernetes,docker-ce}.repo
 if [[ -n $KUBERNETES_REPOSITORY ]]; then
   write_file /etc/yum.repos.d/kubeone-kubernetes.repo 0644 "$KUBERNETES_LIST" || true
 fi

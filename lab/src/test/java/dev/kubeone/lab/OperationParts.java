@@ -14,6 +14,7 @@ import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.workflows.connection.WorkerSetup;
 import dev.kubeone.workflows.contract.Names;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,11 +54,12 @@ public final class OperationParts implements Function<Path, Map<String, String>>
         try {
             var all = Class.forName("dev.kubeone.client.command.Commands").getDeclaredMethod("all");
             var starts =
-                    Class.forName("dev.kubeone.client.command.StartRunCommand").getDeclaredField("kind");
+                    Class.forName("dev.kubeone.client.command.StartRunCommand").getDeclaredMethod("kind");
             all.setAccessible(true);
             starts.setAccessible(true);
             for (var command : (List<?>) all.invoke(null)) {
-                if (starts.getDeclaringClass().isInstance(command) && starts.get(command) == kind) {
+                if (starts.getDeclaringClass().isInstance(command)
+                        && kinds(command, starts).contains(kind)) {
                     return;
                 }
             }
@@ -65,6 +67,19 @@ public final class OperationParts implements Function<Path, Map<String, String>>
             throw new LinkageError("cannot list the commands", e);
         }
         throw new IllegalStateException(kind + " needs a StartRunCommand that is registered in Commands");
+    }
+
+    /** The kinds that a command starts without flags, and with each of its switches. */
+    private static List<Object> kinds(Object command, Method kind) throws ReflectiveOperationException {
+        var kinds = new ArrayList<>(List.of(kind.invoke(command)));
+        for (var field : command.getClass().getDeclaredFields()) {
+            if (field.getType() == boolean.class && field.trySetAccessible()) {
+                field.setBoolean(command, true);
+                kinds.add(kind.invoke(command));
+                field.setBoolean(command, false);
+            }
+        }
+        return kinds;
     }
 
     private record Ticket(String ticket) {}

@@ -3,8 +3,6 @@ package dev.kubeone.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,22 +37,12 @@ class UpgradeRaceE2E {
 
     private static Took plain() {
         try (var hosts = new LabHosts(3, 1)) {
-            script(hosts, FROM, "install");
+            var plain = new PlainCluster(hosts, 3);
+            plain.run("install", FROM);
             try (var probe = new ApiProbe(hosts, PER_SECOND);
                     var workload = new GuardedWorkload(hosts, probe)) {
-                return Took.of(script(hosts, TO, "upgrade"), probe, workload);
+                return Took.of(plain.run("upgrade", TO), probe, workload);
             }
-        }
-    }
-
-    private static Program.Ended script(LabHosts hosts, String version, String what) {
-        var environment = new HashMap<>(hosts.environment());
-        environment.put("LAB_KUBERNETES", version);
-        var plain = Checkout.ROOT.resolve("lab/lib/plain.sh").toString();
-        try (var script = Program.start(environment, List.of(plain, what))) {
-            var ended = script.await(Duration.ofMinutes(25)).mustSucceed();
-            System.out.print(ended.output());
-            return ended;
         }
     }
 

@@ -243,6 +243,10 @@ final class HostModel {
         }
     }
 
+    void recordOwnership(LedgerEntry entry) {
+        owner = entry.variable("CLUSTER");
+    }
+
     void recordCompletion(LedgerEntry entry) {
         files.put(
                 entry.environment().getOrDefault("FILE", ""),

@@ -149,6 +149,20 @@ record JobModel(
                         environment -> List.of("kubeone: changed 8 files recorded"),
                         HostModel::recordFiles));
         BY_NAME.put(
+                "InheritSettings",
+                new JobModel(
+                        Duration.ofMillis(500),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed 8 files recorded"),
+                        HostModel::recordFiles));
+        BY_NAME.put(
+                "RecordOwnership",
+                new JobModel(
+                        Duration.ofMillis(200),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed /var/lib/kubeone/cluster"),
+                        HostModel::recordOwnership));
+        BY_NAME.put(
                 "RecordCompletion",
                 new JobModel(
                         Duration.ofSeconds(1),

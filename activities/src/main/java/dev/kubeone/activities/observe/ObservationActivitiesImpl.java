@@ -26,6 +26,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind.Facts;
 import dev.kubeone.sealing.Sealer;
 import dev.kubeone.steps.addons.objects.Components;
+import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.machines.MachineCommands;
@@ -36,6 +37,7 @@ import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.sequence.ClusterFindings;
 import dev.kubeone.steps.step.StepServices;
 import dev.kubeone.workflows.contract.FailureCodec;
 import dev.kubeone.workflows.contract.ObservationActivities;
@@ -97,11 +99,13 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
 
     @Override
     public ApiFacts observeApi(ApiRequest request) {
+        var foreign = Ownership.isForeign(request.manifest().controlPlane().hosts().stream()
+                .flatMap(host -> facts(request, host))
+                .toList());
         var holders = request.manifest().controlPlane().hosts().stream()
-                .filter(host -> request.hosts().stream()
-                        .anyMatch(facts -> facts.host().equals(host.displayName())
-                                && facts.cluster().adminConf()
-                                && facts.cluster().complete()))
+                .filter(host -> facts(request, host)
+                        .map(HostFacts::cluster)
+                        .anyMatch(cluster -> cluster.adminConf() && (cluster.complete() || foreign)))
                 .toList();
         if (holders.isEmpty()) {
             return ApiFacts.NONE;
@@ -111,7 +115,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
             var facts = api.facts().toBuilder()
                     .machineDeployments(machines.observe(request.kind().needs(Facts.OBJECTS)))
                     .build();
-            var compared = request.kind().needs(Facts.OBJECTS) ? drift(api, facts, request) : facts;
+            var compared = request.kind().needs(Facts.OBJECTS) ? drift(api, facts, request, foreign) : facts;
             return request.kind().needs(Facts.SAFETY)
                     ? compared.with(observer.safety()
                             .observe(
@@ -132,6 +136,10 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
         }
     }
 
+    private static Stream<HostFacts> facts(ApiRequest request, HostConfig host) {
+        return request.hosts().stream().filter(facts -> facts.host().equals(host.displayName()));
+    }
+
     /** Orders healthy API servers first, so that one failed server does not fail the observation. */
     private static List<HostConfig> healthyFirst(List<HostConfig> controlPlanes, ApiRequest request) {
         var healthy = request.hosts().stream()
@@ -143,12 +151,13 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
                 .toList();
     }
 
-    private ApiFacts drift(ClusterApi api, ApiFacts facts, ApiRequest request) {
+    /** @param foreign whether the cluster is not adopted yet, in which case no probe pod is created */
+    private ApiFacts drift(ClusterApi api, ApiFacts facts, ApiRequest request, boolean foreign) {
         var ready = facts.nodes().stream()
                 .filter(NodeFacts::ready)
                 .map(NodeFacts::name)
                 .toList();
-        var tried = request.kind().needs(Facts.PROBE_PODS)
+        var tried = request.kind().needs(Facts.PROBE_PODS) && !foreign
                 ? observer.pods().observe(api, facts.nodes(), request)
                 : List.<Symptom>of();
         return AddonDrift.observe(api, facts, request, components, secrets).toBuilder()
@@ -170,6 +179,10 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
 
     @Override
     public void rememberFindings(FindingsRequest request) {
+        // Nothing is written to a cluster before its adoption.
+        if (request.findings().stream().anyMatch(finding -> finding.id().equals(ClusterFindings.NOT_ADOPTED))) {
+            return;
+        }
         try (var api = apis.connect(request.manifest().controlPlane().hosts())) {
             new FindingStore(api, notices)
                     .remember(request.manifest().name(), request.findings(), System.currentTimeMillis());

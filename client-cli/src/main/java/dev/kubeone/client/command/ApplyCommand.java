@@ -1,5 +1,7 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Command;
@@ -27,7 +29,7 @@ final class ApplyCommand extends StartRunCommand {
     @Option(
             names = "--adopt",
             description = "Adopt a running cluster that KubeOne or kubeadm made. Takes an etcd snapshot and records "
-                    + "ownership; restarts nothing.")
+                    + "ownership; restarts and changes nothing else.")
     private boolean adopt;
 
     ApplyCommand() {
@@ -35,7 +37,24 @@ final class ApplyCommand extends StartRunCommand {
     }
 
     @Override
+    RunKind kind() {
+        return adopt ? RunKind.ADOPT : super.kind();
+    }
+
+    @Override
+    void check() {
+        if (adopt && removeHosts) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "adopt the cluster",
+                    "",
+                    "--adopt changes nothing else, so it cannot be combined with --remove-hosts",
+                    "run apply --adopt first, then apply --remove-hosts");
+        }
+    }
+
+    @Override
     RunOptions options() {
-        return RunOptions.of(new RunKind.ApplyOptions(fix.kinds("all"), removeHosts, adopt, false));
+        return adopt ? RunOptions.NONE : RunOptions.of(new RunKind.ApplyOptions(fix.kinds("all"), removeHosts));
     }
 }

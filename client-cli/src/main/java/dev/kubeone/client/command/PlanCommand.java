@@ -53,7 +53,13 @@ final class PlanCommand implements Callable<Integer> {
         @Option(names = "--reset", description = "Plan a reset, showing what start-reset would remove.")
         private boolean reset;
 
+        @Option(names = "--adopt", description = "Plan the adoption of a cluster that KubeOne or kubeadm made.")
+        private boolean adopt;
+
         private RunKind kind() {
+            if (adopt) {
+                return RunKind.ADOPT;
+            }
             if (reset) {
                 return RunKind.RESET;
             }

@@ -44,6 +44,11 @@ abstract class StartRunCommand implements Callable<Integer> {
         this.kind = kind;
     }
 
+    /** Override this if a flag selects another kind of run. */
+    RunKind kind() {
+        return kind;
+    }
+
     /** Returns the options specific to this kind of run. */
     RunOptions options() {
         return RunOptions.NONE;
@@ -55,11 +60,11 @@ abstract class StartRunCommand implements Callable<Integer> {
     @Override
     public final Integer call() {
         var screen = timings.applyTo(output.screen(root));
-        var dialogue = new RunDialogue(kind, screen, approved, detach, options());
+        var dialogue = new RunDialogue(kind(), screen, approved, detach, options());
         check();
         var file = manifest.load(root.around());
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
-        ReleaseWarnings.of(kind, file.manifest(), root.around().clock())
+        ReleaseWarnings.of(kind(), file.manifest(), root.around().clock())
                 .forEach(warning -> root.around().err().println("warning: " + warning));
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
             hostKeys.confirm(file.manifest(), server, root.around());

@@ -216,6 +216,9 @@ public final class PlanText {
                     + HostNames.text(
                             plan.quarantined().keySet().stream().sorted().toList()) + ".";
         }
+        if (plan.nothingToDo() && plan.kind().isOneOff()) {
+            return "Nothing to do: the " + plan.kind().verb() + " operation is complete for " + plan.cluster() + ".";
+        }
         if (plan.nothingToDo()) {
             return "Nothing to do: "
                     + (resets()

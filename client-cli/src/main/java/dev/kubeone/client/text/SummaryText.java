@@ -64,6 +64,9 @@ public final class SummaryText {
         var usable = status.state() == RunState.DONE
                 || status.state() == RunState.NOTHING_TO_DO
                 || status.state() == RunState.DONE_IN_PART;
+        if (usable && status.kind().isOneOff()) {
+            return List.of("next:  kubeone-client plan -m FILE   shows how the cluster differs from the manifest");
+        }
         return usable && !status.kind().removesCluster()
                 ? List.of("next:  kubeone-client kubeconfig " + status.cluster() + " -o kubeconfig && "
                         + "kubectl --kubeconfig kubeconfig get nodes")

@@ -52,7 +52,14 @@ public enum RunKind {
             Facts.PROBE_PODS,
             Facts.SAFETY,
             Facts.CONNECTIONS,
-            Facts.LEAVING_HOSTS);
+            Facts.LEAVING_HOSTS),
+    ADOPT(
+            new Names("adopt", "Adopt %s %s", "Plan to adopt %s %s", "plan --adopt"),
+            Effect.ONE_OFF,
+            Role.OPERATOR,
+            Confirmation.YES,
+            Unreachable.AWAITED,
+            Facts.SAFETY);
 
     /** The components of an options record are JSON fields of the request; see {@code RunOptions}. */
     public record UpgradeOptions(List<ApproveEach> approveEach) {}
@@ -65,13 +72,10 @@ public enum RunKind {
      */
     public record ResetOptions(boolean removeBinaries, boolean keepMachines) {}
 
-    /**
-     * @param adopt whether a cluster made by KubeOne or kubeadm is adopted; the run then changes nothing else
-     * @param adoptKubeOne whether a cluster made by KubeOne is adopted as the first stage of the usual plan
-     */
-    public record ApplyOptions(Set<DriftKind> fix, boolean removeHosts, boolean adopt, boolean adoptKubeOne) {
+    /** @param adoptKubeOne whether a cluster that KubeOne created is adopted in the first stages of the plan */
+    public record ApplyOptions(Set<DriftKind> fix, boolean removeHosts, boolean adoptKubeOne) {
         public ApplyOptions(Set<DriftKind> fix, boolean removeHosts) {
-            this(fix, removeHosts, false, false);
+            this(fix, removeHosts, false);
         }
     }
 
@@ -170,6 +174,10 @@ public enum RunKind {
 
     public boolean removesCluster() {
         return effect == Effect.REMOVES_CLUSTER;
+    }
+
+    public boolean isOneOff() {
+        return effect == Effect.ONE_OFF;
     }
 
     public boolean needsAdmin() {

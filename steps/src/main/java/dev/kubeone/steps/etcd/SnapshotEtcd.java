@@ -52,8 +52,16 @@ public final class SnapshotEtcd implements ClusterStep<SnapshotEtcd.Inputs> {
         var api = view.facts().api();
         var moves = !api.version().equals(view.version())
                 || nodes.anyMatch(node -> !node.kubeletVersion().equals(view.version()));
-        return moves && api.reachable()
-                ? Need.of(this, "required for a rollback, which loses all data written after the snapshot")
+        return moves
+                ? planned(view, "required for a rollback, which loses all data written after the snapshot")
+                : Optional.empty();
+    }
+
+    /** Returns the step unless the API is unavailable. */
+    public Optional<PlannedStep> planned(ClusterView view, String reason) {
+        var api = view.facts().api();
+        return api.reachable()
+                ? Need.of(this, reason)
                         .inputs(new Inputs(KEPT, api.version()))
                         .policy(1800, 4, false)
                         .planned()

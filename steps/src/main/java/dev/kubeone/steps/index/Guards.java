@@ -36,16 +36,19 @@ public final class Guards {
      * @param joins whether it adds hosts to the cluster
      */
     public static List<Guard> toInstall(boolean joins, Guard... own) {
-        var observed = Stream.of(
-                new HostReachable(),
-                HostGuard.of("HostObserved", (view, host) -> host.incomplete().findFirst()));
         return Stream.of(
-                        observed,
+                        allHostsObserved(),
                         toConfigure(own).stream(),
                         joins ? of(Scope.JOIN) : Stream.<Guard>of(),
                         of(Scope.INSTALL))
                 .flatMap(guards -> guards)
                 .toList();
+    }
+
+    public static Stream<Guard> allHostsObserved() {
+        return Stream.of(
+                new HostReachable(),
+                HostGuard.of("HostObserved", (view, host) -> host.incomplete().findFirst()));
     }
 
     private static Stream<Guard> of(Scope scope) {

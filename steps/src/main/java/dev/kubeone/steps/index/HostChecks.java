@@ -17,7 +17,8 @@ public final class HostChecks {
             dev.kubeone.steps.endpoint.EndpointCheck.ENDPOINT,
             dev.kubeone.steps.network.NetworkCheck.NETWORK,
             dev.kubeone.steps.services.ServicesCheck.SERVICES,
-            dev.kubeone.steps.dns.DnsCheck.DNS);
+            dev.kubeone.steps.dns.DnsCheck.DNS,
+            dev.kubeone.steps.adoption.AdoptionCheck.ADOPTION);
 
     private HostChecks() {}
 }

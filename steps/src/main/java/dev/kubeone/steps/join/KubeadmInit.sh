@@ -30,7 +30,7 @@ if [[ -e $KUBEONE_STATE/init-started ]]; then
     clear_attempt
   fi
 elif [[ -e /etc/kubernetes/admin.conf || -d /var/lib/etcd/member ]]; then
-  fail "this host has a cluster that kubeone did not create" "remove the host from the manifest, or reset it"
+  fail "this host has a cluster that kubeone did not create" "remove the host from the manifest, or adopt its cluster with apply --adopt"
 fi
 try_kubelet_flags
 echo "$wanted" >"$KUBEONE_STATE/init-started"

@@ -18,7 +18,7 @@ fi
 if [[ -e $KUBEONE_STATE/join-started ]]; then
   clear_attempt
 elif [[ -e /etc/kubernetes/kubelet.conf || -d /var/lib/etcd/member ]]; then
-  fail "this host has a cluster that kubeone did not create" "remove the host from the manifest, or reset it"
+  fail "this host has a cluster that kubeone did not create" "remove the host from the manifest, or adopt its cluster with apply --adopt"
 fi
 write_api_server_files
 try_kubelet_flags
@@ -35,6 +35,8 @@ resolver=/etc/resolv.conf
 if systemctl is-active --quiet systemd-resolved; then resolver=/run/systemd/resolve/resolv.conf; fi
 printf -v resolver '%s\n' 'apiVersion: kubelet.config.k8s.io/v1beta1' 'kind: KubeletConfiguration' "resolvConf: $resolver"
 write_file /etc/kubernetes/kubelet.conf.d/05-kubeone-resolver.conf 0600 "$resolver" || true
+# The shared kubelet configuration of an adopted cluster lacks this until its first upgrade.
+request_serving_certificate
 config=/etc/kubernetes/kubeone/join.yaml
 write_file "$config" 0600 "$KUBEADM_CONFIG" || true
 # Keep the file in memory because it contains the token.

@@ -3,6 +3,7 @@ package dev.kubeone.steps.kubelet;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.adoption.AdoptionCheck;
 import dev.kubeone.steps.join.CloudTaint;
 import dev.kubeone.steps.kubeadm.KubeletSettings;
 import dev.kubeone.steps.plan.ClusterView;
@@ -13,8 +14,8 @@ import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import java.util.ArrayList;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Writes the per-host kubelet settings before the host becomes a node and whenever they change in the manifest. */
 public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>, ScriptStep {
@@ -24,8 +25,13 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
      * @param cloudProvider the flag value to add to the kubelet of an existing node; kubeadm sets it on new nodes
      * @param node the node to taint until a cloud controller manager initializes it, as if it had registered with the
      *     flag
+     * @param requestCertificate present if the kubelet of an adopted node signs its own serving certificate
      */
-    public record Inputs(String kubeletSettings, Optional<String> cloudProvider, Optional<String> node) {}
+    public record Inputs(
+            String kubeletSettings,
+            Optional<String> cloudProvider,
+            Optional<String> node,
+            Optional<Boolean> requestCertificate) {}
 
     @Override
     public String title() {
@@ -38,19 +44,23 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
         var lacksFlag = view.manifest().cloudProvider().external()
                 && host.member()
                 && host.facts().cluster().cloudProvider().isEmpty();
-        var differences = Stream.concat(
-                        ManagedFiles.differing(host, KubeletSettings.PATH, settings).stream(),
-                        lacksFlag
-                                ? Stream.of(Difference.of("kubelet --cloud-provider", Difference.ABSENT, EXTERNAL))
-                                : Stream.of())
-                .toList();
+        var selfSigned = AdoptionCheck.ADOPTION.of(host).selfSignedKubelet();
+        var differences = new ArrayList<Difference>();
+        ManagedFiles.differing(host, KubeletSettings.PATH, settings).ifPresent(differences::add);
+        if (lacksFlag) {
+            differences.add(Difference.of("kubelet --cloud-provider", Difference.ABSENT, EXTERNAL));
+        }
+        if (selfSigned) {
+            differences.add(Difference.of("kubelet serverTLSBootstrap", "false", "true"));
+        }
         return differences.isEmpty()
                 ? Optional.empty()
                 : Need.of(this, host, differences)
                         .inputs(new Inputs(
                                 settings,
                                 lacksFlag ? Optional.of(EXTERNAL) : Optional.empty(),
-                                lacksFlag ? Optional.of(host.nodeName()) : Optional.empty()))
+                                lacksFlag ? Optional.of(host.nodeName()) : Optional.empty(),
+                                selfSigned ? Optional.of(true) : Optional.empty()))
                         .policy(300, 4, false)
                         .mayInterrupt(host.facts().cluster().kubeletConf())
                         .planned();

@@ -2,6 +2,7 @@
 # Purpose: apply this host's kubelet settings on top of the cluster-wide configuration.
 # Inputs:  KUBELET_SETTINGS   content of the drop-in file
 #          CLOUD_PROVIDER     optional: value of --cloud-provider for a node whose kubelet lacks the flag
+#          REQUEST_CERTIFICATE   optional: the kubelet must get its serving certificate from the cluster CA
 # Effect:  writes the file; on a node, the kubelet has loaded it
 
 folder=/etc/kubernetes/kubelet.conf.d
@@ -9,6 +10,7 @@ flags=/var/lib/kubelet/kubeadm-flags.env
 healthy() { [[ $(curl -s --noproxy '*' --max-time 2 http://127.0.0.1:10248/healthz) == ok ]]; }
 
 write_file "$folder/10-kubeone.conf" 0644 "$KUBELET_SETTINGS" as-it-is || true
+if [[ -n ${REQUEST_CERTIFICATE:-} ]]; then request_serving_certificate; fi
 if [[ ! -s $flags ]]; then exit 0; fi
 
 # Nodes that were created without the file have these settings as flags, which would take precedence.

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.nodes;
 
 import dev.kubeone.model.facts.HostFacts.ClusterState;
+import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
@@ -26,11 +27,12 @@ public final class NotInAnotherCluster extends HostGuard {
                     "/var/lib/etcd contains data from a previous cluster",
                     "move /var/lib/etcd/member elsewhere if you might need it; otherwise delete it");
         }
-        if (cluster.owner().isEmpty() && cluster.any() && host.node() == null) {
+        if (cluster.owner().isEmpty() && cluster.any() && host.node() == null && !Ownership.isForeign(view)) {
             var where = cluster.server().isEmpty() ? "" : " (" + cluster.server() + ")";
             return Problem.of(
-                    "the host belongs to a Kubernetes cluster that kubeone did not create" + where,
-                    "remove it from this manifest, or run kubeadm reset on it");
+                    "the host belongs to another Kubernetes cluster" + where,
+                    "remove it from this manifest; to manage that cluster, list its hosts in a manifest and run"
+                            + " kubeone-client apply --adopt");
         }
         return Optional.empty();
     }

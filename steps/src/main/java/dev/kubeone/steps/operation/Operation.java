@@ -17,6 +17,11 @@ public interface Operation {
 
     Completion completion(ClusterView view);
 
+    /** Whether the run may start on a cluster that is not adopted yet. It must then adopt it or change nothing. */
+    default boolean acceptsForeignCluster(ClusterView view) {
+        return false;
+    }
+
     /** Returns the workers that the run skips from the start. The other methods receive the view without them. */
     default Quarantine quarantine(ClusterView view) {
         return Quarantine.none(view);

@@ -4,6 +4,7 @@ import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.PlanDigest;
@@ -24,7 +25,7 @@ public final class Planner {
         var completion = operation.completion(view);
         // The preconditions of a completed action may no longer be met.
         var complete = completion.isRecorded(requested, view);
-        var guards = complete ? List.<Guard>of() : operation.guards(view);
+        var guards = complete ? List.<Guard>of() : guards(operation, view);
         var blockers =
                 guards.stream().flatMap(guard -> guard.blockers(view).stream()).toList();
         // Steps read facts that a blocked host may not have reported.
@@ -61,6 +62,13 @@ public final class Planner {
         var lasting = warnings.stream().filter(text -> !symptoms.contains(text)).toList();
         return unsigned.signed(
                 PlanDigest.of(PlanBuilder.builder(unsigned).warnings(lasting).build()));
+    }
+
+    /** Other blockers would only distract from a missing adoption. */
+    private static List<Guard> guards(Operation operation, ClusterView view) {
+        return Ownership.isForeign(view) && !operation.acceptsForeignCluster(view)
+                ? List.of(new Ownership())
+                : operation.guards(view);
     }
 
     private static Stream<String> outsideWindows(ClusterView view) {

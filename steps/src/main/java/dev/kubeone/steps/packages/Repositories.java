@@ -4,6 +4,7 @@ import dev.kubeone.catalog.os.FileTemplate;
 import dev.kubeone.catalog.os.PackageManager;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.PackageSources;
+import dev.kubeone.steps.adoption.AdoptionCheck;
 import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 import java.util.Map;
@@ -72,10 +73,13 @@ public final class Repositories {
         return present(containerd() + "/" + os.id() + "/", os.codename());
     }
 
+    /** KubeOne's sources do not count. They are replaced, so that their signing keys are renewed. */
     private Optional<String> present(String address, String suite) {
+        var replaced = AdoptionCheck.ADOPTION.sources(manifest, host);
         return PackagesCheck.PACKAGES.of(host).sources().stream()
                 .filter(source -> source.entry().strip().equals((address + " " + suite).strip()))
                 .map(PackagesCheck.Source::file)
+                .filter(file -> !replaced.contains(file))
                 .findFirst();
     }
 

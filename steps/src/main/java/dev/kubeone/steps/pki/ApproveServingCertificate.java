@@ -5,6 +5,7 @@ import dev.kubeone.hosts.HostException;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.adoption.AdoptionCheck;
 import dev.kubeone.steps.cloud.CloudAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.kubernetes.ClusterApi;
@@ -45,7 +46,9 @@ public final class ApproveServingCertificate implements HostStep<ApproveServingC
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        if (host.member() && !host.facts().cluster().awaitsCertificate()) {
+        if (host.member()
+                && !host.facts().cluster().awaitsCertificate()
+                && !AdoptionCheck.ADOPTION.of(host).selfSignedKubelet()) {
             return Optional.empty();
         }
         return Need.of(this, host, "no valid serving certificate")

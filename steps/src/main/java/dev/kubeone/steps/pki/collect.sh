@@ -34,7 +34,9 @@ while IFS=: read -r pod path; do
   pod=${pod##*/}
   if [[ ! -e $path ]]; then fact missingKeys "$path" "${pod%.yaml}"; fi
 done < <(grep -HsoE '/etc/kubernetes/pki/(etcd/)?(ca|front-proxy-ca|sa)\.(crt|key|pub)' $kubernetes/manifests/*.yaml | sort -ut: -k2)
-if grep -qs '^serverTLSBootstrap: true' /var/lib/kubelet/config.yaml && ! serves_on; then say cluster.awaitsCertificate true; fi
+if grep -qs '^serverTLSBootstrap: true' /var/lib/kubelet/config.yaml $kubernetes/kubelet.conf.d/*.conf && ! serves_on; then
+  say cluster.awaitsCertificate true
+fi
 if ! has openssl; then exit 0; fi
 
 certificate=/var/lib/kubelet/pki/kubelet-client-current.pem

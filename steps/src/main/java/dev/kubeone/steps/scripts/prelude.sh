@@ -122,6 +122,23 @@ forget() {
   mv -f "$KUBEONE_STATE/put-back.new" "$KUBEONE_STATE/put-back"
 }
 
+# supersede <path…>: removes those of the files that an adoption took over from KubeOne. See adoption/InheritSettings.sh.
+supersede() {
+  local path
+  for path in "$@"; do
+    if grep -qsxF -- "file $path" "$KUBEONE_STATE/inherited"; then
+      rm -f "$KUBEONE_STATE/record/files$path"
+      remove_file "$path" || true
+    fi
+  done
+}
+
+# request_serving_certificate: makes the kubelet get its serving certificate from the cluster CA when it next starts.
+request_serving_certificate() {
+  write_file /etc/kubernetes/kubelet.conf.d/05-kubeone-serving.conf 0600 \
+    $'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nserverTLSBootstrap: true\n' || true
+}
+
 # unit_off <unit>: stops and disables the unit until a reset
 unit_off() {
   if systemctl is-enabled --quiet "$1" 2>/dev/null || systemctl is-active --quiet "$1"; then

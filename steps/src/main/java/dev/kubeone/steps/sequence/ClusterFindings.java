@@ -7,6 +7,7 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.index.HostChecks;
 import dev.kubeone.steps.nodes.MovedNodes;
@@ -24,6 +25,11 @@ import java.util.regex.Pattern;
 public final class ClusterFindings {
     /** Taints that the node controller sets from the conditions that the kubelet reports. */
     private static final Pattern PRESSURE = Pattern.compile("node\\.kubernetes\\.io/(disk|memory|pid)-pressure");
+
+    private static final String ADOPTION = "adoption";
+
+    /** The ID of the finding for a cluster that is not adopted yet. */
+    public static final String NOT_ADOPTED = PlannedStep.CLUSTER + "/" + ADOPTION;
 
     private final ClusterView view;
     private final LeavingHosts leaving;
@@ -52,6 +58,13 @@ public final class ClusterFindings {
                     problem.length == 2 ? problem[1] : "repair the control plane first");
         }
         return cluster.findings;
+    }
+
+    public static Finding notAdopted(ClusterView view) {
+        var cluster = new ClusterFindings(view);
+        var problem = Ownership.notAdopted(view);
+        cluster.found(ADOPTION, DriftKind.hosts, PlannedStep.CLUSTER, problem.why(), problem.next());
+        return cluster.findings.get(0);
     }
 
     private void host(HostView host) {

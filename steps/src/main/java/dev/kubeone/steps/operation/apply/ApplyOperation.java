@@ -26,6 +26,11 @@ public final class ApplyOperation implements Operation {
     }
 
     @Override
+    public boolean acceptsForeignCluster(ClusterView view) {
+        return ApplySequence.adopts(view);
+    }
+
+    @Override
     public Sequence sequence() {
         return new ApplySequence(Needs::of);
     }

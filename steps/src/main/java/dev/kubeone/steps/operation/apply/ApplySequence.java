@@ -1,7 +1,10 @@
 package dev.kubeone.steps.operation.apply;
 
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.adopt.AdoptSequence;
 import dev.kubeone.steps.operation.install.InstallSequence;
 import dev.kubeone.steps.operation.upgrade.UpgradeSequence;
 import dev.kubeone.steps.plan.ClusterView;
@@ -17,6 +20,7 @@ import java.util.stream.Stream;
  * than an API server. It then joins hosts, repairs drift and removes hosts.
  */
 public final class ApplySequence implements Sequence {
+    private final AdoptSequence adoption = new AdoptSequence();
     private final InstallSequence install = new InstallSequence();
     private final UpgradeSequence upgrade = new UpgradeSequence();
     private final Function<ClusterView, Needs> needsOf;
@@ -27,7 +31,12 @@ public final class ApplySequence implements Sequence {
 
     @Override
     public Stream<Step<?>> steps() {
-        return Stream.of(install.steps(), upgrade.steps(), LeavingHosts.steps()).flatMap(steps -> steps);
+        return Stream.of(adoption.steps(), install.steps(), upgrade.steps(), LeavingHosts.steps())
+                .flatMap(steps -> steps);
+    }
+
+    static boolean adopts(ClusterView view) {
+        return view.options(RunKind.ApplyOptions.class).adoptKubeOne() && Ownership.isKubeOnes(view);
     }
 
     @Override
@@ -39,6 +48,11 @@ public final class ApplySequence implements Sequence {
             return install.outline(view);
         }
         var outline = new OutlineBuilder(view);
+        if (adopts(view)) {
+            adoption.adopt(view, outline);
+        } else if (Ownership.isForeign(view)) {
+            outline.found(ClusterFindings.notAdopted(view));
+        }
         var waiting = InstallSequence.waiting(view);
         var nodes = view.only(
                 view.hosts().stream().filter(host -> !waiting.contains(host)).toList());

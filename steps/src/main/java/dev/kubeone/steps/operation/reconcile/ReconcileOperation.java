@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.reconcile;
 
+import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdCheck;
@@ -27,6 +28,11 @@ public final class ReconcileOperation implements Operation {
                 new ControlPlaneAtVersion(),
                 new RenamedHosts(false),
                 new EncryptionSwitch(false));
+    }
+
+    @Override
+    public boolean acceptsForeignCluster(ClusterView view) {
+        return view.options(RunKind.ReconcileOptions.class).fix().isEmpty();
     }
 
     @Override

@@ -1,0 +1,5 @@
+/** The adoption of a running cluster. */
+@NullMarked
+package dev.kubeone.steps.operation.adopt;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,269 @@
+package dev.kubeone.steps.adoption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.manifest.Cni;
+import dev.kubeone.model.manifest.Features;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.model.plan.Finding;
+import dev.kubeone.model.plan.Plan;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.Example;
+import dev.kubeone.steps.UpgradeExample;
+import dev.kubeone.steps.observe.HostFactsParser;
+import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.DesiredCluster;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Plans for the example cluster as KubeOne left it. */
+class AdoptionPlanTest {
+    private static final String KEY = "/etc/kubernetes/encryption-providers/encryption-providers.yaml";
+    private static final RunOptions FIX_ALL = RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class));
+    private static final RunOptions AS_KUBEONE = RunOptions.of(new RunKind.ApplyOptions(FIX_ALL.fix(), false, true));
+
+    private final UpgradeExample cluster = UpgradeExample.at("1.34.4");
+    private final Map<String, UnaryOperator<HostFacts>> changes = new HashMap<>();
+    private List<String> collected = List.of("kubeOne");
+    private KubeOneCluster manifest = Example.manifest();
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ADOPT")
+    void everyOtherOperationIsBlockedAndNamesTheFlag(RunKind kind) {
+        var plan = plan(kind, FIX_ALL);
+
+        assertThat(plan.steps()).isEmpty();
+        assertThat(plan.blockers()).singleElement().satisfies(blocker -> {
+            assertThat(blocker.guard()).isEqualTo("NotInAnotherCluster");
+            assertThat(blocker.sentence()).contains("apply --adopt").doesNotContain("reset");
+        });
+    }
+
+    @Test
+    void driftIsReportedWithoutSteps() {
+        var plan = plan(RunKind.RECONCILE, RunOptions.NONE);
+
+        assertThat(plan.blockers()).isEmpty();
+        assertThat(plan.steps()).isEmpty();
+        assertThat(plan.findings()).extracting(Finding::id).contains("cluster/adoption", "w-1/ConfigureKubelet");
+    }
+
+    @Test
+    void theSnapshotIsFirstAndNoHostIsMarkedBeforeAllHaveRecordedTheirConfiguration() {
+        var plan = adoption();
+
+        assertThat(plan.stages())
+                .map(stage -> stage.lanes().stream()
+                        .flatMap(lane -> lane.steps().stream())
+                        .collect(Collectors.groupingBy(PlannedStep::name, Collectors.counting())))
+                .containsExactly(
+                        Map.of("SnapshotEtcd", 1L), Map.of("InheritSettings", 4L), Map.of("RecordOwnership", 4L));
+        assertThat(plan.steps()).noneMatch(PlannedStep::mayInterrupt);
+    }
+
+    @Test
+    void anInterruptedAdoptionMarksOnlyTheRemainingHosts() {
+        List.of("cp-1", "cp-2", "cp-3").forEach(host -> changes.put(host, facts -> owned(facts, "demo")));
+
+        assertThat(adoption().steps())
+                .map(PlannedStep::id)
+                .containsExactly("w-1/InheritSettings", "w-1/RecordOwnership");
+    }
+
+    @Test
+    void theLauncherAdoptsKubeOnesClusterWithinItsPlanButNoOtherCluster() {
+        assertThat(plan(RunKind.APPLY, AS_KUBEONE)
+                        .steps()
+                        .map(PlannedStep::name)
+                        .distinct())
+                .startsWith("SnapshotEtcd", "InheritSettings", "RecordOwnership")
+                .contains("ConfigureKubelet");
+
+        collected = List.of();
+        assertThat(plan(RunKind.APPLY, AS_KUBEONE).blockers())
+                .singleElement()
+                .matches(blocker -> blocker.next().contains("--adopt"));
+    }
+
+    @Test
+    void kubeOnesRepositoryIsReplacedAndThePlanSaysSo() {
+        var list = "/etc/apt/sources.list.d/kubernetes.list";
+        collected = List.of("kubeOne", "sources\t" + list);
+
+        assertThat(step(adoption(), "w-1/InheritSettings").reason()).contains(list);
+        assertThat(step(adoption(), "w-1/InheritSettings").inputs()).containsEntry("INHERITED", "file " + list + "\n");
+    }
+
+    @Test
+    void hostsOfDifferentClustersAreRefused() {
+        changes.put(
+                "w-1",
+                facts -> facts.toBuilder()
+                        .cluster(facts.cluster().toBuilder().caHash("other").build())
+                        .build());
+
+        assertThat(adoption().blockers())
+                .singleElement()
+                .satisfies(blocker -> assertThat(blocker.sentence())
+                        .contains("w-1", "belong to different clusters")
+                        .doesNotContain("reset"));
+    }
+
+    @Test
+    void aHostOfAnotherManifestIsRefused() {
+        changes.put("w-1", facts -> owned(facts, "other"));
+
+        assertThat(blockers()).contains("belongs to cluster other");
+    }
+
+    @Test
+    void theManifestMustListEveryControlPlaneAndNoOlderVersion() {
+        cluster.foreignControlPlane("cp-9").kubelet("w-1", "1.34.9");
+
+        assertThat(blockers()).contains("cp-9 is not in the manifest", "already at 1.34.9");
+    }
+
+    @Test
+    void everyHostAndTheApiMustRespond() {
+        cluster.silent("w-1").withoutApi();
+
+        assertThat(adoption().blockers()).extracting(Blocker::guard).contains("HostReachable", "Adoptable");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "otherRuntime,unix:///run/crio/crio.sock | only containerd is supported",
+                "cgroupfs | systemd cgroup driver",
+                "domain,corp.local | set clusterNetwork.serviceDomainName to corp.local",
+                "apiServer,192.0.2.99,6443,registry.k8s.io | privateAddress to 192.0.2.99",
+                "apiServer,192.0.2.99,8443,registry.k8s.io | port 8443",
+                "apiServer,192.0.2.99,6443,mirror.example | overwriteRegistry to mirror.example"
+            })
+    void refusesWhatLaterRunsWouldBreak(String fact, String expected) {
+        collected = List.of("kubeOne", fact.replace(',', '\t'));
+
+        assertThat(blockers()).contains(expected);
+    }
+
+    @Test
+    void aPodNetworkThatKubeOneDidNotDeployStaysExternal() {
+        var network = manifest.clusterNetwork().toBuilder()
+                .cni(new Cni(null, null, null, null, new Cni.Flannel("vxlan", null)));
+        manifest = manifest.toBuilder().clusterNetwork(network.build()).build();
+        assertThat(blockers()).isEmpty();
+
+        collected = List.of();
+        assertThat(blockers()).contains("set clusterNetwork.cni to external: {}");
+    }
+
+    @Test
+    void theRunningEncryptionConfigurationIsKeptOrTheAdoptionIsRefused() {
+        cluster.apiServer(Map.of("encryption-provider-config", KEY), "");
+        assertThat(blockers()).contains("set features.encryptionProviders.enable: true");
+
+        encrypts("file:/own.yaml");
+        assertThat(blockers()).contains("remove features.encryptionProviders.customEncryptionConfiguration");
+
+        encrypts("");
+        assertThat(step(adoption(), "cp-2/InheritSettings").inputs()).containsEntry("RUNNING_ENCRYPTION", KEY);
+    }
+
+    @Test
+    void listsTheFlagsThatTheManifestLacks() {
+        collected = List.of(
+                "kubeOne",
+                "flags\tkube-apiserver\tprofiling\tfalse",
+                "flags\tkube-apiserver\tenable-admission-plugins\tLimitRanger,ResourceQuota",
+                "flags\tkube-apiserver\trequest-timeout\t5m",
+                "flags\tkube-scheduler\tbind-address\t0.0.0.0",
+                "flags\tkubelet\timage-gc-low-threshold\t50");
+
+        assertThat(adoption().warnings())
+                .filteredOn(warning -> warning.startsWith("cp-1: "))
+                .map(warning -> warning.replaceAll(".*removes: |; to keep.*", ""))
+                .containsExactly("--request-timeout=5m", "--bind-address=0.0.0.0", "--image-gc-low-threshold=50");
+    }
+
+    @Test
+    void aKubeletWithASelfSignedCertificateGetsOneFromTheCluster() {
+        collected = List.of("kubeOne", "selfSignedKubelet");
+        var plan = plan(RunKind.APPLY, AS_KUBEONE);
+
+        assertThat(step(plan, "w-1/ConfigureKubelet").inputs()).containsEntry("REQUEST_CERTIFICATE", "true");
+        assertThat(plan.steps().map(PlannedStep::id))
+                .containsSubsequence("w-1/ConfigureKubelet", "w-1/ApproveServingCertificate");
+    }
+
+    private void encrypts(String custom) {
+        manifest = manifest.toBuilder()
+                .features(manifest.features().toBuilder()
+                        .encryptionProviders(new Features.EncryptionProviders(true, custom))
+                        .build())
+                .build();
+    }
+
+    private static PlannedStep step(Plan plan, String id) {
+        assertThat(plan.blockers()).isEmpty();
+        return plan.steps().filter(step -> step.id().equals(id)).findFirst().orElseThrow();
+    }
+
+    private String blockers() {
+        return adoption().blockers().stream().map(Blocker::sentence).collect(Collectors.joining("\n"));
+    }
+
+    private Plan adoption() {
+        return plan(RunKind.ADOPT, RunOptions.NONE);
+    }
+
+    private Plan plan(RunKind kind, RunOptions options) {
+        var facts = cluster.wanted().facts();
+        var hosts = facts.hosts().stream()
+                .map(host -> host.reachable() ? foreign(host) : host)
+                .map(host -> changes.getOrDefault(host.host(), UnaryOperator.identity())
+                        .apply(host))
+                .toList();
+        var desired = new DesiredCluster(manifest, Example.COMPONENTS, FileBundle.EMPTY, options);
+        return Planner.plan(kind, ClusterView.of(desired, new ClusterFacts(hosts, facts.api()), OsCatalog.shipped()));
+    }
+
+    private HostFacts foreign(HostFacts host) {
+        var lines =
+                collected.stream().map(fact -> "check.adoption=" + fact + "\n").collect(Collectors.joining());
+        return host.toBuilder()
+                .cluster(host.cluster().toBuilder()
+                        .owner("")
+                        .complete(false)
+                        .caHash("ca")
+                        .build())
+                .checks(HostFactsParser.parse(host.host(), lines, 0, Long.MAX_VALUE)
+                        .checks())
+                .build();
+    }
+
+    private static HostFacts owned(HostFacts host, String cluster) {
+        return host.toBuilder()
+                .cluster(
+                        host.cluster().toBuilder().owner(cluster).complete(true).build())
+                .checks(List.of())
+                .build();
+    }
+}

@@ -36,12 +36,14 @@ final class Commands {
         ALL.put("schedule", ScheduleCommand::new);
         ALL.put("machines", MachinesCommand::new);
         ALL.put("machinedeployments", MachineDeploymentsCommand::new);
+        ALL.put("proxy", ProxyCommand::new);
 
         heading("Inspecting runs");
         ALL.put("list", ListCommand::new);
         ALL.put("status", StatusCommand::new);
         ALL.put("watch", WatchCommand::new);
         ALL.put("history", HistoryCommand::new);
+        ALL.put("ui", UiCommand::new);
 
         heading("Controlling runs");
         ALL.put("approve", ApproveCommand::new);

@@ -64,12 +64,16 @@ final class ApplySet {
         object.getMetadata().setLabels(labels);
     }
 
-    /** Returns the member kinds recorded in the parent, such as "ConfigMap" and "Deployment.apps". */
+    /**
+     * Returns the kinds that members may have, such as "ConfigMap" and "Deployment.apps". A set without a parent can only
+     * have members that the original KubeOne applied.
+     */
     Set<String> kinds() {
         var found = parentObject().get();
-        var kinds = found == null || found.getMetadata().getAnnotations() == null
-                ? ""
-                : found.getMetadata().getAnnotations().getOrDefault(KINDS, "");
+        if (found == null) {
+            return new TreeSet<>(KubeOneObjects.USUAL_KINDS);
+        }
+        var kinds = Metadata.annotation(found, KINDS);
         return new TreeSet<>(kinds.isEmpty() ? List.of() : List.of(kinds.split(",")));
     }
 
@@ -100,8 +104,8 @@ final class ApplySet {
     }
 
     /**
-     * Returns whether a live object is a member. Commands such as "kubectl expose" copy a member's labels to new
-     * objects, which must not be pruned.
+     * Returns whether a live object is a member. Operators and commands such as "kubectl expose" copy a member's
+     * labels to new objects, which must not be pruned.
      */
     boolean has(HasMetadata object) {
         var labels = object.getMetadata().getLabels();
@@ -110,7 +114,7 @@ final class ApplySet {
         }
         return labels.containsKey(MEMBER_LABEL)
                 ? id().equals(labels.get(MEMBER_LABEL)) && isAppliedByUs(object)
-                : kubeoneName().equals(labels.get(KUBEONE_LABEL));
+                : kubeoneName().equals(labels.get(KUBEONE_LABEL)) && KubeOneObjects.isAppliedWithKubectl(object);
     }
 
     /** Whether we have applied the object as a member of any set. */

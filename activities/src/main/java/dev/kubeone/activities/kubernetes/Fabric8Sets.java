@@ -105,11 +105,12 @@ record Fabric8Sets(ApiCalls api) implements ObjectSets {
         return api.call("compare the objects of " + String.join(", ", sets.keySet()), client -> {
             var wanted = new TreeMap<String, List<HasMetadata>>();
             sets.forEach((name, objects) -> wanted.put(name, members(client, new ApplySet(client, name), objects)));
-            var kinds = new TreeSet<String>();
-            ParallelQueries.map(sets.keySet(), name -> new ApplySet(client, name).kinds())
-                    .forEach(kinds::addAll);
-            wanted.values().forEach(objects -> kinds.addAll(kinds(objects)));
-            var there = SetMembers.of(client, kinds);
+            var kinds = new TreeMap<String, Set<String>>();
+            ParallelQueries.map(sets.keySet(), name -> Map.entry(name, new ApplySet(client, name).kinds()))
+                    .forEach(set -> kinds.put(set.getKey(), set.getValue()));
+            kinds.forEach((name, ofSet) -> ofSet.addAll(kinds(wanted.getOrDefault(name, List.of()))));
+            var there = SetMembers.of(
+                    client, kinds.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
             var compared = compared(client, wanted, new ListedObjects(there));
             var differences = new TreeMap<String, List<Difference>>();
             compared.forEach((name, objects) -> differences.put(
@@ -121,7 +122,7 @@ record Fabric8Sets(ApiCalls api) implements ObjectSets {
                     .toList();
             return new Comparison(
                     differences,
-                    new PruningPreview(client, live, deleteData).leftovers(wanted.keySet(), there, uninstalled),
+                    new PruningPreview(client, live, deleteData).leftovers(kinds, there, uninstalled),
                     live.stream()
                             .filter(object -> !HelmOwnership.owner(object).isEmpty())
                             .map(Metadata::id)

@@ -13,6 +13,24 @@ import java.util.Set;
 
 /** Prepares an addon object that the original KubeOne applied with kubectl for its first server-side apply. */
 record KubeOneObjects(KubernetesClient client) {
+    /** The kinds that are searched for obsolete objects, in addition to those that an addon still has. */
+    static final Set<String> USUAL_KINDS = Set.of(
+            "ConfigMap",
+            "Secret",
+            "Service",
+            "ServiceAccount",
+            "DaemonSet.apps",
+            "Deployment.apps",
+            "StatefulSet.apps",
+            "CronJob.batch",
+            "PodDisruptionBudget.policy",
+            "ClusterRole.rbac.authorization.k8s.io",
+            "ClusterRoleBinding.rbac.authorization.k8s.io",
+            "Role.rbac.authorization.k8s.io",
+            "RoleBinding.rbac.authorization.k8s.io",
+            "MutatingWebhookConfiguration.admissionregistration.k8s.io",
+            "ValidatingWebhookConfiguration.admissionregistration.k8s.io");
+
     private static final String KUBECTL = "kubectl-client-side-apply";
     private static final String APPLY = "Apply";
 
@@ -40,10 +58,14 @@ record KubeOneObjects(KubernetesClient client) {
                 .at("/spec/selector");
     }
 
+    static boolean isAppliedWithKubectl(HasMetadata live) {
+        return live.getMetadata().getManagedFields().stream().anyMatch(KubeOneObjects::isKubectls);
+    }
+
     private static boolean isUntouched(HasMetadata live) {
         var entries = live.getMetadata().getManagedFields();
         return ApplySet.isKubeOnes(live)
-                && entries.stream().anyMatch(KubeOneObjects::isKubectls)
+                && isAppliedWithKubectl(live)
                 && entries.stream()
                         .noneMatch(entry -> Fabric8ClusterApi.MANAGER.equals(entry.getManager())
                                 && APPLY.equals(entry.getOperation()));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,8 +29,11 @@ final class PruningPreview {
         this.pruner = new Pruner(client, deleteData);
     }
 
-    /** @param members of any set, as {@link SetMembers} lists them */
-    List<Leftover> leftovers(Set<String> sets, List<HasMetadata> members, List<String> uninstalled) {
+    /**
+     * @param sets the kinds that an apply searches, by set
+     * @param members of any set, as {@link SetMembers} lists them
+     */
+    List<Leftover> leftovers(Map<String, Set<String>> sets, List<HasMetadata> members, List<String> uninstalled) {
         var named = namedInDeleteData();
         var ownership = new HelmOwnership(client);
         var owners = new HashMap<String, String>();
@@ -39,7 +43,10 @@ final class PruningPreview {
                 objects.add(object);
             }
         };
-        sets.forEach(name -> new ApplySet(client, name).prunable(members).forEach(object -> add.accept(name, object)));
+        sets.forEach((name, kinds) -> new ApplySet(client, name)
+                .prunable(members).stream()
+                        .filter(object -> kinds.contains(ApplySet.kind(object)))
+                        .forEach(object -> add.accept(name, object)));
         named.stream()
                 .filter(object -> Pruner.isKept(object) && !ownership.isInRelease(object))
                 .forEach(object -> add.accept("", object));

@@ -202,25 +202,6 @@ class Fabric8SetsIT {
                 .sum();
     }
 
-    /** KubeOne uses a different label to mark the objects that it prunes. */
-    @Test
-    void objectsThatKubeoneAppliedAreMembers() {
-        for (var name : List.of("stays", "goes")) {
-            client.configMaps()
-                    .inNamespace("kube-public")
-                    .resource(new ConfigMapBuilder()
-                            .withNewMetadata()
-                            .withName(name)
-                            .addToLabels("kubeone.io/addon", "taken")
-                            .endMetadata()
-                            .build())
-                    .create();
-        }
-        apply("taken", configMaps("kube-public", "stays"));
-
-        assertThat(inNamespace("kube-public")).contains("stays").doesNotContain("goes");
-    }
-
     @Test
     void definitionsAreInForceBeforeTheirObjectsComeAndGoAfterThem() {
         var objects = Manifests.parse(

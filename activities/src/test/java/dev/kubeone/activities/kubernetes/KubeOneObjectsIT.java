@@ -12,6 +12,7 @@ import dev.kubeone.steps.machines.WantedMachines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -68,6 +69,22 @@ class KubeOneObjectsIT {
 
         assertThat(cluster.tree(wanted).at("/spec/selector/matchLabels/app").asText())
                 .isEqualTo("new");
+    }
+
+    @Test
+    void obsoleteObjectsOfOtherKindsArePrunedButNotAnOperatorsCopies() {
+        var budget =
+                "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: old, namespace: default}, spec: {minAvailable: 1}}";
+        var copy = deployment("of-an-operator", "copy", "server");
+        create(labeled(budget, "tools"), KUBECTL);
+        create(labeled(copy, "tools"), "operator");
+
+        var plan = cluster.plan(Wanted.NOTHING.addon("tools", deployment("tool", "tool", "server")));
+        assertThat(plan.reasons()).contains("PodDisruptionBudget default/old").doesNotContain("of-an-operator");
+        cluster.apply(plan);
+
+        assertThat(cluster.find(budget)).isEmpty();
+        assertThat(cluster.find(copy)).isPresent();
     }
 
     @Test
@@ -151,7 +168,7 @@ class KubeOneObjectsIT {
         var typed = Fabric8Objects.typed(client, List.of(object)).get(0);
         var group = typed.getApiVersion();
         var path = "/apis/" + group + "/namespaces/" + typed.getMetadata().getNamespace() + "/"
-                + typed.getKind().toLowerCase(java.util.Locale.ROOT) + "s?fieldManager=" + manager;
+                + typed.getKind().toLowerCase(Locale.ROOT) + "s?fieldManager=" + manager;
         assertThat(client.raw(path, "POST", object.json())).contains(manager);
     }
 }

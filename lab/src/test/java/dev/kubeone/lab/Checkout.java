@@ -11,6 +11,7 @@ final class Checkout {
     static final Path ROOT = root();
     static final Path LAB = ROOT.resolve("lab/lab");
     static final Path CLIENT = ROOT.resolve("target/kubeone/bin/kubeone-client");
+    static final Path KUBEONE = ROOT.resolve("target/kubeone/bin/kubeone");
     static final Path WORKER = ROOT.resolve("target/kubeone/bin/kubeone-worker");
 
     private Checkout() {}

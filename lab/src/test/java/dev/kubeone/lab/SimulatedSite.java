@@ -136,7 +136,16 @@ final class SimulatedSite implements AutoCloseable {
 
     /** Runs the client in the directory of the manifest. */
     Program.Ended as(String user, String... arguments) {
-        var command = new ArrayList<>(List.of("env", "-C", folder.toString(), Checkout.CLIENT.toString()));
+        return launch(Checkout.CLIENT, user, arguments);
+    }
+
+    /** Runs the kubeone launcher as the owner. */
+    Program.Ended kubeone(String... arguments) {
+        return launch(Checkout.KUBEONE, OWNER, arguments);
+    }
+
+    private Program.Ended launch(Path launcher, String user, String... arguments) {
+        var command = new ArrayList<>(List.of("env", "-C", folder.toString(), launcher.toString()));
         command.addAll(List.of(arguments));
         return Program.run(environment(user), command.toArray(String[]::new));
     }

@@ -186,7 +186,11 @@ class MachinesOnSimulatedHostsTest {
         var last = plan(RunKind.APPLY, newer, kept);
         assertThat(ids(last)).isEmpty();
         assertThat(last.findings()).isEmpty();
-        // WARNINGS
+        assertThat(last.warnings())
+                .contains(
+                        "MachineDeployment pool-c does not exist → to create it, add --create-machine-deployments",
+                        "MachineDeployment pool-b remains at v1.33.13 → to replace its machines, add "
+                                + "--upgrade-machine-deployments");
 
         var upgrade = ALL.and(new RunScope(true, true, false, true, false));
         carryOut(plan(RunKind.APPLY, newer, upgrade), newer);
@@ -195,6 +199,7 @@ class MachinesOnSimulatedHostsTest {
         last = plan(RunKind.APPLY, newer, upgrade);
         assertThat(ids(last)).isEmpty();
         assertThat(last.findings()).isEmpty();
+        assertThat(last.warnings()).anyMatch(warning -> warning.contains("pool-a differs from the manifest"));
     }
 
     @Test

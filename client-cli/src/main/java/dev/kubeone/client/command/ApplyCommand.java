@@ -1,5 +1,6 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
                     + "prompts for approval, and watches the run. Ctrl-C detaches without stopping the run."
         },
         footer = {"", "Example:", "  kubeone-client apply -m kubeone.yaml"})
-final class ApplyCommand extends StartRunCommand {
+final class ApplyCommand extends ConvergeCommand {
     @Mixin
     private FixOption fix;
 
@@ -43,6 +44,7 @@ final class ApplyCommand extends StartRunCommand {
 
     @Override
     void check() {
+        super.check();
         if (adopt && removeHosts) {
             throw new OperatorException(
                     FailureKind.USAGE,
@@ -55,6 +57,9 @@ final class ApplyCommand extends StartRunCommand {
 
     @Override
     RunOptions options() {
-        return adopt ? RunOptions.NONE : RunOptions.of(new RunKind.ApplyOptions(fix.kinds("all"), removeHosts));
+        var adoptKubeOne = root().dialect() == Dialect.KUBEONE;
+        return adopt
+                ? RunOptions.NONE
+                : super.options().and(new RunKind.ApplyOptions(fix.kinds("all"), removeHosts, adoptKubeOne));
     }
 }

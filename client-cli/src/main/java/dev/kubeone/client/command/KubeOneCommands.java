@@ -11,13 +11,24 @@ import picocli.CommandLine;
 /** Adds KubeOne's command names to those in {@link Commands}. */
 final class KubeOneCommands {
     private static final Map<String, Supplier<Object>> ALL = new TreeMap<>(Map.of(
-            "addons", KubeOneAddonsCommand::new,
-            "certificates", CertificatesCommand::new,
-            "document", DocumentCommand::new,
-            "etcd", EtcdCommand::new,
-            "migrate", MigrateCommand::new,
-            "reset", StartResetCommand::new,
-            "version", KubeOneVersionCommand::new));
+            "addons",
+            KubeOneAddonsCommand::new,
+            "certificates",
+            CertificatesCommand::new,
+            "document",
+            DocumentCommand::new,
+            "etcd",
+            EtcdCommand::new,
+            "install",
+            InstallCommand::new,
+            "migrate",
+            MigrateCommand::new,
+            "reset",
+            StartResetCommand::new,
+            "upgrade",
+            UpgradeCommand::new,
+            "version",
+            KubeOneVersionCommand::new));
 
     /** {@code kubeone-client} accepts these too, but does not list them. */
     private static final Set<String> SHARED = Set.of("certificates", "document", "etcd", "migrate", "reset");

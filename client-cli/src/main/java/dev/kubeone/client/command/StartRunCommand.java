@@ -1,5 +1,6 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.dialogue.ReleaseWarnings;
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
@@ -61,6 +62,9 @@ abstract class StartRunCommand implements Callable<Integer> {
     public final Integer call() {
         var screen = timings.applyTo(output.screen(root));
         var dialogue = new RunDialogue(kind(), screen, approved, detach, options());
+        if (root.dialect() == Dialect.KUBEONE) {
+            dialogue.acceptYes();
+        }
         check();
         var file = manifest.load(root.around());
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
@@ -75,6 +79,18 @@ abstract class StartRunCommand implements Callable<Integer> {
     /** Executes the run after connecting to the server and returns the exit code. */
     int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
         return dialogue.run(sealed, server);
+    }
+
+    RootCommand root() {
+        return root;
+    }
+
+    String manifestPath() {
+        return manifest.file();
+    }
+
+    boolean detaches() {
+        return detach;
     }
 
     boolean approved() {

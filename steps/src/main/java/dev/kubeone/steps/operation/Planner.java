@@ -5,6 +5,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.adoption.Ownership;
+import dev.kubeone.steps.machines.MachineScope;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.PlanDigest;
@@ -37,6 +38,7 @@ public final class Planner {
         var warnings = Stream.of(
                         guards.stream().flatMap(guard -> guard.warnings(view).stream()),
                         outsideWindows(view),
+                        proceeds ? new MachineScope(view).warnings() : Stream.<String>of(),
                         quarantine.warnings())
                 .flatMap(texts -> texts)
                 .filter(text -> !found.contains(text))

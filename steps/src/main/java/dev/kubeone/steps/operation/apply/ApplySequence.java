@@ -44,7 +44,7 @@ public final class ApplySequence implements Sequence {
         var needs = needsOf.apply(view);
         var upgrades = needs.upgrades();
         var joins = needs.joins();
-        if (needs.creates()) {
+        if (needs.creates() || InstallSequence.preparesOnly(view)) {
             return install.outline(view);
         }
         var outline = new OutlineBuilder(view);

@@ -1,0 +1,48 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.dialogue.RunDialogue;
+import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.manifest.ManifestFile;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.plan.RunKind;
+import picocli.CommandLine.Mixin;
+
+/** Base class for commands that apply a manifest and accept the flags of KubeOne's {@code apply}. */
+abstract class ConvergeCommand extends StartRunCommand {
+    @Mixin
+    private ScopeOptions scope;
+
+    @Mixin
+    private ClusterFilesOption files;
+
+    ConvergeCommand(RunKind kind) {
+        super(kind);
+    }
+
+    @Override
+    RunOptions options() {
+        return RunOptions.of(scope.scope(root().dialect()));
+    }
+
+    @Override
+    void check() {
+        scope.check(root());
+    }
+
+    @Override
+    int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
+        if (kind().removesCluster()) {
+            return dialogue.run(sealed, server);
+        }
+        var wanted = files.files(root(), manifestPath(), sealed.manifest().name());
+        if (detaches() || scope.preparesOnly()) {
+            wanted.reportSkipped(screen, detaches() ? "--detach" : "--no-init");
+            return dialogue.run(sealed, server);
+        }
+        wanted.checkWritable();
+        var code = dialogue.run(sealed, server);
+        wanted.writeAfter(code, screen, sealed.manifest(), server);
+        return code;
+    }
+}

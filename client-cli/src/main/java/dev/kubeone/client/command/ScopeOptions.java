@@ -1,0 +1,79 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.compat.Dialect;
+import dev.kubeone.model.messages.RunScope;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** KubeOne's flags that limit or extend what a run changes. */
+final class ScopeOptions {
+    @Option(
+            names = "--upgrade-machine-deployments",
+            description = "With kubeone, upgrade the kubelet of all MachineDeployments. kubeone-client applies the "
+                    + "manifest to them unless this is =false.")
+    private Optional<Boolean> upgradeMachines = Optional.empty();
+
+    @Option(
+            names = "--create-machine-deployments",
+            description = "Create missing MachineDeployments; =false skips them. Default: true; with kubeone, only "
+                    + "for a new cluster.")
+    private Optional<Boolean> createMachines = Optional.empty();
+
+    @Option(names = "--no-init", description = "Only install packages on hosts that are not nodes yet.")
+    private boolean noInit;
+
+    @Option(names = "--force-upgrade", hidden = true)
+    private boolean forceUpgrade;
+
+    @Option(names = "--force-install", hidden = true)
+    private boolean forceInstall;
+
+    @Option(names = "--prune-images", hidden = true)
+    private boolean pruneImages;
+
+    @Option(names = "--rotate-encryption-key", hidden = true)
+    private boolean rotateKey;
+
+    RunScope scope(Dialect dialect) {
+        var kubeOne = dialect == Dialect.KUBEONE;
+        return new RunScope(
+                kubeOne || !upgradeMachines.orElse(true),
+                kubeOne && upgradeMachines.orElse(false),
+                !createMachines.orElse(true),
+                kubeOne && createMachines.isEmpty(),
+                noInit);
+    }
+
+    boolean preparesOnly() {
+        return noInit;
+    }
+
+    /** Rejects the flags that this version lacks, and explains those that it does not need. */
+    void check(RootCommand root) {
+        var apply = root.dialect().executable() + " apply";
+        if (rotateKey) {
+            throw Unsupported.of(
+                    "rotate the encryption key",
+                    "--rotate-encryption-key",
+                    "set features.encryptionProviders.enable to false and run " + apply + ", then set it to true and "
+                            + "run " + apply + " again; Secrets are not encrypted in between");
+        }
+        if (pruneImages) {
+            throw Unsupported.of(
+                    "prune images",
+                    "--prune-images",
+                    "omit the flag, and afterward run sudo crictl rmi --prune on each host (package cri-tools)");
+        }
+        if (forceUpgrade) {
+            root.around()
+                    .err()
+                    .println("warning: --force-upgrade is not needed: changed settings are applied at any version, "
+                            + "and certificates are renewed 30 days before they expire");
+        }
+        if (forceInstall) {
+            root.around()
+                    .err()
+                    .println("warning: --force-install is not needed: packages are set to the manifest's versions");
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.kubeone.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** Runs a script written for KubeOne with the shipped {@code kubeone} launcher and a simulated host. */
+@EnabledIfEnvironmentVariable(
+        named = "KUBEONE_LAB",
+        matches = "1",
+        disabledReason = "SKIPPED: only the lab provides the Temporal server")
+@ResourceLock(LabHosts.USUAL)
+class KubeOneLauncherIT {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aScriptInstallsChecksAndResetsACluster() throws IOException {
+        try (var site = new SimulatedSite(folder)) {
+            site.startWorker("signatures");
+
+            var applied =
+                    site.kubeone("-m", "kubeone.yaml", "-v", "apply", "-y").mustSucceed();
+
+            assertThat(applied.output()).contains(Checkout.CLIENT + " kubeconfig prod");
+            for (var name : List.of("prod-kubeconfig", "prod.tar.gz")) {
+                assertThat(Files.getPosixFilePermissions(folder.resolve(name)))
+                        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+            }
+            assertThat(folder.resolve("prod-kubeconfig")).content().contains("kind: Config");
+            assertThat(Program.run(
+                                    Map.of(),
+                                    "tar",
+                                    "-tzf",
+                                    folder.resolve("prod.tar.gz").toString())
+                            .mustSucceed()
+                            .output())
+                    .contains("pki/ca.key");
+            assertThat(site.kubeone("status").mustSucceed().output()).contains("cp-1", "etcd");
+            assertThat(site.kubeone("reset", "-y").mustSucceed().output()).contains("prod: reset");
+        }
+    }
+}

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Purpose: functions shared by both launchers to find Java and build the class path.
-# Inputs:  home (set by the launcher), JAVA_HOME, PATH
+# Inputs:  home (set by the launcher), JAVA_HOME, PATH, LC_ALL, LC_CTYPE, LANG
 # Effect:  defines functions; prints nothing and starts no process unless there is a problem.
 
 : "${home:?}"
@@ -10,9 +10,24 @@ fail() {
   exit 1
 }
 
-# Sets java and java_version. Reads the version from the release file of the JDK or JRE, because running java -version takes as
-# long as a whole command.
+# Java takes the encoding of file names, arguments and variables from the locale, and uses ASCII if the locale is not set or not
+# installed. Exports a UTF-8 locale that exists, unless the user has selected another encoding. macOS and musl always use UTF-8.
+use_utf8() {
+  case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
+    *[Uu][Tt][Ff]8* | *[Uu][Tt][Ff]-8*) ;;
+    *.*) return 0 ;;
+  esac
+  if [ -d /usr/lib/locale/C.utf8 ] || [ -d /usr/lib/locale/C.UTF-8 ]; then
+    export LC_ALL=C.UTF-8
+  elif [ -d /usr/lib/locale ] && utf8=$(locale -a 2>/dev/null | grep -i -m 1 '\.utf-\{0,1\}8$'); then
+    export LC_ALL="$utf8"
+  fi
+}
+
+# Sets java and java_version, and the locale that Java needs. Reads the version from the release file of the JDK or JRE, because
+# running java -version takes as long as a whole command.
 find_java() {
+  use_utf8
   if [ -n "${JAVA_HOME:-}" ]; then
     java=$JAVA_HOME/bin/java
     [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, but it does not contain an executable bin/java." \

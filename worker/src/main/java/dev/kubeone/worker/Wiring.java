@@ -23,7 +23,9 @@ import dev.kubeone.simulation.SimulatedWorld;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.observe.HostObserver;
+import dev.kubeone.steps.secrets.ManifestKeyAccess;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.secrets.WorkerSources;
 import dev.kubeone.steps.step.StepServices;
 import dev.kubeone.steps.step.StepTime;
 import dev.kubeone.worker.rehearsal.Rehearsals;
@@ -91,10 +93,13 @@ final class Wiring implements AutoCloseable {
 
     /** @param apis replaces or wraps the access to the Kubernetes APIs */
     static Wiring from(WorkerConfig config, Map<String, String> environment, UnaryOperator<ClusterApis> apis) {
-        var world = config.simulated() ? simulated(config) : real(config);
         var catalog = OsCatalog.shipped();
         var key = WorkerKey.in(config.keys());
-        var secrets = Secrets.openedWith(new KeyedValues(key));
+        var server = ServerProfile.read(environment);
+        var ownFiles = Stream.concat(Stream.of(config.state()), server.keyFile().stream())
+                .toList();
+        var secrets = Secrets.of(new KeyedValues(key), WorkerSources.of(environment, ownFiles));
+        var world = config.simulated() ? simulated(config) : real(config, secrets);
         var notices = config.webhook()
                 .<Notices>map(url -> new Webhook(url, config.webhookSecret()))
                 .orElse(Notices.NONE);
@@ -116,7 +121,6 @@ final class Wiring implements AutoCloseable {
         var steps = new StepActivity(services, new RunLogs(config.state().resolve("runs")), StepTime.REAL);
         var rehearsals = new Rehearsals(config.state().resolve("rehearsals"), secrets, components);
         var monitoring = config.monitoring().map(Monitoring::new);
-        var server = ServerProfile.read(environment);
         var connection = TemporalConnection.open(
                 monitoring.map(all -> all.measured(server)).orElse(server), RpcDeadlines.WORKER);
         connection.registerRunAttributes();
@@ -219,8 +223,8 @@ final class Wiring implements AutoCloseable {
                 .orElseGet(RequestCheck::none);
     }
 
-    private static World real(WorkerConfig config) {
-        var strict = SshOptions.withKnownHosts(config.knownHosts());
+    private static World real(WorkerConfig config, Secrets secrets) {
+        var strict = SshOptions.withKnownHosts(config.knownHosts()).with(new ManifestKeyAccess(secrets));
         var hosts = new SshHosts(config.acceptNewHostKeys() ? strict.acceptingNewHostKeys() : strict);
         return new World(hosts, new TunnelledApis(hosts), hosts.firstContact());
     }

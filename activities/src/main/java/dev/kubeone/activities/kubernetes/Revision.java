@@ -67,7 +67,7 @@ final class Revision {
             var unreadable = new ArrayList<String>();
             for (var document : texts(text)) {
                 try {
-                    objects.addAll(Manifests.parseRendered(document));
+                    objects.addAll(Manifests.parse(document));
                 } catch (BadManifestException e) {
                     unreadable.add(document);
                 }

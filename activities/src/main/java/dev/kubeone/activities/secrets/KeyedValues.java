@@ -7,6 +7,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.SealingException;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.steps.secrets.SealedValues;
+import java.util.List;
 
 /** Decrypts sealed values and signs text with the worker's key. */
 public record KeyedValues(WorkerKey key) implements SealedValues {
@@ -28,6 +29,11 @@ public record KeyedValues(WorkerKey key) implements SealedValues {
 
     @Override
     public String code(String text) {
-        return key.codes(text).get(0);
+        return codes(text).get(0);
+    }
+
+    @Override
+    public List<String> codes(String text) {
+        return key.codes(text);
     }
 }

@@ -22,12 +22,15 @@ final class JsonTree {
         return node(value, 0);
     }
 
-    private JsonNode node(Object value, int depth) {
-        values++;
+    static void requireWithinLimits(int values, int depth) {
         if (values > MOST_VALUES || depth > DEEPEST) {
             throw new YAMLException(
                     "the document expands to more than " + MOST_VALUES + " values or more than " + DEEPEST + " levels");
         }
+    }
+
+    private JsonNode node(Object value, int depth) {
+        requireWithinLimits(++values, depth);
         if (value instanceof Map<?, ?> map) {
             return object(map, depth + 1);
         }

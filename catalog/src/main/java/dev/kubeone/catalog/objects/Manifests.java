@@ -1,10 +1,8 @@
 package dev.kubeone.catalog.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -13,47 +11,20 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.Node;
 
 /** Parses Kubernetes manifests in YAML or JSON, including multi-document files. */
 public final class Manifests {
     private Manifests() {}
 
     /**
-     * Returns the objects of all documents in order, with lists expanded into their items. Scalars, anchors and merge
-     * keys are interpreted as in kubectl.
+     * Returns the objects of all documents in order, with lists expanded into their items. Scalars, anchors, merge
+     * keys and duplicate keys are interpreted as in kubectl.
      *
      * @throws BadManifestException for the first document that is not a valid object
      */
     public static List<KubeObject> parse(String text) {
-        return parse(text, new TreeConstructor(false));
-    }
-
-    /** Like {@link #parse(String)}, but as Helm reads a rendered chart: the last of duplicate keys wins. */
-    public static List<KubeObject> parseRendered(String text) {
-        return parse(text, new TreeConstructor(true));
-    }
-
-    private static List<KubeObject> parse(String text, TreeConstructor trees) {
         var objects = new ArrayList<KubeObject>();
-        var number = 1;
-        var line = 1;
-        try {
-            var documents = TreeConstructor.documents(new StringReader(withoutMark(text)))
-                    .iterator();
-            for (; documents.hasNext(); number++) {
-                var document = documents.next();
-                line = line(document);
-                add(new JsonTree().of(trees.tree(document)), number, line, objects);
-            }
-        } catch (MarkedYAMLException e) {
-            throw new BadManifestException(number, line(e, line), "invalid YAML: " + firstLine(e.getProblem()));
-        } catch (YAMLException | IllegalArgumentException e) {
-            throw new BadManifestException(number, line, "invalid YAML: " + firstLine(e.getMessage()));
-        }
+        Documents.parse(text).forEach(document -> add(document.tree(), document.number(), document.line(), objects));
         return List.copyOf(objects);
     }
 
@@ -80,8 +51,8 @@ public final class Manifests {
         if (!(tree instanceof ObjectNode object)) {
             throw new BadManifestException(document, line, "expected an object, got " + kindOf(tree));
         }
-        if (object.get("items") instanceof ArrayNode items
-                && text(object, "kind").endsWith("List")) {
+        var items = object.path("items");
+        if ((items.isArray() || items.isNull()) && text(object, "kind").endsWith("List")) {
             items.forEach(item -> add(ofList(object, item), document, line, to));
             return;
         }
@@ -127,22 +98,5 @@ public final class Manifests {
 
     private static String kindOf(JsonNode tree) {
         return tree.isArray() ? "a list" : "a scalar";
-    }
-
-    /** Returns the line where the document's content starts, skipping leading comments. */
-    private static int line(Node document) {
-        return document.getStartMark().getLine() + 1;
-    }
-
-    private static int line(MarkedYAMLException e, int otherwise) {
-        return e.getProblemMark() == null ? otherwise : e.getProblemMark().getLine() + 1;
-    }
-
-    private static String firstLine(@Nullable String message) {
-        return message == null ? "parse error" : message.lines().findFirst().orElse("parse error");
-    }
-
-    private static String withoutMark(String text) {
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 }

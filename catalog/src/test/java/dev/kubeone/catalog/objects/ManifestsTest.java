@@ -75,11 +75,11 @@ class ManifestsTest {
 
     @Test
     void anchorsAndMergedMapsAreExpanded() {
-        var tree = Manifests.parse(CONFIG + "x: &x {a: 1}\ny: *x\nz: {<<: *x, b: 2}\n")
+        var tree = Manifests.parse(CONFIG + "x: &x {a: 1}\nw: *x\nz: {<<: *x, b: 2}\n")
                 .get(0)
                 .tree();
 
-        assertThat(tree.get("y").toString()).isEqualTo("{\"a\":1}");
+        assertThat(tree.get("w").toString()).isEqualTo("{\"a\":1}");
         assertThat(tree.get("z").toString()).isEqualTo("{\"a\":1,\"b\":2}");
     }
 
@@ -92,7 +92,19 @@ class ManifestsTest {
                 "yes, true",
                 "off, false",
                 "'yes', \"yes\"",
-                "1e3, 1000.0",
+                "1e3, 1000",
+                "y, true",
+                "N, false",
+                "yEs, \"yEs\"",
+                "0o17, 15",
+                "089, 89",
+                "1_000, 1000",
+                "-0b11, -3",
+                "=, \"=\"",
+                "1e400, \"1e400\"",
+                "18446744073709551616, 1.8446744073709552E19",
+                "!!str 1, \"1\"",
+                "!vault 3, \"3\"",
                 "~, null",
                 "2024-01-31, \"2024-01-31\"",
                 "2024-01-31T10:00:00Z, \"2024-01-31T10:00:00Z\"",
@@ -100,7 +112,7 @@ class ManifestsTest {
                 "1.10, 1.1",
                 "18446744073709551615, 18446744073709551615",
                 "v1.2.3, \"v1.2.3\"",
-                "!!binary aGk=, \"aGk=\""
+                "!!binary aGk=, \"hi\""
             })
     void scalarsMeanWhatTheyMeanToKubectl(String written, String read) {
         assertThat(data(written)).isEqualTo(read);
@@ -128,12 +140,47 @@ class ManifestsTest {
         assertThatThrownBy(() -> Manifests.parse(CONFIG + "---\na: b\nc: [\n"))
                 .isInstanceOf(BadManifestException.class)
                 .hasMessageStartingWith("document 2, line 7: invalid YAML: ");
-        assertThatThrownBy(() -> Manifests.parse(CONFIG + "kind: Secret\n"))
-                .hasMessageStartingWith("document 1, line 4: invalid YAML: found duplicate key kind");
+        assertThatThrownBy(() -> Manifests.parse(CONFIG + "data:\n\ta: b\n"))
+                .hasMessageStartingWith("document 1, line 5: invalid YAML: found character '\\t(TAB)'");
         assertThatThrownBy(() -> Manifests.parse("a: {{ .Values.b }}\n"))
                 .hasMessageStartingWith("document 1, line 1: ");
-        assertThatThrownBy(() -> Manifests.parse("a: !ruby/object {}\n"))
+        assertThatThrownBy(() -> Manifests.parse("a: .inf\n"))
                 .hasMessageStartingWith("document 1, line 1: invalid YAML: ");
+    }
+
+    @Test
+    void entriesAreAppliedInOrderAsInKubectl() {
+        assertThat(data("{a: 1, a: 2}")).isEqualTo("{\"a\":2}");
+        assertThat(data("{a: 1, <<: {a: 2}}")).isEqualTo("{\"a\":2}");
+        assertThat(data("{<<: [{a: 1}, {a: 2, b: 3}]}")).isEqualTo("{\"a\":1,\"b\":3}");
+    }
+
+    @Test
+    void numbersAndBooleansAreKeys() {
+        assertThat(data("{9000: a, on: b, 1.0: c, 0x10: d}"))
+                .isEqualTo("{\"9000\":\"a\",\"true\":\"b\",\"1\":\"c\",\"16\":\"d\"}");
+    }
+
+    @Test
+    void tabsSeparateTokensAndAreKeptInText() {
+        assertThat(data("\t{a:\t'b\tc',\n\td: [\n\t\t1\n\t]}\t# comment")).isEqualTo("{\"a\":\"b\\tc\",\"d\":[1]}");
+    }
+
+    @Test
+    void readsIndentedAndConcatenatedJson() {
+        var object = "{\n\t\"apiVersion\": \"v1\",\n\t\"kind\": \"Secret\",\n\t\"metadata\": {\"name\": \"%s\"}\n}\n";
+
+        assertThat(keys(object.formatted("a") + object.formatted("b") + "---\n" + object.formatted("c") + "---\n"
+                        + CONFIG))
+                .containsExactly("/Secret/a", "/Secret/b", "/Secret/c", "/ConfigMap/c");
+    }
+
+    @Test
+    void acceptsDirectivesEmptyListsAndLargeDocuments() {
+        assertThat(keys("%YAML 1.1\n---\n" + CONFIG + "...\n")).containsExactly("/ConfigMap/c");
+        assertThat(keys("apiVersion: v1\nkind: List\nitems:\n")).isEmpty();
+        assertThat(keys(CONFIG + "data:\n  a: |\n" + ("    " + "x".repeat(95) + "\n").repeat(50_000)))
+                .hasSize(1);
     }
 
     @Test

@@ -86,8 +86,10 @@ final class ManifestOption {
     /** Seals the manifest's inline secrets for the worker so that it can be sent to the server. */
     ManifestFile sealed(ManifestFile loaded, Server server, ConsoleContext around) {
         var named = workerKey.isEmpty() ? around.environment("KUBEONE_WORKER_KEY") : workerKey;
-        return loaded.sealed(() -> named.isEmpty()
-                ? WorkerKeys.ask(server)
-                : WorkerKeys.read(around.directory().resolve(named)));
+        return loaded.sealed(
+                server.local() ? around.environment() : Map.of(),
+                () -> named.isEmpty()
+                        ? WorkerKeys.ask(server)
+                        : WorkerKeys.read(around.directory().resolve(named)));
     }
 }

@@ -1,18 +1,21 @@
 package dev.kubeone.client.manifest;
 
 import dev.kubeone.model.beside.FileRefusedException;
+import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.beside.RelativeFiles;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.ManifestPaths;
+import dev.kubeone.model.manifest.beside.FileKind;
 import dev.kubeone.model.manifest.beside.FilesCheck;
 import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
+import dev.kubeone.model.secret.WorkerSecrets;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -25,19 +28,56 @@ final class DirectoryFiles implements RelativeFiles {
     private static final String CHART = "data:application/gzip;base64,";
 
     private final Path folder;
+    private final Path working;
     private final TreeMap<String, byte[]> read = new TreeMap<>();
     private final TreeMap<String, FileBundle> packed = new TreeMap<>();
 
-    /** @param folder the absolute path of the manifest's directory */
-    DirectoryFiles(Path folder) {
+    /**
+     * @param folder the absolute path of the manifest's directory
+     * @param working the working directory
+     */
+    DirectoryFiles(Path folder, Path working) {
         this.folder = folder;
+        this.working = working.toAbsolutePath();
+    }
+
+    @Override
+    public Located locate(String path) {
+        var beside = resolve(path, folder);
+        var other = resolve(path, working);
+        if (!Files.exists(beside)) {
+            return Files.exists(other)
+                    ? new Located(
+                            real(other), "is not relative to the manifest, so " + other + " is used, as in KubeOne")
+                    : new Located(path, "");
+        }
+        var ambiguous = Files.exists(other) && !real(other).equals(real(beside));
+        return new Located(real(beside), ambiguous ? "refers to " + beside + ", but KubeOne would use " + other : "");
+    }
+
+    private static String real(Path file) {
+        return WorkerSecrets.real(file).toString();
+    }
+
+    private static Path resolve(String path, Path base) {
+        try {
+            return ManifestPaths.resolve(path, base);
+        } catch (InvalidPathException invalid) {
+            throw new FileRefusedException(
+                    "is not a valid path (" + invalid.getReason() + ")", "Correct it, or use a UTF-8 locale", invalid);
+        }
+    }
+
+    @Override
+    public List<String> hidden(String path) {
+        return AddonFiles.hidden(resolve(path, folder));
     }
 
     @Override
     public Optional<byte[]> read(String path, int largest) {
         var known = read.get(path);
         if (known == null) {
-            known = content(ManifestPaths.resolve(path, folder), path, largest);
+            known = content(resolve(path, folder), path, largest);
             read.put(path, known);
         }
         return Optional.of(known);
@@ -47,7 +87,7 @@ final class DirectoryFiles implements RelativeFiles {
     public List<String> folder(String path) {
         pack(path);
         try {
-            return AddonsBundle.secrets(ManifestPaths.resolve(path, folder));
+            return AddonsBundle.secrets(resolve(path, folder));
         } catch (OperatorException refused) {
             var failure = refused.failure();
             throw new FileRefusedException(
@@ -64,8 +104,8 @@ final class DirectoryFiles implements RelativeFiles {
                 addons == null || !addons.enable() || addons.path().isEmpty() ? FileBundle.EMPTY : pack(addons.path());
         var texts = new TreeMap<String, String>();
         for (var file : NamedFile.of(manifest)) {
-            read(file.path(), file.kind().largest())
-                    .ifPresent(bytes -> texts.put(file.field(), new String(bytes, StandardCharsets.UTF_8)));
+            var path = file.kind() == FileKind.HELM_VALUES ? locate(file.path()).path() : file.path();
+            read(path, file.kind().largest()).ifPresent(bytes -> texts.put(file.field(), FileText.of(bytes)));
         }
         var authority = manifest.certificateAuthority();
         if (authority.file().isEmpty() && !authority.bundle().isEmpty()) {
@@ -81,18 +121,21 @@ final class DirectoryFiles implements RelativeFiles {
     }
 
     private byte[] chart(String path) {
-        return path.endsWith(".tgz")
-                ? read(path, FilesCheck.LARGEST_CHART).orElseThrow()
-                : AddonsBundle.chart(ManifestPaths.resolve(path, folder));
+        if (path.endsWith(".tgz")) {
+            return read(locate(path).path(), FilesCheck.LARGEST_CHART).orElseThrow();
+        }
+        var besideManifest = Files.exists(resolve(path + "/Chart.yaml", folder));
+        return AddonsBundle.chart(resolve(path, besideManifest ? folder : working));
     }
 
     private FileBundle pack(String path) {
         return packed.computeIfAbsent(path, name -> {
             try {
-                return AddonsBundle.pack(ManifestPaths.resolve(name, folder));
+                return AddonsBundle.pack(resolve(name, folder));
             } catch (OperatorException refused) {
                 var failure = refused.failure();
-                throw new FileRefusedException("cannot be packed: " + failure.why(), failure.next(), refused);
+                var file = failure.where().equals(resolve(name, folder).toString()) ? "" : failure.where() + " ";
+                throw new FileRefusedException("cannot be packed: " + file + failure.why(), failure.next(), refused);
             }
         });
     }
@@ -100,6 +143,9 @@ final class DirectoryFiles implements RelativeFiles {
     private byte[] content(Path file, String path, int largest) {
         try {
             var real = file.toRealPath();
+            if (OwnFiles.include(real, folder)) {
+                throw new FileRefusedException(OwnFiles.WHY, "Store the content in a separate file");
+            }
             if (escapesDirectory(file, real)) {
                 throw new FileRefusedException(
                         "is a symbolic link that points outside the manifest's directory, to " + real,

@@ -32,8 +32,12 @@ final class InlineSecrets {
     }
 
     KubeOneCluster sealed(String publicKeyset) {
+        return manifest.apply(secret -> seal(publicKeyset, secret));
+    }
+
+    static String seal(String publicKeyset, String secret) {
         try {
-            return manifest.apply(secret -> Sealer.seal(publicKeyset, secret.getBytes(UTF_8), WorkerKey.PURPOSE));
+            return Sealer.seal(publicKeyset, secret.getBytes(UTF_8), WorkerKey.PURPOSE);
         } catch (SealingException cause) {
             throw new OperatorException(
                     new Failure(

@@ -29,15 +29,17 @@ public record ManifestFile(
     /**
      * Returns a copy with all secrets sealed for the worker. Only a sealed manifest may be sent to a server.
      *
+     * @param variables the caller's environment, if it takes precedence over the worker's; otherwise empty
      * @param publicKeyset supplies the worker's public keyset; called only if there is a secret to seal
      */
-    public ManifestFile sealed(Supplier<String> publicKeyset) {
-        if (secrets.none() && credentials.none()) {
-            return this;
+    public ManifestFile sealed(Map<String, String> variables, Supplier<String> publicKeyset) {
+        var outgoing = new OutgoingValues(variables);
+        if (secrets.none() && credentials.none() && !outgoing.sealsAny(manifest)) {
+            return new ManifestFile(outgoing.escaped(manifest), files, warnings, secrets, credentials);
         }
         var key = publicKeyset.get();
         return new ManifestFile(
-                secrets.none() ? manifest : secrets.sealed(key),
+                outgoing.sealed(outgoing.escaped(secrets.none() ? manifest : secrets.sealed(key)), key),
                 files.withCredentials(credentials.sealed(key)),
                 warnings,
                 InlineSecrets.NONE,

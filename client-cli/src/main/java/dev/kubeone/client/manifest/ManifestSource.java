@@ -54,7 +54,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
      * @throws OperatorException if the file or its addons cannot be read
      */
     public ReadResult read() {
-        var files = new DirectoryFiles(folder());
+        var files = new DirectoryFiles(folder(), directory);
         var reading = read(files);
         if (reading.good()) {
             // Files that are individually valid may exceed the total size limit.
@@ -79,7 +79,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
      * @throws OperatorException if the file or its addons cannot be read
      */
     public ManifestFile load() {
-        var files = new DirectoryFiles(folder());
+        var files = new DirectoryFiles(folder(), directory);
         var reading = read(files);
         if (!reading.problems().isEmpty()) {
             throw new ManifestRefusedException(file, reading.problems(), reading.warnings());

@@ -11,6 +11,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.schema.Findings;
+import dev.kubeone.model.secret.FreeValue;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
@@ -54,9 +55,23 @@ final class TemplateSecrets {
         read(file, CredentialsFile.ADDON_PARAMETERS, CredentialsFile::readNested)
                 .forEach((addon, parameters) -> {
                     requireOnce(addons, addon, parameters);
-                    parameters.forEach((name, value) -> put(found, "Params/" + addon + "/" + name, value));
+                    parameters.forEach((name, value) ->
+                            put(found, "Params/" + addon + "/" + name, parameter(name, value, around)));
                 });
         return found;
+    }
+
+    /** As in KubeOne, {@code env:NAME} in the credentials file is a variable of the caller. */
+    private static String parameter(String name, String written, ConsoleContext around) {
+        var value = FreeValue.of(FreeValue.Place.PARAMETER, "", written);
+        if (value.kind() != FreeValue.Kind.REFERENCE || !value.text().startsWith("env:")) {
+            return value.kind() == FreeValue.Kind.TEXT ? value.text() : written;
+        }
+        // The text may be a password, so the message omits it.
+        return Optional.ofNullable(around.environment().get(value.text().substring("env:".length())))
+                .orElseThrow(() -> failure(
+                        "parameter " + name + " references a variable that is not set",
+                        "export the variable, or prefix the value with " + FreeValue.TEXT + " if it is plain text"));
     }
 
     /** Skips components that declare provider credentials, because those receive them separately. */

@@ -17,6 +17,7 @@ public final class Server implements AutoCloseable {
     private final boolean complete;
     private final String taskQueue;
     private final Runnable end;
+    private final boolean local;
 
     /**
      * @param webUi the base address of the Web UI, or "" if unknown
@@ -26,6 +27,18 @@ public final class Server implements AutoCloseable {
      */
     public Server(
             WorkflowClient client, String address, String webUi, boolean complete, String taskQueue, Runnable end) {
+        this(client, address, webUi, complete, taskQueue, end, false);
+    }
+
+    private Server(
+            WorkflowClient client,
+            String address,
+            String webUi,
+            boolean complete,
+            String taskQueue,
+            Runnable end,
+            boolean local) {
+        this.local = local;
         this.end = end;
         this.client = client;
         this.address = address;
@@ -43,6 +56,16 @@ public final class Server implements AutoCloseable {
                 !connection.isTestServer(),
                 HostKind.of(around).queue(),
                 connection::close);
+    }
+
+    /** Returns the same connection, marked as that of local mode. */
+    public Server inLocalMode() {
+        return new Server(client, address, webUi, complete, taskQueue, end, true);
+    }
+
+    /** Whether the worker runs on this machine for this user. */
+    public boolean local() {
+        return local;
     }
 
     public WorkflowClient client() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class AddonsBundleTest {
-    private static final String LONG = "a-folder-with-a-rather-long-name/".repeat(4) + "manifest.yaml";
+    private static final String LONG = "a-directory-with-a-long-name".repeat(4) + "/manifest.yaml";
 
     @TempDir
     private Path folder;
@@ -91,7 +91,7 @@ final class AddonsBundleTest {
         var noise = new byte[33_000_000];
         new Random(1).nextBytes(noise);
         Files.createDirectories(folder.resolve("in"));
-        Files.write(folder.resolve("in/image.bin"), noise);
+        Files.write(folder.resolve("in/image.yaml"), noise);
 
         assertThatThrownBy(() -> AddonsBundle.pack(folder.resolve("in")))
                 .isInstanceOf(OperatorException.class)
@@ -99,7 +99,7 @@ final class AddonsBundleTest {
     }
 
     @Test
-    void findsSecretsRegardlessOfSyntaxAndFileName() throws IOException {
+    void findsSecretsInAppliedFilesRegardlessOfSyntax() throws IOException {
         write("in/block.yaml", "apiVersion: v1\nkind: Secret # mine\nmetadata:\n  name: a\n");
         write("in/flow.yml", "{'kind': \"Secret\", apiVersion: v1, metadata: {name: b}}\r\n");
         write("in/json.json", "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"c\"}}");
@@ -113,7 +113,7 @@ final class AddonsBundleTest {
         write("in/README.md", "# Notes: [kind: Secret]\n");
 
         assertThat(AddonsBundle.secrets(folder.resolve("in")))
-                .containsExactly("block.yaml", "flow.yml", "json.json", "list.yaml", "old.yaml.bak");
+                .containsExactly("block.yaml", "flow.yml", "json.json", "list.yaml");
     }
 
     @Test

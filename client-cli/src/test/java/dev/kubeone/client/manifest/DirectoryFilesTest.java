@@ -42,7 +42,7 @@ class DirectoryFilesTest {
     }
 
     private void refused(String path, String... words) {
-        var files = new DirectoryFiles(folder.resolve("in"));
+        var files = new DirectoryFiles(folder.resolve("in"), folder);
         assertThatThrownBy(() -> files.read(path, 10))
                 .isInstanceOf(FileRefusedException.class)
                 .message()
@@ -53,7 +53,7 @@ class DirectoryFilesTest {
     void pathsAreRelativeToTheManifest() throws IOException {
         write("in/sub/a", "here");
         write("next/a", "there");
-        var files = new DirectoryFiles(folder.resolve("in"));
+        var files = new DirectoryFiles(folder.resolve("in"), folder);
 
         assertThat(text(files, "sub/a")).isEqualTo("here");
         assertThat(text(files, "./sub/../sub/a")).isEqualTo("here");
@@ -88,7 +88,8 @@ class DirectoryFilesTest {
         write("in/real", "real");
         Files.createSymbolicLink(folder.resolve("in/link"), Path.of("real"));
 
-        assertThat(text(new DirectoryFiles(folder.resolve("in")), "link")).isEqualTo("real");
+        assertThat(text(new DirectoryFiles(folder.resolve("in"), folder), "link"))
+                .isEqualTo("real");
     }
 
     @Test
@@ -176,7 +177,7 @@ class DirectoryFilesTest {
                 "in/addons/class.yaml",
                 "apiVersion: secrets-store.csi.x-k8s.io/v1\nkind: SecretProviderClass\nmetadata: {name: c}\nsecretKind: x\n");
 
-        assertThat(new DirectoryFiles(folder.resolve("in")).folder("addons"))
+        assertThat(new DirectoryFiles(folder.resolve("in"), folder).folder("addons"))
                 .containsExactly("db/password.yaml", "flow.yaml");
     }
 

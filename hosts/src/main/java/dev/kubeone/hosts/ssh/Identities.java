@@ -2,10 +2,12 @@ package dev.kubeone.hosts.ssh;
 
 import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostException;
+import dev.kubeone.hosts.KeyAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.schmizz.sshj.userauth.method.AuthMethod;
 import net.schmizz.sshj.userauth.method.AuthPublickey;
 
@@ -26,13 +28,13 @@ final class Identities {
     private Identities() {}
 
     /** @throws HostException if none of the configured identities is usable */
-    static Identities of(HostAddress at) {
+    static Identities of(HostAddress at, KeyAccess access) {
         var identities = new Identities();
         if (!at.privateKeyFile().isBlank()) {
-            identities.ifUsable(() -> identities.addFile(at));
+            identities.ifUsable(() -> identities.addFile(at, access));
         }
         if (!at.agentSocket().isBlank()) {
-            identities.ifUsable(() -> identities.addAgent(at));
+            identities.ifUsable(() -> identities.addAgent(at, access));
         }
         if (identities.methods.isEmpty() && !identities.unusable.isEmpty()) {
             throw identities.unusable.get(0);
@@ -57,13 +59,30 @@ final class Identities {
         }
     }
 
-    private void addFile(HostAddress at) {
-        methods.add(new AuthPublickey(KeyFile.read(at)));
+    private void addFile(HostAddress at, KeyAccess access) {
+        requireAllowed(at, access, at.privateKeyFile(), at.certificateFile());
+        if (at.passphrase().startsWith("env:") || at.passphrase().startsWith("file:")) {
+            requireAllowed(at, access, at.passphrase());
+        }
+        methods.add(new AuthPublickey(KeyFile.read(at, access)));
         names.add("the key " + at.privateKeyFile()
                 + (at.certificateFile().isBlank() ? "" : " and the certificate " + at.certificateFile()));
     }
 
-    private void addAgent(HostAddress at) {
+    private static void requireAllowed(HostAddress at, KeyAccess access, String... sources) {
+        Stream.of(sources)
+                .filter(source -> !source.isBlank())
+                .forEach(source -> access.refusal(source).ifPresent(why -> {
+                    throw Failures.credentials(
+                            at,
+                            source + " cannot be used because " + why,
+                            "Specify a file or variable that the worker allows.",
+                            null);
+                }));
+    }
+
+    private void addAgent(HostAddress at, KeyAccess access) {
+        requireAllowed(at, access, at.agentSocket(), at.certificateFile());
         var agent = AgentSocket.of(at);
         for (var key : agent.keys()) {
             ofAgent.add(new AgentMethod(agent, key));

@@ -2,6 +2,7 @@ package dev.kubeone.hosts.ssh;
 
 import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostException;
+import dev.kubeone.hosts.KeyAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -22,8 +23,8 @@ record KeyFile(PrivateKey getPrivate, PublicKey getPublic) implements KeyProvide
 
     private static final DefaultConfig FORMATS = new DefaultConfig();
 
-    static KeyFile read(HostAddress at) {
-        var passphrase = PassphraseReference.resolve(at);
+    static KeyFile read(HostAddress at, KeyAccess access) {
+        var passphrase = PassphraseReference.resolve(at, access);
         var text = text(at, at.privateKeyFile(), "private key");
         KeyFormat.problem(text, passphrase.isPresent()).ifPresent(problem -> {
             throw Failures.credentials(
@@ -45,7 +46,7 @@ record KeyFile(PrivateKey getPrivate, PublicKey getPublic) implements KeyProvide
                     at,
                     "the private key " + at.privateKeyFile() + " cannot be read: " + Failures.reason(e),
                     passphrase.isPresent()
-                            ? "Check that the passphrase in " + at.passphrase() + " is correct by running"
+                            ? "Check that the passphrase" + PassphraseReference.location(at) + " is correct by running"
                                     + " `ssh-keygen -y -f " + at.privateKeyFile() + "`."
                             : "If the key is encrypted, specify its passphrase as env:NAME or file:PATH. Otherwise, check the file"
                                     + " with `ssh-keygen -y -f " + at.privateKeyFile() + "`.",

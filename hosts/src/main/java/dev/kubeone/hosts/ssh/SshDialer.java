@@ -46,7 +46,7 @@ final class SshDialer {
 
     SSHClient dial(HostAddress at) {
         // Load the keys first to avoid connecting without a usable identity.
-        var identities = Identities.of(at);
+        var identities = Identities.of(at, options.keys());
         var groups = identities.methods();
         for (var group : groups.subList(0, groups.size() - 1)) {
             try {

@@ -16,6 +16,22 @@ public interface RelativeFiles {
      */
     Optional<byte[]> read(String path, int largest);
 
+    /** Locates a chart or values file, for which KubeOne and Helm follow links and start at the working directory. */
+    default Located locate(String path) {
+        return new Located(path, "");
+    }
+
+    /**
+     * @param path the argument for {@link #read}
+     * @param warning why another file might have been meant, or ""
+     */
+    record Located(String path, String warning) {}
+
+    /** Returns the hidden files of an addons directory that are not applied although they contain objects. */
+    default List<String> hidden(String path) {
+        return List.of();
+    }
+
     /**
      * Checks that a directory can be bundled and returns the names of its files that contain a Kubernetes Secret.
      *

@@ -1,5 +1,7 @@
 package dev.kubeone.model.schema;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.catalog.objects.PlainScalars;
 import dev.kubeone.model.secret.SecretHeuristics;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,13 +10,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeId;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.resolver.Resolver;
 
-/** A schemaless mapping. Values that look like secrets, based on their key or content, are replaced by references. */
-public record FreeMap() implements Type<Map<String, Object>> {
+/**
+ * A schemaless mapping. Values that look like secrets, based on their key or content, are replaced by references.
+ *
+ * @param helm whether to read it as Helm does: a null removes a default, and {@code 0644} is a number
+ */
+public record FreeMap(boolean helm) implements Type<Map<String, Object>> {
     private static final Secret SECRET = new Secret(true);
+    private static final Resolver RESOLVER = new Resolver();
+
+    public FreeMap() {
+        this(false);
+    }
 
     @Override
     public Map<String, Object> read(Node node, YamlPath path, Findings findings) {
@@ -25,12 +38,12 @@ public record FreeMap() implements Type<Map<String, Object>> {
         return map(mapping, path, findings);
     }
 
-    private static Map<String, Object> map(MappingNode mapping, YamlPath path, Findings findings) {
+    private Map<String, Object> map(MappingNode mapping, YamlPath path, Findings findings) {
         Map<String, Object> map = new TreeMap<>();
         for (Entry entry : Entry.of(mapping, path, findings)) {
             YamlPath place = path.key(entry.name());
             findings.seen(place, entry.value());
-            if (!Scalars.isNull(entry.value())) {
+            if (helm || !Scalars.isNull(entry.value())) {
                 map.put(entry.name(), value(entry.value(), SecretHeuristics.inKey(entry.name()), place, findings));
             }
             if (findings.full()) {
@@ -41,7 +54,7 @@ public record FreeMap() implements Type<Map<String, Object>> {
     }
 
     /** A mapping in place of a secret string is a provider-specific reference. */
-    private static @Nullable Object value(Node node, boolean secret, YamlPath path, Findings findings) {
+    private @Nullable Object value(Node node, boolean secret, YamlPath path, Findings findings) {
         if (node instanceof MappingNode mapping) {
             return map(mapping, path, findings);
         }
@@ -49,9 +62,31 @@ public record FreeMap() implements Type<Map<String, Object>> {
             return list(sequence, secret, path, findings);
         }
         ScalarNode scalar = (ScalarNode) node;
-        return (secret && mayHide(scalar)) || SecretHeuristics.inText(scalar.getValue())
-                ? SECRET.read(scalar, path, findings)
-                : Scalars.value(scalar);
+        if (secret && mayHide(scalar)) {
+            return SECRET.read(scalar, path, findings);
+        }
+        if (SecretHeuristics.inText(scalar.getValue())) {
+            return SECRET.literal(scalar, path, findings);
+        }
+        return helm ? asInHelm(scalar) : Scalars.value(scalar);
+    }
+
+    /** Integers have the smallest type that fits, as they do after a round trip through JSON. */
+    private static @Nullable Object asInHelm(ScalarNode scalar) {
+        Object value = Scalars.value(scalar);
+        if (!(value instanceof String text) || !scalar.isPlain() || isTaggedAsString(scalar)) {
+            return value;
+        }
+        JsonNode plain = PlainScalars.of(text);
+        if (plain.isNumber()) {
+            return plain.isLong() && plain.canConvertToInt() ? (Object) plain.intValue() : plain.numberValue();
+        }
+        return plain.isBoolean() ? (Object) plain.booleanValue() : text;
+    }
+
+    private static boolean isTaggedAsString(ScalarNode scalar) {
+        return Tag.STR.equals(scalar.getTag())
+                && !Tag.STR.equals(RESOLVER.resolve(NodeId.scalar, scalar.getValue(), true));
     }
 
     /** A value such as {@code automountServiceAccountToken: true} is not a secret. */
@@ -59,7 +94,7 @@ public record FreeMap() implements Type<Map<String, Object>> {
         return !Scalars.isNull(scalar) && !Tag.BOOL.equals(scalar.getTag());
     }
 
-    private static List<Object> list(SequenceNode sequence, boolean secret, YamlPath path, Findings findings) {
+    private List<Object> list(SequenceNode sequence, boolean secret, YamlPath path, Findings findings) {
         List<Object> items = new ArrayList<>();
         for (Node item : sequence.getValue()) {
             YamlPath place = path.item(items.size());

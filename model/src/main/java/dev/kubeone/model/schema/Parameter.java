@@ -15,8 +15,9 @@ public record Parameter() implements Type<String> {
 
     @Override
     public String read(Node node, YamlPath path, Findings findings) {
-        boolean secret = node instanceof ScalarNode scalar && SecretHeuristics.inText(scalar.getValue());
-        return secret ? new Secret(true).read(node, path, findings) : new Text(ANY).read(node, path, findings);
+        return node instanceof ScalarNode scalar && SecretHeuristics.inText(scalar.getValue())
+                ? new Secret(true).literal(scalar, path, findings)
+                : new Text(ANY).read(node, path, findings);
     }
 
     @Override

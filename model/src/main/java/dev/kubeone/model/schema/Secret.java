@@ -1,8 +1,10 @@
 package dev.kubeone.model.schema;
 
 import dev.kubeone.model.beside.FileRefusedException;
+import dev.kubeone.model.secret.FreeValue;
 import dev.kubeone.model.secret.SecretRef;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
@@ -18,6 +20,9 @@ public record Secret(boolean inline) implements Type<String> {
     /** The prefix of a reference to a file, relative to the document, that contains the secret. */
     private static final String BESIDE = "beside:";
 
+    private static final Pattern MISTYPED =
+            Pattern.compile("(?i)\\s*(ref\\s*:\\s*)?\\$?(env|evn|nev|file|fiel|flie)\\s*[:;=]\\s*[\\w/.~-]+\\s*");
+
     private static final int LARGEST_FILE = 96_000;
 
     @Override
@@ -27,12 +32,42 @@ public record Secret(boolean inline) implements Type<String> {
             if (value.isEmpty() || SecretRef.parse(value).isPresent()) {
                 return value;
             }
+            FreeValue meant = FreeValue.of(FreeValue.Place.SECRET, "", value);
+            if (meant.kind() == FreeValue.Kind.REFERENCE) {
+                return reference(meant.text(), path, node, findings);
+            }
+            if (inline && !meant.text().equals(value)) {
+                return findings.sealed(meant.text());
+            }
+            if (inline && MISTYPED.matcher(value).matches() && !SecretRef.looksLike(value)) {
+                findings.warning(
+                        path,
+                        node,
+                        "resembles a reference, but is used as the secret itself. A reference starts with exactly env: or file:");
+            }
             if (inline && value.startsWith(BESIDE)) {
                 return beside(value.substring(BESIDE.length()), path, node, findings);
             }
             if (inline && !SecretRef.looksLike(value)) {
                 return findings.sealed(path, scalar);
             }
+        }
+        refuse(path, node, findings);
+        return empty();
+    }
+
+    /** Seals a text that contains credentials under an ordinary key, even if it is a {@code file://} URL. */
+    String literal(ScalarNode scalar, YamlPath path, Findings findings) {
+        FreeValue meant = FreeValue.of(FreeValue.Place.VALUE, "", scalar.getValue());
+        if (meant.kind() == FreeValue.Kind.REFERENCE || scalar.getValue().startsWith(FreeValue.TEXT)) {
+            return read(scalar, path, findings);
+        }
+        return findings.sealed(path, scalar);
+    }
+
+    private String reference(String text, YamlPath path, Node node, Findings findings) {
+        if (SecretRef.parse(text).isPresent()) {
+            return text;
         }
         refuse(path, node, findings);
         return empty();

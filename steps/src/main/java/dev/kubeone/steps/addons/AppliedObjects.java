@@ -12,10 +12,13 @@ import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.addons.objects.ObjectSet;
+import dev.kubeone.steps.addons.objects.ResolvedObjects;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ObjectSets.Changes;
 import dev.kubeone.steps.kubernetes.Pruned;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.secrets.ResolvedReferences;
+import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.Applied;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
@@ -43,6 +46,8 @@ public final class AppliedObjects {
      * @param cloud whether rendering uses the cloud provider credentials, which are then passed to the step
      * @param prunesLater whether {@link RemoveComponents} prunes the sets instead of this step
      * @param deleteData objects that the plan deletes with their user data
+     * @param resolved keyed digest of the objects with their parameters resolved; absent if no parameter is a reference,
+     *     and in plans of older versions, which were rendered with placeholders
      */
     public record Inputs(
             String digest,
@@ -51,7 +56,8 @@ public final class AppliedObjects {
             Optional<String> folder,
             Optional<Boolean> cloud,
             Optional<Boolean> prunesLater,
-            Optional<List<String>> deleteData) {}
+            Optional<List<String>> deleteData,
+            Optional<String> resolved) {}
 
     /**
      * Returns the step if the objects differ from the last applied ones or have drifted.
@@ -70,7 +76,8 @@ public final class AppliedObjects {
         var drift = Stream.concat(
                         sets.stream().flatMap(set -> api.driftOf(set.name()).stream()), pruning.differences().stream())
                 .toList();
-        var digest = digest(sets);
+        var digest =
+                view.objects().matches(applied, sets) ? applied : view.objects().digest(sets);
         if (digest.equals(applied) && drift.isEmpty()) {
             return Optional.empty();
         }
@@ -80,13 +87,14 @@ public final class AppliedObjects {
         return Optional.of(Need.of(step, Applied.differences(what, applied, digest, drift))
                 .about(Subject.component(name))
                 .inputs(new Inputs(
-                        digest,
+                        view.objects().digest(sets),
                         Optional.of(keys(sets)),
                         Optional.empty(),
                         folder,
                         sets.stream().anyMatch(AppliedObjects::ofCloud) ? Optional.of(true) : Optional.empty(),
                         prunesLater ? Optional.of(true) : Optional.empty(),
-                        pruning.deleteData()))
+                        pruning.deleteData(),
+                        view.objects().code(sets)))
                 .policy(300, 6, true));
     }
 
@@ -118,22 +126,46 @@ public final class AppliedObjects {
                 && !inputs.folder().get().equals(source.files().sha256())) {
             throw changed(context);
         }
-        var components = context.components();
-        var planned = components.of(source.manifest(), source.files()).stream()
+        var secrets = context.secrets().snapshot();
+        try {
+            requireAsPlanned(context, inputs, meant, secrets);
+            return apply(context, inputs, name, meant, secrets);
+        } catch (OperatorException e) {
+            throw withoutSecrets(context, inputs, secrets, e);
+        }
+    }
+
+    private static void requireAsPlanned(
+            StepContext context, Inputs inputs, Predicate<ObjectSet> meant, Secrets secrets) {
+        var source = source(context);
+        if (inputs.resolved().isPresent()) {
+            var sets = ResolvedObjects.render(context.components(), source.manifest(), source.files(), secrets).stream()
+                    .filter(meant)
+                    .toList();
+            if (!ResolvedObjects.isCode(inputs.resolved().get(), sets, secrets)) {
+                throw ResolvedReferences.changed(context.input().step().title());
+            }
+            return;
+        }
+        var sets = context.components().of(source.manifest(), source.files()).stream()
                 .filter(meant)
                 .toList();
-        if (!digest(planned).equals(inputs.digest()) || !inputs.objects().equals(Optional.of(keys(planned)))) {
+        if (!ResolvedObjects.plainDigest(sets).equals(inputs.digest())
+                || !inputs.objects().equals(Optional.of(keys(sets)))) {
             throw changed(context);
         }
+    }
+
+    private static StepResult apply(
+            StepContext context, Inputs inputs, String name, Predicate<ObjectSet> meant, Secrets secrets) {
+        var source = source(context);
         try (var api = context.api()) {
             var given = new Components.Given(
-                    context.secrets(), api::certificateAuthority, inputs.cloud().isPresent());
-            var opened = components.opened(source.manifest(), source.files(), given).stream()
+                    secrets, api::certificateAuthority, inputs.cloud().isPresent());
+            var opened = context.components().opened(source.manifest(), source.files(), given).stream()
                     .filter(meant)
                     .toList();
             return apply(api, name, inputs, opened);
-        } catch (OperatorException e) {
-            throw withoutSecrets(context, inputs, e);
         }
     }
 
@@ -157,14 +189,12 @@ public final class AppliedObjects {
     }
 
     /** API server errors may quote the rejected object. */
-    private static OperatorException withoutSecrets(StepContext context, Inputs inputs, OperatorException e) {
+    private static OperatorException withoutSecrets(
+            StepContext context, Inputs inputs, Secrets secrets, OperatorException e) {
         var failure = e.failure();
         var source = source(context);
         var redactor = Components.redactor(
-                source.manifest(),
-                source.files(),
-                context.secrets(),
-                inputs.cloud().isPresent());
+                source.manifest(), source.files(), secrets, inputs.cloud().isPresent());
         return new OperatorException(new Failure(
                 failure.kind(), failure.what(), failure.where(), redactor.redact(failure.why()), failure.next()));
     }
@@ -177,16 +207,8 @@ public final class AppliedObjects {
                 0);
     }
 
-    private static String digest(List<ObjectSet> sets) {
-        return Manifests.digest(objects(sets));
-    }
-
     private static List<String> keys(List<ObjectSet> sets) {
         return sets.stream().flatMap(set -> set.keys().stream()).toList();
-    }
-
-    private static List<KubeObject> objects(List<ObjectSet> sets) {
-        return sets.stream().flatMap(set -> set.objects().stream()).toList();
     }
 
     public static OperatorException changed(StepContext context) {

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.helm;
 
 import dev.kubeone.hosts.Redactor;
+import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.NamedFiles;
@@ -13,6 +14,8 @@ import dev.kubeone.steps.kubernetes.Releases.Caller;
 import dev.kubeone.steps.kubernetes.Releases.Release;
 import dev.kubeone.steps.kubernetes.Releases.Transfers;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.secrets.ResolvedReferences;
+import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.secrets.SecretsInValues;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.InputCodec;
@@ -22,6 +25,7 @@ import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +37,8 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     /**
      * @param values YAML or file references, by position
      * @param username a secret reference, or ""
+     * @param resolvedValues keyed digest of the resolved values; absent if they contain no references, and in plans of
+     *     older versions
      * @param adoptable see {@link Transfers} for this and the next two components
      */
     public record Inputs(
@@ -49,7 +55,8 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
             String password,
             Optional<List<String>> adoptable,
             Optional<List<String>> wantedByAddons,
-            Optional<List<String>> deleteData) {}
+            Optional<List<String>> deleteData,
+            Optional<String> resolvedValues) {}
 
     @Override
     public boolean wanted(ClusterView view) {
@@ -78,7 +85,8 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
         var inputs = inputs(view, n);
         var key = inputs.namespace() + "/" + inputs.release();
         var is = view.facts().api().releases().get(key);
-        if (digest(inputs).equals(is)) {
+        // Older versions recorded the digest of the unresolved references.
+        if (digest(inputs).equals(is) || unresolvedDigest(inputs).equals(is)) {
             return Optional.empty();
         }
         var difference = is == null
@@ -130,7 +138,16 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 PlannedPruning.of(view, leftover -> !leftover.ofRelease()).objects(),
                 PlannedPruning.input(view.facts().api().helmOwned()),
                 ofRelease(view, release.namespace() + "/" + release.releaseName())
-                        .deleteData());
+                        .deleteData(),
+                resolvedValues(view, values));
+    }
+
+    private static Optional<String> resolvedValues(ClusterView view, List<String> planned) {
+        var values = new ReleaseValues(planned, view.files());
+        return view.references()
+                .secrets()
+                .filter(secrets -> values.mayReference())
+                .map(secrets -> secrets.code(values.joined(secrets)));
     }
 
     /** @param packed reference to a local chart, or "" */
@@ -140,10 +157,25 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
 
     /** Covers the inputs that define the release and fits in a label. Excludes credentials, which may be rotated. */
     private static String digest(Inputs inputs) {
+        var relevant = relevant(inputs);
+        if (inputs.resolvedValues().isPresent()) {
+            // Sealing a secret again changes its reference.
+            relevant.keySet().removeIf(name -> name.startsWith("VALUES"));
+        }
+        return NamedFiles.digest(relevant.toString()).substring(0, DIGITS);
+    }
+
+    private static String unresolvedDigest(Inputs inputs) {
+        var relevant = relevant(inputs);
+        relevant.remove("RESOLVED_VALUES");
+        return NamedFiles.digest(relevant.toString()).substring(0, DIGITS);
+    }
+
+    private static Map<String, String> relevant(Inputs inputs) {
         var relevant = InputCodec.write(inputs);
         relevant.keySet().removeAll(List.of("USERNAME", "PASSWORD", "WAITS", "TIMEOUT_SECONDS", "INSECURE"));
         relevant.keySet().removeAll(List.of("ADOPTABLE", "WANTED_BY_ADDONS", "DELETE_DATA"));
-        return NamedFiles.digest(relevant.toString()).substring(0, DIGITS);
+        return relevant;
     }
 
     @Override
@@ -152,15 +184,21 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 Inputs.class,
                 context.input().step().inputs(),
                 context.input().step().id());
-        var release = release(context, inputs);
+        var secrets = context.secrets().snapshot();
+        var values = ReleaseValues.of(planned.values(), context.input().files());
+        if (planned.resolvedValues()
+                .filter(code -> !secrets.isCode(code, values.joined(secrets)))
+                .isPresent()) {
+            throw ResolvedReferences.changed(context.input().step().title());
+        }
+        var release = release(inputs, values.opened(secrets), secrets);
         var transfers = new Transfers(
                 PlannedPruning.set(inputs.adoptable()),
                 PlannedPruning.set(inputs.wantedByAddons()),
                 PlannedPruning.set(inputs.deleteData()));
-        var caller =
-                new Caller(context.input().runId(), context.input().step().id(), redactor(context, inputs, release));
+        var caller = new Caller(
+                context.input().runId(), context.input().step().id(), redactor(values.secrets(secrets), release));
         try (var api = context.api()) {
-            // The digest covers the unresolved references, as in the plan.
             var result = new HelmWait(context.progress(), release.namespace(), release.name(), release.timeout())
                     .run(api.releases(), releases -> releases.apply(release, digest(planned), transfers, caller));
             return new StepResult(
@@ -171,12 +209,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
         }
     }
 
-    private static Release release(StepContext context, Inputs inputs) {
-        var texts = inputs.values().values();
-        var values = IntStream.range(0, texts.size())
-                .mapToObj(n -> texts.get(String.valueOf(n)))
-                .map(text -> SecretsInValues.opened(text, context.secrets()))
-                .toList();
+    private static Release release(Inputs inputs, List<String> values, Secrets secrets) {
         return new Release(
                 inputs.namespace(),
                 inputs.release(),
@@ -187,15 +220,13 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 inputs.waits(),
                 Duration.ofSeconds(inputs.timeoutSeconds()),
                 inputs.insecure(),
-                context.secrets().resolve(inputs.username()),
-                context.secrets().resolve(inputs.password()));
+                secrets.resolve(inputs.username()),
+                secrets.resolve(inputs.password()));
     }
 
     /** Helm's errors and the logs of pods may quote values. */
-    private static Redactor redactor(StepContext context, Inputs inputs, Release release) {
-        var inValues = inputs.values().values().values().stream()
-                .flatMap(text -> SecretsInValues.secrets(text, context.secrets()).stream());
-        return Redactor.of(Stream.concat(inValues, Stream.of(release.username(), release.password()))
+    private static Redactor redactor(List<Secret> inValues, Release release) {
+        return Redactor.of(Stream.concat(inValues.stream(), Stream.of(release.username(), release.password()))
                 .toList());
     }
 }

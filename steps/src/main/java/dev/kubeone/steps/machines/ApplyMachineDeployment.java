@@ -12,6 +12,7 @@ import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.addons.AppliedObjects;
 import dev.kubeone.steps.kubernetes.machines.MachineProvisioner;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.secrets.ResolvedReferences;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
@@ -28,8 +29,10 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
     /**
      * @param digest digest of the object with unresolved references
      * @param objects the object's key
+     * @param resolved keyed digest of the object with its references resolved; absent if it has none, and in plans of
+     *     older versions
      */
-    public record Inputs(String digest, List<String> objects) {}
+    public record Inputs(String digest, List<String> objects, Optional<String> resolved) {}
 
     @Override
     public String title() {
@@ -62,7 +65,10 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
                 : Need.of(this, differences)
                         .about(new Subject(Subject.Kind.MACHINES, name))
                         .title("apply MachineDeployment " + name)
-                        .inputs(new Inputs(Manifests.digest(List.of(object)), List.of(object.key())))
+                        .inputs(new Inputs(
+                                Manifests.digest(List.of(object)),
+                                List.of(object.key()),
+                                view.references().secrets().flatMap(secrets -> WantedMachines.code(object, secrets))))
                         .policy((int) CONTROLLERS_READY.toSeconds() + 120, 6, true)
                         .after(name)
                         .planned();
@@ -81,6 +87,12 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
     public StepResult run(StepContext context, Inputs inputs) {
         var name = context.input().step().subject().name();
         var wanted = planned(context, inputs, name);
+        var secrets = context.secrets().snapshot();
+        if (inputs.resolved()
+                .filter(code -> !secrets.isCode(code, WantedMachines.resolved(wanted, secrets)))
+                .isPresent()) {
+            throw ResolvedReferences.changed(context.input().step().title());
+        }
         if (MachineProvisioner.of(wanted) == MachineProvisioner.MACHINE_CONTROLLER) {
             awaitControllers(context);
         }
@@ -92,11 +104,11 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
             var there = api.machines().deployments().stream()
                     .filter(each -> each.name().equals(name))
                     .findFirst();
-            var changed = api.machines().apply(WantedMachines.opened(wanted, there, context.secrets()));
+            var changed = api.machines().apply(WantedMachines.opened(wanted, there, secrets));
             return new StepResult(changed, changed ? "applied" : "up to date", 0);
         } catch (OperatorException e) {
             throw e.failure().kind() == FailureKind.KUBERNETES_API
-                    ? WantedMachines.withoutSecrets(e, wanted, context.secrets())
+                    ? WantedMachines.withoutSecrets(e, wanted, secrets)
                     : e;
         }
     }

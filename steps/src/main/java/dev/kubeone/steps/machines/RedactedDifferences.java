@@ -3,6 +3,7 @@ package dev.kubeone.steps.machines;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.secret.FreeValue;
 import dev.kubeone.model.secret.SecretRef;
 import java.util.List;
 import java.util.stream.Stream;
@@ -59,6 +60,8 @@ final class RedactedDifferences {
                     ? value.path(Integer.parseInt(name))
                     : value.path(name);
         }
-        return value.isValueNode() && SecretRef.parse(value.asText()).isEmpty();
+        return value.isValueNode()
+                && !SecretRef.looksLike(value.asText())
+                && !value.asText().startsWith(FreeValue.REF);
     }
 }

@@ -10,11 +10,10 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.machines.MachineDeployments;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.secret.SecretRef;
+import dev.kubeone.model.secret.FreeValue.Place;
 import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.secrets.SecretsInValues;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,7 +43,7 @@ public final class WantedMachines {
 
     /** Returns the object with its secrets resolved. If it is autoscaled, the current replica count is preserved. */
     public static KubeObject opened(KubeObject wanted, Optional<MachineDeployment> there, Secrets secrets) {
-        var object = object(SecretsInValues.opened(wanted.json(), secrets));
+        var object = object(resolved(wanted, secrets).reveal());
         there.filter(is -> is.autoscaled() || autoscaled(wanted))
                 .ifPresent(is -> ((ObjectNode) object.tree().path("spec"))
                         .put("replicas", is.wanted().replicas()));
@@ -53,8 +52,7 @@ public final class WantedMachines {
 
     /** Errors from the API server and its webhooks may quote the rejected object. */
     public static OperatorException withoutSecrets(OperatorException e, KubeObject wanted, Secrets secrets) {
-        var values = new ArrayList<Secret>();
-        collect(wanted.tree(), secrets, values);
+        var values = SecretsInValues.secrets(wanted.json(), Place.VALUE, secrets);
         var failure = e.failure();
         return new OperatorException(new Failure(
                 failure.kind(),
@@ -64,11 +62,15 @@ public final class WantedMachines {
                 failure.next()));
     }
 
-    private static void collect(JsonNode tree, Secrets secrets, List<Secret> to) {
-        tree.forEach(child -> collect(child, secrets, to));
-        if (tree.isTextual() && SecretRef.parse(tree.asText()).isPresent()) {
-            to.add(secrets.resolve(tree.asText()));
-        }
+    /** Returns a keyed digest of the object with its values resolved, or empty if it has no references. */
+    static Optional<String> code(KubeObject wanted, Secrets secrets) {
+        return SecretsInValues.candidates(wanted.json(), Place.VALUE).isEmpty()
+                ? Optional.empty()
+                : Optional.of(secrets.code(resolved(wanted, secrets)));
+    }
+
+    static Secret resolved(KubeObject wanted, Secrets secrets) {
+        return new Secret(SecretsInValues.opened(wanted.json(), Place.VALUE, secrets));
     }
 
     private static boolean autoscaled(KubeObject object) {

@@ -14,6 +14,7 @@ import dev.kubeone.steps.kubeadm.KubeProxyDocument;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.secrets.CloudCredentials;
 import dev.kubeone.steps.secrets.MachineCredentials;
+import dev.kubeone.steps.secrets.ResolvedReferences;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.services.ConfigureKubeProxy;
 import java.util.List;
@@ -30,8 +31,24 @@ public final class AddonDrift {
 
     private AddonDrift() {}
 
-    /** Adds the object differences and the objects to prune to the facts. */
+    /**
+     * Adds the object differences and the objects to prune to the facts. Compares nothing if a reference cannot be
+     * resolved, which blocks the plan.
+     */
     public static ApiFacts observe(
+            ClusterApi api, ApiFacts facts, ApiRequest request, Components components, Secrets secrets) {
+        var references = ResolvedReferences.of(request.manifest(), request.files(), secrets);
+        try {
+            return references
+                    .secrets()
+                    .map(values -> compare(api, facts, request, components, values))
+                    .orElse(facts);
+        } catch (OperatorException e) {
+            throw references.redacted(e);
+        }
+    }
+
+    private static ApiFacts compare(
             ClusterApi api, ApiFacts facts, ApiRequest request, Components components, Secrets secrets) {
         var most = request.allDifferences() ? Integer.MAX_VALUE : MOST;
         var drift = new TreeMap<String, List<Difference>>();

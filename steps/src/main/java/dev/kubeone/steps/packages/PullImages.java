@@ -45,7 +45,7 @@ public final class PullImages implements HostStep<PullImages.Inputs>, ScriptStep
                 .planned();
     }
 
-    /** Images of pods that run on every node. */
+    /** Images of pods that run on every node, except those that would reveal a referenced value in the plan. */
     private static String onEveryNode(ClusterView view) {
         var pods = view.components().stream()
                 .flatMap(set -> set.objects().stream())
@@ -53,7 +53,10 @@ public final class PullImages implements HostStep<PullImages.Inputs>, ScriptStep
                 .toList();
         return String.join(
                 "\n",
-                dev.kubeone.catalog.objects.Images.of(pods).stream().sorted().toList());
+                dev.kubeone.catalog.objects.Images.of(pods).stream()
+                        .filter(image -> !view.references().occurIn(image))
+                        .sorted()
+                        .toList());
     }
 
     /** Returns the script inputs that determine the images for the host's role. */

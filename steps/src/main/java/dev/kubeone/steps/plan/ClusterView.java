@@ -14,7 +14,9 @@ import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.addons.objects.ObjectSet;
+import dev.kubeone.steps.addons.objects.ResolvedObjects;
 import dev.kubeone.steps.secrets.CloudCredentials;
+import dev.kubeone.steps.secrets.ResolvedReferences;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** The input to planning: the manifest, its files, the observed facts, and a view of each host. */
 public final class ClusterView {
     private final DesiredCluster desired;
+    private final ResolvedObjects objects;
     private final ClusterFacts facts;
     private final List<HostView> controlPlanes;
     private final List<HostView> workers;
@@ -36,8 +39,14 @@ public final class ClusterView {
     private final Predicate<String> included;
 
     /** @param included selects the hosts to include, by display name */
-    private ClusterView(DesiredCluster desired, ClusterFacts facts, OsCatalog catalog, Predicate<String> included) {
+    private ClusterView(
+            DesiredCluster desired,
+            ResolvedObjects objects,
+            ClusterFacts facts,
+            OsCatalog catalog,
+            Predicate<String> included) {
         this.desired = desired;
+        this.objects = objects;
         this.facts = facts;
         this.catalog = catalog;
         this.included = included;
@@ -47,29 +56,30 @@ public final class ClusterView {
 
     /** A view of all hosts of the manifest. */
     public static ClusterView of(DesiredCluster desired, ClusterFacts facts, OsCatalog catalog) {
-        return new ClusterView(desired, facts, catalog, any -> true);
+        return new ClusterView(desired, desired.objects(), facts, catalog, any -> true);
     }
 
     /** Returns a copy with a different target version. */
     public ClusterView to(String version) {
-        return new ClusterView(desired.to(version), facts, catalog, included);
+        var varied = desired.to(version);
+        return new ClusterView(varied, varied.objects(), facts, catalog, included);
     }
 
     /** Returns a copy with different facts, such as those predicted after a part of the plan. */
     public ClusterView seeing(ClusterFacts seen) {
-        return new ClusterView(desired, seen, catalog, included);
+        return new ClusterView(desired, objects, seen, catalog, included);
     }
 
     /** Returns a copy limited to these hosts. Files and cluster objects are still rendered from the whole manifest. */
     public ClusterView only(Collection<HostView> hosts) {
         var names = hosts.stream().map(HostView::name).collect(Collectors.toSet());
-        return new ClusterView(desired, facts, catalog, names::contains);
+        return new ClusterView(desired, objects, facts, catalog, names::contains);
     }
 
     /** Returns a copy that fixes all kinds of drift. */
     public ClusterView fixingAll() {
         var all = desired.options().withFix(EnumSet.allOf(DriftKind.class));
-        return new ClusterView(desired.with(all), facts, catalog, included);
+        return new ClusterView(desired.with(all), objects, facts, catalog, included);
     }
 
     /** Whether the plan lists every difference, not only the first ones. */
@@ -81,9 +91,18 @@ public final class ClusterView {
         return desired.manifest();
     }
 
-    /** Returns all objects that the manifest requires, except credential Secrets. */
+    /** Returns all objects that the manifest requires, except credential Secrets. They may contain secrets. */
     public List<ObjectSet> components() {
-        return desired.components().of(manifest(), bundle());
+        return objects.sets();
+    }
+
+    /** Computes digests of {@link #components} that reveal no secret. */
+    public ResolvedObjects objects() {
+        return objects;
+    }
+
+    public ResolvedReferences references() {
+        return desired.references();
     }
 
     /** Returns the individual files that the manifest references. */

@@ -10,6 +10,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.ContainerdRegistry;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.secret.FreeValue.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +68,8 @@ public final class MachineCredentials {
         provider.ifPresent(reference -> objects.add(CloudCredentials.object(
                 "kubeone-machine-controller-credentials",
                 texts(secrets.resolve(reference).reveal()))));
-        registries.ifPresent(json -> objects.add(
-                CloudCredentials.object("kubeone-registry-credentials", texts(SecretsInValues.opened(json, secrets)))));
+        registries.ifPresent(json -> objects.add(CloudCredentials.object(
+                "kubeone-registry-credentials", texts(SecretsInValues.opened(json, Place.SECRET, secrets)))));
         return List.copyOf(objects);
     }
 

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.secrets;
 
 import dev.kubeone.hosts.Secret;
+import java.util.List;
 
 /** Decrypts values that clients sealed for this worker, and computes digests with the same key. */
 public interface SealedValues {
@@ -12,4 +13,9 @@ public interface SealedValues {
 
     /** Returns a keyed digest that reveals nothing about the text. Only workers with the same key can compute it. */
     String code(String text);
+
+    /** Returns the keyed digests under the current key and each previous key. */
+    default List<String> codes(String text) {
+        return List.of(code(text));
+    }
 }

@@ -3,25 +3,42 @@ package dev.kubeone.steps.secrets;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.kubeone.model.secret.FreeValue;
+import dev.kubeone.model.secret.SecretRef;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves secret references to values. */
 public final class Secrets {
-    /** Resolves environment variables and files, but not sealed values. */
-    public static final Secrets WITHOUT_KEY = new Secrets(Optional.empty());
+    /** Resolves the variables and files of this process, but not sealed values. */
+    public static final Secrets WITHOUT_KEY = new Secrets(null, ofProcess(), null);
 
-    private final Optional<SealedValues> key;
+    private final @Nullable SealedValues key;
+    private final WorkerSources sources;
+    private final @Nullable Memory memory;
 
-    private Secrets(Optional<SealedValues> key) {
+    private Secrets(@Nullable SealedValues key, WorkerSources sources, @Nullable Memory memory) {
         this.key = key;
+        this.sources = sources;
+        this.memory = memory;
+    }
+
+    /** Like {@link #of}, with the variables and files of this process. */
+    public static Secrets openedWith(SealedValues key) {
+        return of(key, ofProcess());
     }
 
     /** @param key opens {@code sealed:…} references */
-    public static Secrets openedWith(SealedValues key) {
-        return new Secrets(Optional.of(key));
+    public static Secrets of(SealedValues key, WorkerSources sources) {
+        return new Secrets(key, sources, null);
+    }
+
+    /** Returns a copy that reads each reference once, so that a value cannot change between its check and its use. */
+    public Secrets snapshot() {
+        return new Secrets(key, sources, new Memory(new ConcurrentHashMap<>(), new ConcurrentHashMap<>()));
     }
 
     /**
@@ -31,51 +48,72 @@ public final class Secrets {
      * @throws OperatorException of kind CREDENTIALS, which includes the reference but never a value
      */
     public Secret resolve(String reference) {
-        if (reference.isEmpty()) {
-            return new Secret("");
-        }
-        if (reference.startsWith("env:")) {
-            var value = System.getenv(reference.substring(4));
-            if (value == null) {
-                throw missing(reference, "the variable is not set in the worker's environment");
-            }
-            return new Secret(value);
-        }
-        if (reference.startsWith("file:")) {
-            return file(reference);
-        }
-        if (reference.startsWith("sealed:")) {
-            return opened(reference);
-        }
-        throw missing("a secret in the manifest", "it is not a reference of the form env:NAME or file:PATH");
+        return memory == null ? read(reference) : memory.values().computeIfAbsent(reference, this::read);
+    }
+
+    /**
+     * Returns the secret that a value references, or empty if the value is text.
+     *
+     * @throws OperatorException of kind CREDENTIALS if it is a reference that cannot be resolved
+     */
+    public Optional<Secret> resolve(FreeValue value) {
+        var reference = switch (value.kind()) {
+            case TEXT -> false;
+            case REFERENCE -> true;
+            case EITHER ->
+                memory == null ? exists(value.text()) : memory.exists().computeIfAbsent(value.text(), this::exists);
+        };
+        return reference ? Optional.of(resolve(value.text())) : Optional.empty();
+    }
+
+    /** Returns the text or secret that a value stands for. */
+    public String reveal(FreeValue value) {
+        return resolve(value).map(Secret::reveal).orElse(value.text());
     }
 
     /** Returns a keyed digest that reveals nothing about the text, or "" if the worker has no key. */
     public String code(Secret text) {
-        return key.map(keys -> keys.code(text.reveal())).orElse("");
+        return key == null ? "" : key.code(text.reveal());
     }
 
-    private Secret opened(String reference) {
-        var keys = key.orElseThrow(() -> missing("a sealed secret", "this worker has no key"));
-        return keys.open(reference);
+    /** Whether a keyed digest is that of the text, under the current key or a previous one. */
+    public boolean isCode(String code, Secret text) {
+        return key == null ? code.isEmpty() : key.codes(text.reveal()).contains(code);
     }
 
-    private static Secret file(String reference) {
-        try {
-            return new Secret(Files.readString(Path.of(reference.substring(5))).strip());
-        } catch (IOException e) {
-            throw missing(
-                    reference,
-                    "the worker cannot read the file (" + e.getClass().getSimpleName() + ")");
+    WorkerSources sources() {
+        return sources;
+    }
+
+    private boolean exists(String reference) {
+        return SecretRef.parse(reference).filter(sources::has).isPresent();
+    }
+
+    private Secret read(String text) {
+        if (text.isEmpty()) {
+            return new Secret("");
         }
+        if (!text.startsWith("sealed:")) {
+            return sources.read(SecretRef.parse(text)
+                    .orElseThrow(() -> missing(
+                            "a secret in the manifest",
+                            "it is not a reference of the form env:NAME or file:PATH",
+                            "correct the reference")));
+        }
+        if (key == null) {
+            throw missing(
+                    "a sealed secret", "this worker has no key", "make the key available to the worker, then retry");
+        }
+        return key.open(text);
     }
 
-    private static OperatorException missing(String reference, String why) {
-        return new OperatorException(
-                FailureKind.CREDENTIALS,
-                "resolve " + reference,
-                "",
-                why,
-                "make the secret available to the worker, then retry");
+    private static WorkerSources ofProcess() {
+        return WorkerSources.of(System.getenv(), List.of());
     }
+
+    private static OperatorException missing(String what, String why, String next) {
+        return new OperatorException(FailureKind.CREDENTIALS, "resolve " + what, "", why, next);
+    }
+
+    private record Memory(Map<String, Secret> values, Map<String, Boolean> exists) {}
 }

@@ -1,23 +1,25 @@
 package dev.kubeone.steps.secrets;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.kubeone.hosts.Secret;
-import dev.kubeone.model.secret.SecretRef;
+import dev.kubeone.model.secret.FreeValue;
+import dev.kubeone.model.secret.FreeValue.Place;
+import dev.kubeone.model.secret.ManifestValues;
+import dev.kubeone.model.secret.ManifestValues.Found;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Optional;
 
 /** Handles free-form manifest values that contain secret references. */
 public final class SecretsInValues {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
     private SecretsInValues() {}
@@ -31,43 +33,40 @@ public final class SecretsInValues {
         }
     }
 
-    /** Resolves the references in the output of {@link #json}. Other text is returned unchanged. */
-    public static String opened(String text, Secrets secrets) {
-        return opened(text, secrets::resolve);
+    /** Resolves the references in a JSON object. Any other text, or one without references, is returned unchanged. */
+    public static String opened(String text, Place place, Secrets secrets) {
+        return tree(text)
+                .flatMap(tree -> {
+                    var opened = ManifestValues.replace(tree.deepCopy(), place, found -> secrets.reveal(found.value()));
+                    return opened.equals(tree) ? Optional.<String>empty() : Optional.of(opened.toString());
+                })
+                .orElse(text);
     }
 
     /** The secrets that {@link #opened} puts into the text. */
-    public static List<Secret> secrets(String text, Secrets secrets) {
-        var found = new ArrayList<Secret>();
-        opened(text, reference -> {
-            var secret = secrets.resolve(reference);
-            found.add(secret);
-            return secret;
-        });
-        return found;
+    public static List<Secret> secrets(String text, Place place, Secrets secrets) {
+        return candidates(text, place).stream()
+                .flatMap(found -> secrets.resolve(found.value()).stream())
+                .toList();
     }
 
-    private static String opened(String text, Function<String, Secret> secrets) {
-        if (!text.startsWith("{")) {
-            return text;
-        }
+    /** The strings that {@link #opened} may replace. */
+    public static List<Found> candidates(String text, Place place) {
+        var all = new ArrayList<Found>();
+        tree(text)
+                .ifPresent(tree -> ManifestValues.replace(tree, place, found -> {
+                    all.add(found);
+                    return found.written();
+                }));
+        all.removeIf(found -> found.value().equals(new FreeValue(FreeValue.Kind.TEXT, found.written())));
+        return all;
+    }
+
+    private static Optional<JsonNode> tree(String text) {
         try {
-            return opened(JSON.readTree(text), secrets).toString();
+            return text.startsWith("{") ? Optional.of(JSON.readTree(text)) : Optional.empty();
         } catch (JsonProcessingException yaml) {
-            return text;
+            return Optional.empty();
         }
-    }
-
-    private static JsonNode opened(JsonNode tree, Function<String, Secret> secrets) {
-        if (tree instanceof ObjectNode object) {
-            object.properties().forEach(field -> field.setValue(opened(field.getValue(), secrets)));
-        } else if (tree instanceof ArrayNode array) {
-            for (var n = 0; n < array.size(); n++) {
-                array.set(n, opened(array.get(n), secrets));
-            }
-        } else if (tree.isTextual() && SecretRef.parse(tree.asText()).isPresent()) {
-            return TextNode.valueOf(secrets.apply(tree.asText()).reveal());
-        }
-        return tree;
     }
 }

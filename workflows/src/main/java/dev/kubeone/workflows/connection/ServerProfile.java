@@ -15,6 +15,7 @@ import io.temporal.envconfig.LoadClientConfigProfileOptions;
 import io.temporal.payload.storage.ExternalStorage;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
@@ -115,6 +116,13 @@ public final class ServerProfile {
 
     public boolean hasKey() {
         return nonBlank(profile.getApiKey()).isPresent();
+    }
+
+    /** Returns the file with the private key of the TLS client certificate, if any. */
+    public Optional<Path> keyFile() {
+        return Optional.ofNullable(profile.getTls())
+                .flatMap(tls -> nonBlank(tls.getClientKeyPath()))
+                .map(Path::of);
     }
 
     /** Whether TLS is configured and not disabled. */

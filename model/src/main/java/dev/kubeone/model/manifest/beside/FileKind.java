@@ -36,7 +36,8 @@ public enum FileKind {
             "an encryption configuration (apiVersion: apiserver.config.k8s.io/v1, kind: "
                     + "EncryptionConfiguration, with resources)",
             text -> isDocument(text, "apiserver.config.k8s.io/v1", "EncryptionConfiguration", "resources")),
-    HELM_VALUES(256_000, "a YAML mapping", text -> root(text).isPresent());
+    HELM_VALUES(
+            8_000_000, "a YAML mapping", text -> new ValuesFile(text).problem().isEmpty());
 
     /** Sizes in bytes. */
     private static final class Size {

@@ -1,18 +1,12 @@
 package dev.kubeone.model.manifest.beside;
 
 import dev.kubeone.model.beside.FileRefusedException;
+import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.beside.RelativeFiles;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.schema.Findings;
-import dev.kubeone.model.schema.FreeMap;
-import dev.kubeone.model.schema.YamlPath;
-import dev.kubeone.model.schema.YamlTree;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Validates every file that a manifest references and reports problems at the referencing field. */
 public final class FilesCheck {
@@ -38,7 +32,13 @@ public final class FilesCheck {
                 ? cluster.addons().path()
                 : "";
         if (!addons.isEmpty() && !findings.unread("addons.path")) {
-            refusable("addons.path", addons, () -> secretsShown(files.folder(addons)));
+            refusable("addons.path", addons, () -> {
+                secretsShown(files.folder(addons));
+                files.hidden(addons)
+                        .forEach(name -> findings.warning(
+                                "addons.path",
+                                "contains the hidden file " + name + ", which is not applied. Rename it to apply it"));
+            });
         }
     }
 
@@ -61,17 +61,33 @@ public final class FilesCheck {
                     && !findings.unread(field)
                     && !findings.unread("helmReleases[" + i + "].repoURL")) {
                 boolean packed = release.chart().endsWith(".tgz");
-                String chart = release.chart() + (packed ? "" : "/Chart.yaml");
-                refusable(field, chart, () -> files.read(chart, packed ? LARGEST_CHART : LARGEST_CHART_FILE));
+                String suffix = packed ? "" : "/Chart.yaml";
+                refusable(
+                        field,
+                        release.chart() + suffix,
+                        () -> files.read(
+                                located(field, release.chart() + suffix), packed ? LARGEST_CHART : LARGEST_CHART_FILE));
             }
         }
     }
 
     private void check(NamedFile file) {
-        refusable(
-                file.field(),
-                file.path(),
-                () -> files.read(file.path(), file.kind().largest()).ifPresent(bytes -> content(file, bytes)));
+        refusable(file.field(), file.path(), () -> {
+            boolean values = file.kind() == FileKind.HELM_VALUES;
+            files.read(
+                            values ? located(file.field(), file.path()) : file.path(),
+                            file.kind().largest())
+                    .map(FileText::of)
+                    .ifPresent(values ? text -> values(file, new ValuesFile(text)) : text -> content(file, text));
+        });
+    }
+
+    private String located(String field, String path) {
+        RelativeFiles.Located located = files.locate(path);
+        if (!located.warning().isEmpty()) {
+            findings.warning(field, path + " " + located.warning());
+        }
+        return located.path();
     }
 
     private void refusable(String field, String path, Runnable look) {
@@ -82,31 +98,21 @@ public final class FilesCheck {
         }
     }
 
-    private void content(NamedFile file, byte[] bytes) {
-        try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-            if (!file.kind().holds(text)) {
-                findings.problem(
-                        file.field(), file.path() + " is not " + file.kind().expects(), "");
-            } else if (file.kind() == FileKind.HELM_VALUES && holdsSecrets(text)) {
-                findings.warning(
-                        file.field(),
-                        file.path()
-                                + " appears to contain a secret, and the file is stored unencrypted in the workflow history. "
-                                + "Move the value to inline, where it is sealed");
-            }
-        } catch (CharacterCodingException notUtf8) {
-            findings.problem(file.field(), file.path() + " is not valid UTF-8", "Save it as UTF-8");
+    private void content(NamedFile file, String text) {
+        if (!file.kind().holds(text)) {
+            findings.problem(
+                    file.field(), file.path() + " is not " + file.kind().expects(), "");
         }
     }
 
-    private static boolean holdsSecrets(String text) {
-        AtomicInteger secrets = new AtomicInteger();
-        Findings own = new Findings(secret -> "sealed:" + secrets.incrementAndGet());
-        YamlTree.parse(text, own).ifPresent(root -> new FreeMap().read(root, YamlPath.ROOT, own));
-        return secrets.get() > 0;
+    private void values(NamedFile file, ValuesFile values) {
+        values.problem()
+                .ifPresentOrElse(
+                        why -> findings.problem(
+                                file.field(),
+                                file.path() + " is not " + file.kind().expects() + " (" + why + ")",
+                                ""),
+                        () -> values.warnings()
+                                .forEach(warning -> findings.warning(file.field(), file.path() + " " + warning)));
     }
 }

@@ -21,8 +21,7 @@ final class AddonFields {
             .must()
             .like("backups-restic");
     static final Field<Map<String, String>> PARAMS = parameters(
-                    "params",
-                    "Template parameters. `env:NAME` reads an environment variable of the worker. Secrets are sealed.")
+                    "params", "Template parameters. `env:NAME` reads an environment variable. Secrets are sealed.")
             .like("{s3Bucket: demo-backups}");
     static final Field<Boolean> DISABLE_TEMPLATING =
             flag("disableTemplating", "Apply the addon's files without rendering them as templates.");

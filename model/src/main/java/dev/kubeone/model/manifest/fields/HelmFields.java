@@ -7,6 +7,7 @@ import static dev.kubeone.model.manifest.fields.Kinds.text;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.manifest.rules.TextCheck;
 import dev.kubeone.model.schema.Field;
+import dev.kubeone.model.schema.FreeMap;
 import dev.kubeone.model.schema.ListOf;
 import dev.kubeone.model.schema.Shape;
 import dev.kubeone.model.schema.Values;
@@ -17,10 +18,12 @@ import java.util.Map;
 final class HelmFields {
 
     static final Field<String> VALUES_FILE = text(
-                    "valuesFile", TextCheck.ANY, "Path to a values file, relative to the manifest.")
+                    "valuesFile",
+                    TextCheck.ANY,
+                    "Path to a values file, relative to the manifest or else the working directory.")
             .like("./values.yaml");
     static final Field<Map<String, Object>> INLINE = Field.of(
-                    "inline", Kinds.FREE, "Inline values. Secrets among them are sealed.")
+                    "inline", new FreeMap(true), "Inline values. Secrets among them are sealed.")
             .like("{replicaCount: 2}");
     static final Shape<HelmRelease.HelmValues> VALUES = Kinds.shape(
             "chart values", v -> new HelmRelease.HelmValues(v.get(VALUES_FILE), v.get(INLINE)), VALUES_FILE, INLINE);

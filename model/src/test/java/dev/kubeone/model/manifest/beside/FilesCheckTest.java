@@ -156,7 +156,7 @@ class FilesCheckTest {
 
         assertThat(reading.problems())
                 .singleElement()
-                .satisfies(problem -> assertThat(problem.message()).isEqualTo("ca.der is not valid UTF-8"));
+                .satisfies(problem -> assertThat(problem.message()).isEqualTo("ca.der is not valid UTF-8 in line 1"));
     }
 
     @Test

@@ -1,8 +1,10 @@
 package dev.kubeone.steps.addons.objects;
 
+import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.model.secret.SecretRef;
+import dev.kubeone.model.secret.FreeValue;
+import dev.kubeone.model.secret.FreeValue.Place;
 import dev.kubeone.steps.secrets.Secrets;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ final class AddonParameters {
 
     /**
      * Merges the global parameters, the addon's parameters from the credentials file, and those from the manifest.
-     * Later sources take precedence.
+     * Later sources take precedence. The values are input for {@link #planned} and {@link #open}.
      *
      * @param secrets the secrets that templates use, by path
      * @param called matches the addon's name
@@ -43,6 +45,8 @@ final class AddonParameters {
         addons.addons().stream()
                 .filter(addon -> called.test(addon.name()))
                 .forEach(addon -> parameters.putAll(addon.params()));
+        parameters.replaceAll(
+                (name, written) -> FreeValue.of(Place.PARAMETER, name, written).explicit());
         return parameters;
     }
 
@@ -57,32 +61,33 @@ final class AddonParameters {
         return found;
     }
 
-    /** Returns all secret references available to templates. */
-    static List<String> references(Addons addons, FileBundle files) {
+    /** Returns all values available to templates that are, or may be, secret references. */
+    static List<FreeValue> references(Addons addons, FileBundle files) {
         var given = addons == null
-                ? Stream.<String>of()
+                ? Stream.<Map<String, String>>of()
                 : Stream.concat(
-                        addons.globalParams().values().stream(),
-                        addons.addons().stream().flatMap(addon -> addon.params().values().stream()));
-        return Stream.concat(given, files.templateSecrets().values().stream())
-                .filter(text -> SecretRef.parse(text).isPresent())
+                        Stream.of(addons.globalParams()),
+                        addons.addons().stream().map(Addons.Addon::params));
+        return Stream.concat(given, Stream.of(files.templateSecrets()))
+                .flatMap(parameters -> parameters.entrySet().stream())
+                .map(parameter -> FreeValue.of(Place.PARAMETER, parameter.getKey(), parameter.getValue()))
+                .filter(value -> value.kind() != FreeValue.Kind.TEXT)
                 .toList();
     }
 
-    /**
-     * Returns the value used for planning. Sealing a secret again changes its text, which would appear as a difference.
-     */
+    /** Returns the secrets that {@link #references} resolve to. */
+    static Stream<Secret> secrets(Addons addons, FileBundle files, Secrets secrets) {
+        return references(addons, files).stream().flatMap(value -> secrets.resolve(value).stream());
+    }
+
+    /** Returns the text, or a placeholder for a reference. Sealing a secret again does not change its placeholder. */
     static String planned(String parameter) {
-        return SecretRef.parse(parameter)
-                .filter(reference -> reference.source() == SecretRef.Source.SEALED)
-                .map(reference -> "sealed")
-                .orElse(parameter);
+        var value = FreeValue.of(Place.PARAMETER, "", parameter);
+        return value.kind() == FreeValue.Kind.REFERENCE && value.text().startsWith("sealed:") ? "sealed" : value.text();
     }
 
     /** Returns the value, resolving it if it is a secret reference. */
     static String open(String parameter, Secrets secrets) {
-        return SecretRef.parse(parameter).isPresent()
-                ? secrets.resolve(parameter).reveal()
-                : parameter;
+        return secrets.reveal(FreeValue.of(Place.PARAMETER, "", parameter));
     }
 }

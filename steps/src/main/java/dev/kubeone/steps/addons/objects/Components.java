@@ -105,11 +105,9 @@ public final class Components {
      */
     public static Redactor redactor(KubeOneCluster manifest, FileBundle files, Secrets secrets, boolean cloud) {
         var values = cloud && signsIn(manifest) ? CloudValues.opened(manifest, files, secrets) : CloudValues.NONE;
-        return Redactor.of(Stream.concat(
-                        AddonParameters.references(manifest.addons(), files).stream()
-                                .map(secrets::resolve),
-                        values.hidden().stream())
-                .toList());
+        return Redactor.of(
+                Stream.concat(AddonParameters.secrets(manifest.addons(), files, secrets), values.hidden().stream())
+                        .toList());
     }
 
     private static boolean signsIn(KubeOneCluster manifest) {

@@ -1,0 +1,62 @@
+package dev.kubeone.steps.helm;
+
+import dev.kubeone.catalog.objects.Documents;
+import dev.kubeone.hosts.Secret;
+import dev.kubeone.model.messages.NamedFiles;
+import dev.kubeone.model.secret.FreeValue.Place;
+import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.secrets.SecretsInValues;
+import dev.kubeone.steps.step.InputFamily;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The values of a Helm release, in order of increasing precedence.
+ *
+ * @param planned each is inline values as JSON, or a reference to one of the {@code files}
+ */
+record ReleaseValues(List<String> planned, NamedFiles files) {
+    static ReleaseValues of(InputFamily numbered, NamedFiles files) {
+        var texts = numbered.values();
+        return new ReleaseValues(
+                IntStream.range(0, texts.size())
+                        .mapToObj(n -> texts.get(String.valueOf(n)))
+                        .toList(),
+                files);
+    }
+
+    /** Whether the chart may receive anything other than the planned text. */
+    boolean mayReference() {
+        return planned.stream()
+                .anyMatch(text -> !SecretsInValues.candidates(files.resolve(text), place(text))
+                        .isEmpty());
+    }
+
+    /** The files that Helm receives. Each has one document, because Helm 3 ignores all but the first. */
+    List<String> opened(Secrets secrets) {
+        return resolved(secrets).stream()
+                .flatMap(text -> Documents.split(text).stream())
+                .toList();
+    }
+
+    private List<String> resolved(Secrets secrets) {
+        return planned.stream()
+                .map(text -> SecretsInValues.opened(files.resolve(text), place(text), secrets))
+                .toList();
+    }
+
+    /** The documents as one text, for computing a digest. */
+    Secret joined(Secrets secrets) {
+        return new Secret(String.join("\0", resolved(secrets)));
+    }
+
+    List<Secret> secrets(Secrets secrets) {
+        return planned.stream()
+                .flatMap(text -> SecretsInValues.secrets(files.resolve(text), place(text), secrets).stream())
+                .toList();
+    }
+
+    private static Place place(String text) {
+        return NamedFiles.isReference(text) ? Place.FILE : Place.VALUE;
+    }
+}

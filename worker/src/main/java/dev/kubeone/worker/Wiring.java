@@ -1,5 +1,6 @@
 package dev.kubeone.worker;
 
+import dev.kubeone.activities.access.AccessActivitiesImpl;
 import dev.kubeone.activities.kubernetes.TunnelledApis;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.notices.Webhook;
@@ -145,6 +146,7 @@ final class Wiring implements AutoCloseable {
                         .<WorkerInterceptor>flatMap(Optional::stream)
                         .toList(),
                 look,
+                new AccessActivitiesImpl(services.hosts(), services.apis(), Clock.systemUTC()),
                 new HostKeyActivitiesImpl(world.firstContact(), config.forbidNewHostKeys()),
                 rehearsals,
                 schedules,

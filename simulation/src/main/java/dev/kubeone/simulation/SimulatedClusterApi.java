@@ -9,6 +9,7 @@ import dev.kubeone.steps.kubernetes.JoinTokens;
 import dev.kubeone.steps.kubernetes.KubeadmAddons;
 import dev.kubeone.steps.kubernetes.Nodes;
 import dev.kubeone.steps.kubernetes.ObjectSets;
+import dev.kubeone.steps.kubernetes.ProviderResources;
 import dev.kubeone.steps.kubernetes.Releases;
 import dev.kubeone.steps.kubernetes.ServiceQueries;
 import dev.kubeone.steps.kubernetes.machines.Machines;
@@ -106,6 +107,11 @@ final class SimulatedClusterApi implements ClusterApi {
     @Override
     public Machines machines() {
         return new SimulatedMachines(store);
+    }
+
+    @Override
+    public ProviderResources providerResources() {
+        return new SimulatedProviderResources();
     }
 
     @Override

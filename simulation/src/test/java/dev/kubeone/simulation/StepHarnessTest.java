@@ -33,6 +33,8 @@ class StepHarnessTest {
             "RegisterNode",
             "RemoveComponents",
             "RemoveMachines",
+            "RemoveProviderResources",
+            "AllowProviderResources",
             "RemoveNode",
             "RenewCertificates",
             "RenewExpiredCertificates",

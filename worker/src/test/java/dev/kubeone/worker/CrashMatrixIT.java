@@ -70,6 +70,8 @@ class CrashMatrixIT {
             "CheckNetworkPolicy",
             "PublishMachineCredentials",
             "RemoveMachines",
+            "RemoveProviderResources",
+            "AllowProviderResources",
             "RollOutMachines",
             "UpgradeMachineDeployment",
             "ApplyHelmRelease",

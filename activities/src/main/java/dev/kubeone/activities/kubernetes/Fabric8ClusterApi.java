@@ -9,6 +9,7 @@ import dev.kubeone.steps.kubernetes.JoinTokens;
 import dev.kubeone.steps.kubernetes.KubeadmAddons;
 import dev.kubeone.steps.kubernetes.Nodes;
 import dev.kubeone.steps.kubernetes.ObjectSets;
+import dev.kubeone.steps.kubernetes.ProviderResources;
 import dev.kubeone.steps.kubernetes.Releases;
 import dev.kubeone.steps.kubernetes.ServiceQueries;
 import dev.kubeone.steps.kubernetes.machines.Machines;
@@ -117,6 +118,11 @@ final class Fabric8ClusterApi implements ClusterApi {
     @Override
     public Machines machines() {
         return new Fabric8Machines(calls);
+    }
+
+    @Override
+    public ProviderResources providerResources() {
+        return new Fabric8ProviderResources(calls);
     }
 
     @Override

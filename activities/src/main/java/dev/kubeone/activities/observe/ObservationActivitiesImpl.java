@@ -114,6 +114,10 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
             var machines = new MachineObserver(api, request.manifest(), secrets);
             var facts = api.facts().toBuilder()
                     .machineDeployments(machines.observe(request.kind().needs(Facts.OBJECTS)))
+                    .providerResources(
+                            request.kind().removesCluster()
+                                    ? api.providerResources().list()
+                                    : List.of())
                     .build();
             var compared = request.kind().needs(Facts.OBJECTS) ? drift(api, facts, request, foreign) : facts;
             return request.kind().needs(Facts.SAFETY)

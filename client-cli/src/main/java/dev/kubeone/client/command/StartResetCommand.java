@@ -28,12 +28,23 @@ final class StartResetCommand extends StartRunCommand {
             description = "Keep the machines of MachineDeployments at the provider instead of deleting them first.")
     private boolean keepMachines;
 
+    @Option(
+            names = "--remove-volumes",
+            description = "First delete dynamically provisioned volumes with the reclaim policy Delete, including "
+                    + "their data, claims and pods.")
+    private boolean removeVolumes;
+
+    @Option(
+            names = "--remove-lb-services",
+            description = "First delete Services of type LoadBalancer and their load balancers.")
+    private boolean removeLbServices;
+
     StartResetCommand() {
         super(RunKind.RESET);
     }
 
     @Override
     RunOptions options() {
-        return RunOptions.of(new RunKind.ResetOptions(removeBinaries, keepMachines));
+        return RunOptions.of(new RunKind.ResetOptions(removeBinaries, keepMachines, removeVolumes, removeLbServices));
     }
 }

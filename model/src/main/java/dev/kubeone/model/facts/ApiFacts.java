@@ -27,6 +27,7 @@ import java.util.TreeMap;
  * @param symptoms malfunctions of the cluster itself; absent from older histories
  * @param leftovers objects that the manifest no longer contains; older histories have them in {@code objectDrift}
  * @param helmOwned objects of addons and components that currently belong to a Helm release
+ * @param providerResources volumes and load balancers; observed for a reset, and absent from older histories
  */
 @RecordBuilder
 public record ApiFacts(
@@ -44,7 +45,8 @@ public record ApiFacts(
         List<MachineDeploymentFacts> machineDeployments,
         List<Symptom> symptoms,
         List<Leftover> leftovers,
-        List<String> helmOwned) {
+        List<String> helmOwned,
+        List<ProviderResource> providerResources) {
     public static final ApiFacts NONE = new ApiFacts(
             false,
             "",
@@ -57,6 +59,7 @@ public record ApiFacts(
             Map.of(),
             List.of(),
             Map.of(),
+            List.of(),
             List.of(),
             List.of(),
             List.of(),
@@ -73,6 +76,7 @@ public record ApiFacts(
         symptoms = symptoms == null ? List.of() : List.copyOf(symptoms);
         leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
         helmOwned = helmOwned == null ? List.of() : List.copyOf(helmOwned);
+        providerResources = providerResources == null ? List.of() : List.copyOf(providerResources);
         // Absent from older histories.
         safety = safety == null ? SafetyFacts.NONE : safety;
         addonDrift = addonDrift == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(addonDrift));

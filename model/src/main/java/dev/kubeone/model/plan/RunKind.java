@@ -69,8 +69,15 @@ public enum RunKind {
     /**
      * @param removeBinaries whether packages, binaries and repositories are removed too
      * @param keepMachines whether the machines of MachineDeployments stay at their provider
+     * @param removeVolumes whether dynamically provisioned volumes that are not retained are deleted first
+     * @param removeLbServices whether Services of type LoadBalancer are deleted first
      */
-    public record ResetOptions(boolean removeBinaries, boolean keepMachines) {}
+    public record ResetOptions(
+            boolean removeBinaries, boolean keepMachines, boolean removeVolumes, boolean removeLbServices) {
+        public ResetOptions(boolean removeBinaries, boolean keepMachines) {
+            this(removeBinaries, keepMachines, false, false);
+        }
+    }
 
     /** @param adoptKubeOne whether a cluster that KubeOne created is adopted in the first stages of the plan */
     public record ApplyOptions(Set<DriftKind> fix, boolean removeHosts, boolean adoptKubeOne) {

@@ -46,6 +46,8 @@ public interface ClusterApi extends AutoCloseable {
 
     Machines machines();
 
+    ProviderResources providerResources();
+
     @Override
     void close();
 }

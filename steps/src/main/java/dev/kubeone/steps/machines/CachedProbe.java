@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Rate-limits an expensive probe by returning the cached result between calls. */
-final class CachedProbe {
+public final class CachedProbe {
     private static final Duration REST = Duration.ofSeconds(2);
 
     private final StepTime time;
@@ -14,12 +14,12 @@ final class CachedProbe {
     private long restsUntil = Long.MIN_VALUE;
     private Optional<String> last = Optional.empty();
 
-    CachedProbe(StepTime time, Supplier<Optional<String>> obstacle) {
+    public CachedProbe(StepTime time, Supplier<Optional<String>> obstacle) {
         this.time = time;
         this.obstacle = obstacle;
     }
 
-    Optional<String> check() {
+    public Optional<String> check() {
         if (last.isEmpty() || time.nanos() >= restsUntil) {
             last = obstacle.get();
             restsUntil = time.nanos() + REST.toNanos();

@@ -30,6 +30,7 @@ class StepContractTest {
     void namesAreThoseThatAreStored() {
         assertThat(steps().stream().map(Step::name))
                 .containsExactly(
+                        "AllowProviderResources",
                         "ApplyAddons",
                         "ApplyComponent",
                         "ApplyHelmRelease",
@@ -74,6 +75,7 @@ class StepContractTest {
                         "RemoveComponents",
                         "RemoveMachines",
                         "RemoveNode",
+                        "RemoveProviderResources",
                         "RenewCertificates",
                         "RenewExpiredCertificates",
                         "RenewKubeletCertificate",

@@ -70,14 +70,17 @@ final class PlanRunner {
                 continue;
             }
             if (!run.inside(n) && !safePoints.passed(n)) {
-                return;
+                break;
             }
             walkStage(run.begin(n));
             run.leaveStage();
             if (run.decisions().cancelRequested()) {
                 new CancelledDrains(run, this::start).uncordon();
-                return;
+                break;
             }
+        }
+        if (run.decisions().cancelRequested()) {
+            CancelledCleanup.unblock(run, this::start);
         }
     }
 

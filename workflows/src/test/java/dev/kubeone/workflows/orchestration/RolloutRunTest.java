@@ -148,6 +148,22 @@ class RolloutRunTest {
     }
 
     @Test
+    void aCancelInALaterStageAllowsVolumesAndLoadBalancersAgain() {
+        var world = new FakeWorld()
+                .wants("Remove volumes", lane(step("cluster", "RemoveProviderResources")))
+                .wants("Remove workers", lane(step("w-1", "DrainNode", new StepPolicy(60, 1, true, true))));
+        world.holds("w-1/DrainNode");
+        var run = new Run(world);
+        run.await(now -> world.log.contains("start w-1/DrainNode"));
+        assertThat(world.log).doesNotContain("start cluster/AllowProviderResources");
+
+        run.stub.cancel(new DecisionRequest("", "bob@desk", ""));
+
+        assertThat(run.end().state()).isEqualTo(RunState.CANCELLED);
+        assertThat(world.log).containsOnlyOnce("end cluster/AllowProviderResources");
+    }
+
+    @Test
     void aCancelInterruptsADrainAndUncordonsDrainedNodes() {
         var world = new FakeWorld();
         var waits = new StepPolicy(60, 1, true, true);

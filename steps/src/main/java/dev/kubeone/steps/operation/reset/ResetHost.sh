@@ -60,8 +60,11 @@ keep_static_pods "$spared/manifests"
 self=$(sed -n 's|^[0-9]*:[^:]*:.*/\(kubeone-[^/]*\.service\).*|\1|p' /proc/self/cgroup | head -1)
 while read -r unit; do
   if [[ -n $self && $unit != "$self" ]]; then
-    systemctl stop "$unit" || true
-    changed "$unit stopped"
+    if said=$(timeout 120 systemctl stop "$unit" 2>&1); then
+      changed "$unit stopped"
+    elif [[ $(systemctl is-active "$unit" || true) != @(inactive|failed|unknown) ]]; then
+      fail "could not stop the leftover job $unit: ${said:-timed out}" "stop it with systemctl kill --signal KILL $unit, then retry"
+    fi
   fi
 done < <(systemctl list-units --no-legend --plain --state=active,activating 'kubeone-*.service' | awk '{print $1}')
 

@@ -15,7 +15,11 @@ public final class ResetOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
         return List.of(
-                OsCheck.OS.rootAccess(), new NotInAnotherCluster(), EtcdCheck.ETCD.otherFiles(true), new ApiSilent());
+                OsCheck.OS.rootAccess(),
+                new NotInAnotherCluster(),
+                EtcdCheck.ETCD.otherFiles(true),
+                new ApiSilent(),
+                new CleanupNeedsApi());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.reset;
 
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.machines.RemoveMachines;
 import dev.kubeone.steps.nodes.RemoveNode;
@@ -15,22 +16,30 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Removes a cluster: first provisioned machines, then workers in parallel, then control plane nodes one at a time with
+ * Removes a cluster: first volumes, load balancers and provisioned machines, then workers in parallel, then control plane nodes one at a time with
  * the leader last. Unreachable hosts are retried at the end and skipped if they still do not respond.
  */
 public final class ResetSequence implements Sequence {
     private static final RemoveNode REMOVE_NODE = new RemoveNode();
     private static final ResetHost RESET = new ResetHost();
     private static final RemoveMachines REMOVE_MACHINES = new RemoveMachines();
+    private static final RemoveProviderResources REMOVE_RESOURCES = new RemoveProviderResources();
 
     @Override
     public Stream<Step<?>> steps() {
-        return Stream.of(DrainForReset.step(), REMOVE_NODE, RESET, REMOVE_MACHINES);
+        return Stream.of(
+                DrainForReset.step(),
+                REMOVE_NODE,
+                RESET,
+                REMOVE_MACHINES,
+                REMOVE_RESOURCES,
+                new AllowProviderResources());
     }
 
     @Override
     public Outline outline(ClusterView view) {
         var outline = new OutlineBuilder(view);
+        providerResources(outline);
         if (!view.options(RunKind.ResetOptions.class).keepMachines()) {
             machines(view, outline);
         }
@@ -40,7 +49,16 @@ public final class ResetSequence implements Sequence {
         return outline.outline();
     }
 
-    /** Runs first, while the machine controller still has nodes to run on. */
+    /** Runs first, while the storage drivers and the cloud controller are still running. */
+    private static void providerResources(OutlineBuilder outline) {
+        outline.stage("Remove volumes and load balancers")
+                .lane(PlannedStep.CLUSTER)
+                .clusterSteps(List.of(REMOVE_RESOURCES))
+                .end()
+                .end();
+    }
+
+    /** Runs while the machine controller still has nodes to run on. */
     private static void machines(ClusterView view, OutlineBuilder outline) {
         var stage = outline.stage("Remove machines");
         for (var step : REMOVE_MACHINES.forReset(view)) {

@@ -2,7 +2,10 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.manifest.CredentialCheck;
+import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.manifest.ManifestSource;
+import dev.kubeone.client.run.WorkerKeys;
+import dev.kubeone.client.server.Server;
 import dev.kubeone.client.terraform.TerraformSource;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -44,13 +47,16 @@ final class ClusterOption {
         return file != null || !terraform.isEmpty() || !credentials.isEmpty();
     }
 
-    /** Returns the manifest without its inline secrets. */
-    KubeOneCluster read(ConsoleContext around) {
+    /** Returns the manifest to send. As in a run, a local worker gets the caller's variables, such as a passphrase. */
+    static KubeOneCluster forWorker(ManifestFile loaded, Server server, ConsoleContext around) {
+        return (server.local() ? loaded.sealed(around.environment(), () -> WorkerKeys.ask(server)) : loaded).manifest();
+    }
+
+    ManifestFile read(ConsoleContext around) {
         return ManifestSource.of(Objects.requireNonNullElse(file, DEFAULT), around.directory())
                 .over(TerraformSource.read(terraform, around))
                 .with(CredentialCheck.read(credentials, around.directory()))
-                .load()
-                .manifest();
+                .load();
     }
 
     /**

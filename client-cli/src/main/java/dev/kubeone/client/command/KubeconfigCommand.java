@@ -70,7 +70,9 @@ final class KubeconfigCommand implements Callable<Integer> {
         var name = manifest.name(named.isEmpty() ? cluster : named);
         var loaded = name.isEmpty() ? manifest.read(root.around()) : null;
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            var found = loaded == null ? new Kubeconfigs(server).manifestOf(name) : loaded;
+            var found = loaded == null
+                    ? new Kubeconfigs(server).manifestOf(name)
+                    : ClusterOption.forWorker(loaded, server, root.around());
             hostKeys.confirm(found, server, root.around());
             return action.apply(found, server);
         }

@@ -39,6 +39,13 @@ final class ProxyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var address = ListenAddress.parse("--listen", listen);
-        return new ProxyDialogue(root.around()).run(manifest.read(root.around()), address, acceptNewHostKeys);
+        return new ProxyDialogue(root.around())
+                .run(manifest.read(root.around()).manifest(), address, acceptsNewHostKeys());
+    }
+
+    /** The variable means the same as on a worker. */
+    private boolean acceptsNewHostKeys() {
+        var setting = root.around().environment("KUBEONE_ACCEPT_NEW_HOST_KEYS");
+        return setting.isEmpty() ? acceptNewHostKeys : setting.equals("true");
     }
 }

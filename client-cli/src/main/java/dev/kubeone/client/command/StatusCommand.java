@@ -60,8 +60,9 @@ final class StatusCommand implements Callable<Integer> {
     private int health(Screen screen) {
         var loaded = manifest.read(root.around());
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            hostKeys.confirm(loaded, server, root.around());
-            return new HealthDialogue(screen).run(loaded, server);
+            var sent = ClusterOption.forWorker(loaded, server, root.around());
+            hostKeys.confirm(sent, server, root.around());
+            return new HealthDialogue(screen).run(sent, server);
         }
     }
 }

@@ -60,6 +60,8 @@ final class UiCommand implements Callable<Integer> {
         var name = manifest.name(cluster);
         var hasManifest =
                 manifest.given() || Files.exists(root.around().directory().resolve(ClusterOption.DEFAULT));
-        return name.isEmpty() && hasManifest ? manifest.read(root.around()).name() : name;
+        return name.isEmpty() && hasManifest
+                ? manifest.read(root.around()).manifest().name()
+                : name;
     }
 }

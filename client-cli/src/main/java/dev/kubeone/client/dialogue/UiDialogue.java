@@ -1,7 +1,5 @@
 package dev.kubeone.client.dialogue;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kubeone.client.access.Browser;
 import dev.kubeone.client.access.HttpListener;
 import dev.kubeone.client.access.ListenAddress;
@@ -11,7 +9,6 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.contract.Names;
 import java.io.IOException;
-import java.net.URLEncoder;
 
 /** Prints and opens the address of the Temporal Web UI. */
 public final class UiDialogue {
@@ -30,11 +27,8 @@ public final class UiDialogue {
      * @param cluster "" for all workflows
      */
     public static String page(Server server, String cluster) {
-        var query = "WorkflowId=\"" + Names.clusterWorkflow(cluster) + "\"";
-        // The link to no run is the list of workflows.
-        return server.link("", "")
-                .map(link -> link.replaceFirst("/+$", ""))
-                .map(list -> cluster.isEmpty() ? list : list + "?query=" + URLEncoder.encode(query, UTF_8))
+        var query = cluster.isEmpty() ? "" : "WorkflowId=\"" + Names.clusterWorkflow(cluster) + "\"";
+        return server.listLink(query)
                 .orElseThrow(() -> new OperatorException(
                         FailureKind.USAGE,
                         "find the Web UI",

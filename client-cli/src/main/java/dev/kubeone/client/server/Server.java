@@ -94,12 +94,21 @@ public final class Server implements AutoCloseable {
 
     /** Returns the Web UI link for a run. */
     public Optional<String> link(String workflowId, String runId) {
+        return listLink("").map(list -> list + "/" + encoded(workflowId) + "/" + encoded(runId));
+    }
+
+    /**
+     * Returns the Web UI link for a list of workflows.
+     *
+     * @param query a visibility query, or "" for all workflows
+     */
+    public Optional<String> listLink(String query) {
         if (webUi.isEmpty()) {
             return Optional.empty();
         }
         var base = webUi.endsWith("/") ? webUi.substring(0, webUi.length() - 1) : webUi;
-        return Optional.of(base + "/namespaces/" + encoded(client.getOptions().getNamespace()) + "/workflows/"
-                + encoded(workflowId) + "/" + encoded(runId));
+        return Optional.of(base + "/namespaces/" + encoded(client.getOptions().getNamespace()) + "/workflows"
+                + (query.isEmpty() ? "" : "?query=" + encoded(query)));
     }
 
     @Override

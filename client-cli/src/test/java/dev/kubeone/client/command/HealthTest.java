@@ -48,6 +48,23 @@ final class HealthTest extends CommandCase {
     }
 
     @Test
+    void onlyALocalWorkerGetsTheCallersPassphrase() throws IOException {
+        Files.writeString(
+                folder.resolve("kubeone.yaml"),
+                MANIFEST.replace("hostname: cp-1", "hostname: cp-1\n      sshPrivateKeyPassphrase: env:PHRASE"));
+        environment.put("PHRASE", "open sesame");
+
+        Program.run(
+                new String[] {"status", "-m", "kubeone.yaml"}, around(), (flags, purpose) -> server().inLocalMode());
+        run("status", "-m", "kubeone.yaml");
+
+        assertThat(access.checked)
+                .extracting(request ->
+                        request.manifest().leader().sshPrivateKeyPassphrase().replaceAll(":.*", ""))
+                .containsExactly("sealed", "env");
+    }
+
+    @Test
     void refusesANameWithAManifest() {
         assertThat(run("status", "prod", "-m", "kubeone.yaml")).isEqualTo(2);
         assertThat(err()).contains("mutually exclusive");

@@ -80,6 +80,11 @@ final class ProxyIT extends CommandCase {
         assertThat(run("proxy", "--listen", "127.0.0.1:0")).isEqualTo(13);
         assertThat(err()).contains("--accept-new-host-keys");
 
+        environment.put("KUBEONE_ACCEPT_NEW_HOST_KEYS", "false");
+        assertThat(run("proxy", "--listen", "127.0.0.1:0", "--accept-new-host-keys"))
+                .isEqualTo(13);
+        environment.remove("KUBEONE_ACCEPT_NEW_HOST_KEYS");
+
         Files.writeString(folder.resolve("known_hosts"), "[127.0.0.1]:" + first.port() + " " + second.hostKey() + "\n");
         assertThat(run("proxy", "--listen", "127.0.0.1:0", "--accept-new-host-keys"))
                 .isEqualTo(13);

@@ -22,6 +22,7 @@ final class ScriptedAccess implements AccessActivities {
     static final String ARCHIVE = "the CA keys";
 
     final List<ClientCertificateRequest> signed = new CopyOnWriteArrayList<>();
+    final List<HealthRequest> checked = new CopyOnWriteArrayList<>();
     volatile Condition etcd = Condition.HEALTHY;
     volatile boolean installed = true;
 
@@ -44,6 +45,7 @@ final class ScriptedAccess implements AccessActivities {
 
     @Override
     public ClusterHealth observeHealth(HealthRequest request) {
+        checked.add(request);
         var healthy = Condition.HEALTHY;
         return new ClusterHealth(
                 request.manifest().name(),

@@ -87,6 +87,7 @@ create_host() { # NAME ADDRESS ROLE SYSTEM
     --cgroupns=private --tmpfs /run:exec --tmpfs /run/lock --tmpfs /tmp:exec \
     -v /var/lib/containerd -v /var/lib/kubelet -v /var/lib/etcd \
     -v "$key.pub:/etc/lab/authorized_keys:ro" \
+    -v "$lab/lib/kubelet-disk.conf:/usr/lib/systemd/system/service.d/20-lab-disk.conf:ro" \
     "$its_image" >/dev/null
 }
 

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +31,10 @@ final class PodDiagnosis {
     private static final Duration STARTS = Duration.ofSeconds(15);
 
     private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
+
+    /** Recent schedulers do not name the taints in their message. */
+    private static final String UNNAMED_TAINTS = "untolerated taint(s)";
+
     private static final int LONGEST = 300;
     private static final int BEGINNING = 100;
 
@@ -86,9 +92,21 @@ final class PodDiagnosis {
                 .orElse(pod.getMetadata().getCreationTimestamp()));
     }
 
-    private static Optional<String> unschedulable(Pod pod) {
+    private Optional<String> unschedulable(Pod pod) {
         return condition(pod, "PodScheduled", "False")
-                .map(why -> pod.getMetadata().getName() + ": " + why);
+                .map(why -> pod.getMetadata().getName() + ": " + why + (why.contains(UNNAMED_TAINTS) ? taints() : ""));
+    }
+
+    /** Lists the taints that stand for node conditions, such as disk pressure. */
+    private String taints() {
+        var keys = client.nodes().list().getItems().stream()
+                .flatMap(node -> node.getSpec().getTaints().stream())
+                .map(Taint::getKey)
+                .filter(key -> key.startsWith("node.kubernetes.io/"))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return keys.isEmpty() ? "" : " Nodes have the taints " + keys;
     }
 
     /** The message of a condition that has this status. */

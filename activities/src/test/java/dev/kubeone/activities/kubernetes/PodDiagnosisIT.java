@@ -76,6 +76,23 @@ class PodDiagnosisIT {
     }
 
     @Test
+    void theTaintsThatTheSchedulerOmitsAreNamed() {
+        var node = client.resource(yaml(
+                "{metadata: {name: full}, spec: {taints: [{key: node.kubernetes.io/disk-pressure, effect: NoSchedule}]}}",
+                Node.class));
+        node.create();
+        pod(
+                "repelled",
+                "",
+                "{conditions: [{type: PodScheduled, status: 'False', message: '1 node(s) had untolerated taint(s).'}]}");
+
+        var trouble = trouble("repelled");
+        node.delete();
+
+        assertThat(trouble).get().asString().contains("node.kubernetes.io/disk-pressure");
+    }
+
+    @Test
     void anImageThatCannotBePulledIsNamed() {
         pod(
                 "typo",

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Installs a Helm release, or upgrades it if its chart or values have changed. */
 public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inputs> {
@@ -89,11 +90,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
         if (digest(inputs).equals(is) || unresolvedDigest(inputs).equals(is)) {
             return Optional.empty();
         }
-        var difference = is == null
-                ? Difference.missing("Helm release " + key)
-                : is.length() < DIGITS
-                        ? Difference.of("Helm release " + key, is, "deployed")
-                        : Difference.content("Helm release " + key, is, digest(inputs));
+        var difference = difference("Helm release " + key, is, digest(inputs));
         var dropped = ofRelease(view, key).leftovers().stream()
                 .map(each -> Difference.because(
                         each.titleWithContents() + " is deleted if the chart no longer contains it"));
@@ -104,6 +101,17 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 .inputs(inputs)
                 .policy(HelmWait.longestSeconds(Duration.ofSeconds(inputs.timeoutSeconds())), 3, true)
                 .planned();
+    }
+
+    /** @param is the release's digest or status; "" if the original KubeOne deployed it, null if it does not exist */
+    private static Difference difference(String release, @Nullable String is, String digest) {
+        if (is == null) {
+            return Difference.missing(release);
+        }
+        if (is.isEmpty()) {
+            return Difference.because(release + " was deployed by KubeOne and gets a new revision from the manifest");
+        }
+        return is.length() < DIGITS ? Difference.of(release, is, "deployed") : Difference.content(release, is, digest);
     }
 
     private static PlannedPruning ofRelease(ClusterView view, String key) {

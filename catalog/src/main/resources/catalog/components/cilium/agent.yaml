@@ -27,7 +27,7 @@ spec:
       labels: {k8s-app: cilium}
       # Agents read their configuration when they start.
       annotations:
-        kubeone.io/configuration: "{{ list $network.IPFamily $network.PodSubnet $network.PodSubnetIPv6 $cilium | toJson | sha256sum | trunc 16 }}"
+        kubeone.io/configuration: "{{ list $network.IPFamily $network.PodSubnet $network.PodSubnetIPv6 (pick $cilium "EnableGatewayAPI" "EnableHubble" "EnableL2Announcements" "EnableLocalRedirectPolicy" "KubeProxyReplacement") | toJson | sha256sum | trunc 16 }}"
     spec:
       hostNetwork: true
       serviceAccountName: cilium

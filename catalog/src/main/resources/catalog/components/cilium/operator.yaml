@@ -18,7 +18,7 @@ spec:
     metadata:
       labels: {name: cilium-operator, io.cilium/app: operator}
       annotations:
-        kubeone.io/configuration: "{{ list $network.IPFamily $network.PodSubnet $network.PodSubnetIPv6 $cilium | toJson | sha256sum | trunc 16 }}"
+        kubeone.io/configuration: "{{ list $network.IPFamily $network.PodSubnet $network.PodSubnetIPv6 (pick $cilium "EnableGatewayAPI" "EnableHubble" "EnableL2Announcements" "EnableLocalRedirectPolicy" "KubeProxyReplacement") | toJson | sha256sum | trunc 16 }}"
         prometheus.io/scrape: "true"
         prometheus.io/port: "9963"
     spec:

@@ -31,7 +31,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
           labelSelector:
             matchLabels: {k8s-app: kube-dns}
-{{- if and $dns.DeployPodDisruptionBudget (gt (min $hosts $dns.Replicas) 1) }}
+{{- if and (eq (toString $dns.DeployPodDisruptionBudget) "true") (gt (min $hosts $dns.Replicas) 1) }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -73,7 +73,7 @@ spec:
     metadata:
       labels: {app: flannel}
       # Agents read their configuration when they start.
-      annotations: {kubeone.io/configuration: "{{ list $flannel $network.PodSubnet $network.PodSubnetIPv6 $network.IPFamily | toJson | sha256sum | trunc 16 }}"}
+      annotations: {kubeone.io/configuration: "{{ list (dict "Backend" $flannel.Backend "MTU" (coalesce $flannel.MTU)) $network.PodSubnet $network.PodSubnetIPv6 $network.IPFamily | toJson | sha256sum | trunc 16 }}"}
     spec:
       hostNetwork: true
       serviceAccountName: flannel

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.marcnuri.helm.Helm;
 import dev.kubeone.catalog.templates.BadTemplateException;
+import dev.kubeone.catalog.templates.GoLiterals;
 import dev.kubeone.catalog.templates.TemplateEngine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,13 +38,16 @@ public final class HelmTemplates implements TemplateEngine {
         var texts = List.copyOf(files.values());
         try (var chart = new TemporaryDirectory("kubeone-templates")) {
             chart.write("Chart.yaml", CHART);
-            // JSON is valid YAML. Only the worker can read the directory, because parameters may be secrets.
-            var values = chart.write("values.json", JSON.writeValueAsString(Map.of("data", data)));
+            // A values file would turn integers into floats. Only the worker can read the directory, because
+            // parameters may be secrets.
+            chart.write(
+                    "templates/_data.tpl",
+                    "{{ define \"kubeone.data\" }}{{ $_ := set . \"data\" " + GoLiterals.of(data) + " }}{{ end }}");
             for (var n = 0; n < paths.size(); n++) {
                 chart.write("file" + n, texts.get(n));
                 chart.write("templates/" + n + ".yaml", call(n));
             }
-            return texts(output(chart.path(), values, files), paths);
+            return texts(output(chart.path(), files), paths);
         } catch (IOException e) {
             throw new UncheckedIOException("could not prepare the templates", e);
         }
@@ -51,16 +55,17 @@ public final class HelmTemplates implements TemplateEngine {
 
     /** Wraps the output in one line of JSON to prevent Helm from splitting and sorting the documents. */
     private static String call(int n) {
-        return "{{ dict \"n\" " + n + " \"text\" (tpl (.Files.Get \"file" + n + "\") .Values.data) | toJson }}";
+        return "{{ $own := dict }}{{ include \"kubeone.data\" $own }}" + "{{ dict \"n\" " + n
+                + " \"text\" (tpl (.Files.Get \"file" + n + "\") $own.data) | toJson }}";
     }
 
-    private static String output(Path chart, Path values, Map<String, String> files) {
+    private static String output(Path chart, Map<String, String> files) {
         var missing = NativeHelm.whyNot();
         if (missing.isPresent()) {
             throw new BadTemplateException("", missing.get());
         }
         try {
-            return new Helm(chart).template().withValuesFile(values).call();
+            return new Helm(chart).template().call();
         } catch (IllegalStateException e) {
             throw TemplateFault.of(String.valueOf(e.getMessage()), files);
         } finally {

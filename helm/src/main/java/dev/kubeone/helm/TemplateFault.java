@@ -37,6 +37,9 @@ final class TemplateFault {
 
     /** Helm reports only the message for {@code fail} and {@code required}, so search the file for it. */
     private static String lineOf(String why, String text) {
+        if (why.matches("line \\d+: .*")) {
+            return "";
+        }
         var lines = text.lines().toList();
         return IntStream.range(0, lines.size())
                 .filter(n -> lines.get(n).contains(why))

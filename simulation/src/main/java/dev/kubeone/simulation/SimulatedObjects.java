@@ -23,6 +23,12 @@ record SimulatedObjects(ClusterStore store) implements ClusterObjects {
                 .toList();
     }
 
+    /** Only addons and components create classes in a simulated cluster, and rendering accounts for those. */
+    @Override
+    public List<DefaultClass> defaultStorageClasses() {
+        return List.of();
+    }
+
     private boolean differs(AppliedObject object) {
         return !object.digest().equals(store.record().objects().get(object.key()));
     }

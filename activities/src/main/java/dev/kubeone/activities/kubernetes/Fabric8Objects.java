@@ -2,6 +2,7 @@ package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.plan.Difference;
+import dev.kubeone.steps.addons.objects.DefaultClasses;
 import dev.kubeone.steps.kubernetes.ClusterObjects;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -27,6 +28,17 @@ record Fabric8Objects(ApiCalls api) implements ClusterObjects {
                                 object -> new ObjectComparison(client, object, ListedObjects.NONE).differences())
                         .stream()
                         .flatMap(List::stream)
+                        .toList());
+    }
+
+    @Override
+    public List<DefaultClass> defaultStorageClasses() {
+        return api.call(
+                "list storage classes",
+                client -> client.storage().v1().storageClasses().list().getItems().stream()
+                        .filter(each ->
+                                DefaultClasses.isDefault(each.getMetadata().getAnnotations()))
+                        .map(each -> new DefaultClass(each.getMetadata().getName(), ApplySet.isMember(each)))
                         .toList());
     }
 

@@ -26,7 +26,7 @@ public record VersionedImage(NavigableMap<Integer, String> byRelease) {
     }
 
     /** Returns the image for the latest release that is not newer than the given version. */
-    String of(String kubernetes, String registry) {
+    public String of(String kubernetes, String registry) {
         var image = byRelease.floorEntry(minor(kubernetes));
         return Images.in(registry, (image == null ? byRelease.firstEntry() : image).getValue());
     }

@@ -9,7 +9,7 @@ public interface TemplateEngine {
      * Renders all files with the data as both {@code .} and {@code $}. Missing values render as empty strings.
      *
      * @param files templates by path
-     * @param data maps, lists and scalar values
+     * @param data maps, lists and scalar values. Integers remain integers
      * @throws BadTemplateException for the first file that cannot be rendered
      */
     Map<String, String> render(Map<String, String> files, Map<String, ?> data);

@@ -1,7 +1,6 @@
 package dev.kubeone.client.manifest;
 
 import dev.kubeone.catalog.objects.BadManifestException;
-import dev.kubeone.catalog.objects.Images;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
 import dev.kubeone.model.messages.FileBundle;
@@ -72,20 +71,6 @@ final class AddonsBundle {
         var texts = AddonFiles.texts(folder);
         return names.stream()
                 .filter(name -> texts.values().stream().anyMatch(text -> text.contains(name)))
-                .toList();
-    }
-
-    /**
-     * Returns the images referenced by the packed manifests, including duplicates.
-     *
-     * @param registry the registry override, or ""
-     */
-    static List<String> images(Path folder, String registry) {
-        return AddonFiles.texts(folder).entrySet().stream()
-                .flatMap(file -> isTemplate(file.getValue())
-                        ? TemplateText.images(file.getValue(), registry)
-                        : Images.of(parse(folder, file.getKey(), file.getValue())).stream()
-                                .map(image -> TemplateText.written(image, registry)))
                 .toList();
     }
 

@@ -3,7 +3,9 @@ package dev.kubeone.client.manifest;
 import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.model.components.WantedComponents;
+import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.Addons.Addon;
+import dev.kubeone.model.templates.AddonNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param source "component" for a built-in component, or the path of the addon directory
  * @param version the tag of its first image, or ""
- * @param state {@code install}, {@code inactive} or {@code delete}
+ * @param state {@code install}, {@code inactive}, {@code delete}, or {@code unknown} for a name that matches nothing
  * @param why the field or directory that determines the state
  */
 public record ListedAddon(String name, String source, String version, String state, String why) {
@@ -39,14 +41,20 @@ public record ListedAddon(String name, String source, String version, String sta
             if (!addons.enable()) {
                 return new ListedAddon(name, source, "", INACTIVE, "addons.enable is false");
             }
-            return deleted.contains(name)
-                    ? new ListedAddon(name, source, "", DELETE, BY_NAME)
+            if (deleted.contains(name)) {
+                return new ListedAddon(name, source, "", DELETE, BY_NAME);
+            }
+            return AddonNames.isLeftOut(manifest, name)
+                    ? new ListedAddon(name, source, "", INACTIVE, "replaces a component that is not enabled")
                     : new ListedAddon(name, source, "", INSTALL, "found in addons.path");
         });
         var ofProduct = ComponentCatalog.bundled().components().stream().map(component -> {
             var name = component.name();
             var version = version(component, manifest.versions().kubernetes());
-            if (folders.stream().anyMatch(component::isCalled) && addons.enable()) {
+            if (addons.enable()
+                    && folders.stream()
+                            .anyMatch(
+                                    folder -> component.isCalled(folder) && !AddonNames.isLeftOut(manifest, folder))) {
                 return new ListedAddon(name, OF_PRODUCT, version, INACTIVE, "replaced by your addon");
             }
             return deleted.stream().anyMatch(component::isCalled)
@@ -56,9 +64,20 @@ public record ListedAddon(String name, String source, String version, String sta
                             OF_PRODUCT,
                             version,
                             wanted.contains(component) ? INSTALL : INACTIVE,
-                            component.wanted());
+                            why(component, wanted, addons));
         });
-        return Stream.concat(own, ofProduct).toList();
+        var unknown = AddonNames.unknown(addons, folders).stream()
+                .map(each -> new ListedAddon(each.name(), "", "", "unknown", each.why()));
+        return Stream.concat(Stream.concat(own, ofProduct), unknown).toList();
+    }
+
+    private static String why(Component component, List<Component> wanted, Addons addons) {
+        var named = addons.addons().stream().map(Addon::name).anyMatch(component::isCalled);
+        return wanted.stream()
+                .filter(other -> !named && other.needs().contains(component.name()))
+                .findFirst()
+                .map(other -> "needed by " + other.name())
+                .orElse(component.wanted());
     }
 
     private static String version(Component component, String kubernetes) {

@@ -1,11 +1,14 @@
 package dev.kubeone.client.manifest;
 
+import dev.kubeone.catalog.objects.Images;
 import dev.kubeone.model.images.ClusterImage;
 import dev.kubeone.model.images.ClusterImage.Part;
 import dev.kubeone.model.images.ClusterImages;
 import dev.kubeone.model.images.ImageCopy;
+import dev.kubeone.model.manifest.RegistryConfiguration;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Lists the images of a cluster, including those referenced by its addons. */
@@ -23,9 +26,18 @@ public final class ManifestImages {
     public static List<ImageCopy> copies(ManifestFile file, String registry) {
         return Stream.concat(
                         ClusterImages.copies(file.manifest(), registry).stream(),
-                        ImageCopy.between(addons(file, ""), addons(file, registry)))
+                        copies(addons(file, ""), addons(file, registry), registry))
                 .distinct()
                 .toList();
+    }
+
+    /** If a template selects other images for another registry, the lists cannot be matched by position. */
+    private static Stream<ImageCopy> copies(List<ClusterImage> from, List<ClusterImage> to, String registry) {
+        return from.size() == to.size()
+                ? ImageCopy.between(from, to)
+                : from.stream()
+                        .map(image -> new ImageCopy(image.image(), Images.in(registry, image.image()), image.part()))
+                        .filter(copy -> to.contains(new ClusterImage(copy.to(), copy.part())));
     }
 
     /** Lists addon images as written, because hard-coded registries are not rewritten when addons are applied. */
@@ -34,8 +46,13 @@ public final class ManifestImages {
         if (addons == null || !addons.enable() || addons.path().isEmpty()) {
             return List.of();
         }
-        return AddonsBundle.images(Path.of(addons.path()), registry).stream()
-                .map(image -> new ClusterImage(image, Part.optional))
-                .toList();
+        var manifest = file.manifest().toBuilder()
+                .registryConfiguration(new RegistryConfiguration(registry, false))
+                .build();
+        return new AddonTemplates(manifest, AddonFiles.texts(Path.of(addons.path())), Map.of())
+                .files().values().stream()
+                        .flatMap(checked -> TemplateText.images(checked.outline()))
+                        .map(image -> new ClusterImage(image, Part.optional))
+                        .toList();
     }
 }

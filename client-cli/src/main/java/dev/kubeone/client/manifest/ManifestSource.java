@@ -55,7 +55,8 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
      */
     public ReadResult read() {
         var files = new DirectoryFiles(folder(), directory);
-        var reading = read(files);
+        var addons = new AddonsCheck(folder(), credentials);
+        var reading = addons.addedTo(reader(files).read(addons::check));
         if (reading.good()) {
             // Files that are individually valid may exceed the total size limit.
             fitting(files.bundle(reading.manifest()), FileBundle.MAX_BYTES);
@@ -63,13 +64,12 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
         return reading;
     }
 
-    private ReadResult read(DirectoryFiles files) {
+    private ManifestReader reader(DirectoryFiles files) {
         return ManifestReader.of(content(file, directory))
                 .named(file)
                 .over(terraform)
                 .with(credentials)
-                .beside(files)
-                .read();
+                .beside(files);
     }
 
     /**
@@ -80,7 +80,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
      */
     public ManifestFile load() {
         var files = new DirectoryFiles(folder(), directory);
-        var reading = read(files);
+        var reading = reader(files).read();
         if (!reading.problems().isEmpty()) {
             throw new ManifestRefusedException(file, reading.problems(), reading.warnings());
         }

@@ -12,6 +12,8 @@ import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.schema.Findings;
 import dev.kubeone.model.secret.FreeValue;
+import dev.kubeone.model.templates.TemplateFunctions;
+import dev.kubeone.model.templates.TemplateInputs;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
@@ -49,6 +51,12 @@ final class TemplateSecrets {
         if (!atHand.isEmpty()) {
             atHand.keySet().retainAll(named(addons, atHand.keySet()));
             atHand.forEach((name, value) -> put(found, "Credentials/" + name, value));
+        }
+        if (!addons.path().isEmpty()) {
+            AddonFiles.texts(Path.of(addons.path())).values().stream()
+                    .flatMap(TemplateFunctions::variables)
+                    .filter(name -> !around.environment(name).isEmpty())
+                    .forEach(name -> put(found, TemplateInputs.ENVIRONMENT + name, around.environment(name)));
         }
         read(file, CredentialsFile.CUSTOM, CredentialsFile::read)
                 .forEach((name, value) -> put(found, "CustomCredentials/" + name, value));

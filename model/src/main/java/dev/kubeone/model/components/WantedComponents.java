@@ -22,7 +22,7 @@ public final class WantedComponents {
             .build();
 
     /** The condition of components that are enabled only through the addons list. */
-    private static final String BY_NAME = "addons.addons[].name";
+    public static final String BY_NAME = "addons.addons[].name";
 
     private WantedComponents() {}
 

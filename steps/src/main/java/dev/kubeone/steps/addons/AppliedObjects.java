@@ -10,7 +10,9 @@ import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Subject;
+import dev.kubeone.steps.addons.objects.AddonDirectory;
 import dev.kubeone.steps.addons.objects.Components;
+import dev.kubeone.steps.addons.objects.DefaultClasses;
 import dev.kubeone.steps.addons.objects.ObjectSet;
 import dev.kubeone.steps.addons.objects.ResolvedObjects;
 import dev.kubeone.steps.kubernetes.ClusterApi;
@@ -91,16 +93,17 @@ public final class AppliedObjects {
                         Optional.of(keys(sets)),
                         Optional.empty(),
                         folder,
-                        sets.stream().anyMatch(AppliedObjects::ofCloud) ? Optional.of(true) : Optional.empty(),
+                        sets.stream().anyMatch(set -> ofCloud(set, view)) ? Optional.of(true) : Optional.empty(),
                         prunesLater ? Optional.of(true) : Optional.empty(),
                         pruning.deleteData(),
                         view.objects().code(sets)))
                 .policy(300, 6, true));
     }
 
-    private static boolean ofCloud(ObjectSet set) {
-        return !set.own()
-                && ComponentCatalog.bundled()
+    private static boolean ofCloud(ObjectSet set, ClusterView view) {
+        return set.own()
+                ? AddonDirectory.readsCloud(view.bundle())
+                : ComponentCatalog.bundled()
                         .find(set.name())
                         .filter(component -> !component.reads().isEmpty())
                         .isPresent();
@@ -165,7 +168,7 @@ public final class AppliedObjects {
             var opened = context.components().opened(source.manifest(), source.files(), given).stream()
                     .filter(meant)
                     .toList();
-            return apply(api, name, inputs, opened);
+            return apply(api, name, inputs, DefaultClasses.besideCluster(opened, api.objects()::defaultStorageClasses));
         }
     }
 

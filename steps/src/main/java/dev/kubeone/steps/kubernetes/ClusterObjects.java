@@ -16,4 +16,10 @@ public interface ClusterObjects {
 
     /** Returns one difference for each field that {@link #apply} would change. Changes nothing. */
     List<Difference> differences(List<KubeObject> objects);
+
+    /** Returns the StorageClasses that are marked as the default. */
+    List<DefaultClass> defaultStorageClasses();
+
+    /** @param ofAddon whether an addon or component of the manifest applied it */
+    record DefaultClass(String name, boolean ofAddon) {}
 }

@@ -8,6 +8,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.addons.objects.Components;
+import dev.kubeone.steps.addons.objects.DefaultClasses;
 import dev.kubeone.steps.dns.RestoreAddons;
 import dev.kubeone.steps.helm.UninstallHelmReleases;
 import dev.kubeone.steps.kubeadm.KubeProxyDocument;
@@ -57,7 +58,8 @@ public final class AddonDrift {
                 request.manifest(), request.files(), new Components.Given(secrets, api::certificateAuthority, cloud));
         var sets = new TreeMap<String, List<KubeObject>>();
         facts.components().forEach(name -> sets.put(name, List.of()));
-        wanted.forEach(set -> sets.put(set.name(), set.objects()));
+        DefaultClasses.besideCluster(wanted, api.objects()::defaultStorageClasses)
+                .forEach(set -> sets.put(set.name(), set.objects()));
         var addons = request.manifest().addons();
         var deleteData = addons == null ? Set.<String>of() : Set.copyOf(addons.deleteData());
         var comparison = api.sets().compare(sets, UninstallHelmReleases.removed(request.manifest(), facts), deleteData);

@@ -1,9 +1,11 @@
 package dev.kubeone.steps.pki;
 
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
+import dev.kubeone.model.templates.TemplateData;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.render.ConfigMaps;
 import dev.kubeone.steps.step.Applied;
@@ -11,6 +13,7 @@ import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Publishes the CA bundle as a ConfigMap in kube-system for pods to mount. */
@@ -32,7 +35,7 @@ public final class PublishCertificates implements ClusterStep<PublishCertificate
         var certificates = TrustedCertificates.of(view.manifest(), view.files());
         var applied = view.facts().api().applied().getOrDefault(NAME, "");
         // A bundle that is removed from the manifest is emptied, not deleted, so that pods that mount it keep working.
-        var digest = certificates.none() && !applied.isEmpty() ? "none" : certificates.digest();
+        var digest = certificates.none() && !applied.isEmpty() ? "none" : digest(certificates, view);
         if (digest.equals(applied)) {
             return Optional.empty();
         }
@@ -43,10 +46,18 @@ public final class PublishCertificates implements ClusterStep<PublishCertificate
                 .planned();
     }
 
+    /** Addons need the second file name, so with addons a bundle that an earlier version published is not current. */
+    private static String digest(TrustedCertificates certificates, ClusterView view) {
+        return certificates.none() || view.manifest().addons().path().isEmpty()
+                ? certificates.digest()
+                : NamedFiles.digest(certificates.digest() + TemplateData.BUNDLE_FILE);
+    }
+
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
         try (var api = context.api()) {
-            var changed = api.objects().apply(List.of(ConfigMaps.inKubeSystem(NAME, KEY, inputs.caBundle())));
+            var files = Map.of(KEY, inputs.caBundle(), TemplateData.BUNDLE_FILE, inputs.caBundle());
+            var changed = api.objects().apply(List.of(ConfigMaps.inKubeSystem(NAME, files)));
             api.applied().add(NAME, inputs.digest());
             return new StepResult(changed > 0, Count.of(changed, "object") + " applied", 0);
         }

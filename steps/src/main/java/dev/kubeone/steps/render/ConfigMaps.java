@@ -11,6 +11,10 @@ public final class ConfigMaps {
 
     /** Returns a ConfigMap with a single entry. */
     public static KubeObject inKubeSystem(String name, String key, String text) {
+        return inKubeSystem(name, Map.of(key, text));
+    }
+
+    public static KubeObject inKubeSystem(String name, Map<String, String> data) {
         return Manifests.object(new TreeMap<>(Map.of(
                 "apiVersion",
                 "v1",
@@ -19,6 +23,6 @@ public final class ConfigMaps {
                 "metadata",
                 Map.of("name", name, "namespace", "kube-system"),
                 "data",
-                Map.of(key, text))));
+                new TreeMap<>(data))));
     }
 }

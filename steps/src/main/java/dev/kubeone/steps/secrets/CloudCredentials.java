@@ -62,7 +62,7 @@ public final class CloudCredentials {
     public static List<KubeObject> objects(Map<String, String> references, Secrets secrets) {
         var objects = new ArrayList<KubeObject>();
         if (references.containsKey(CREDENTIALS)) {
-            objects.add(object("kubeone-ccm-credentials", values(references.get(CREDENTIALS), secrets)));
+            objects.add(object("kubeone-ccm-credentials", withAliases(values(references.get(CREDENTIALS), secrets))));
         }
         if (references.containsKey(CLOUD_CONFIG)) {
             var config = CloudConfig.of(
@@ -71,6 +71,21 @@ public final class CloudCredentials {
             objects.add(object("cloud-config", Map.of("cloud-config", config.reveal())));
         }
         return List.copyOf(objects);
+    }
+
+    /** Adds the keys that copies of KubeOne's addons read. */
+    private static Map<String, String> withAliases(Map<String, String> values) {
+        var all = new TreeMap<>(values);
+        Map.of(
+                        "DIGITALOCEAN_TOKEN",
+                        "DO_TOKEN",
+                        "HCLOUD_TOKEN",
+                        "HZ_TOKEN",
+                        "GOOGLE_CREDENTIALS",
+                        "GOOGLE_SERVICE_ACCOUNT")
+                .forEach((name, alias) ->
+                        Optional.ofNullable(values.get(name)).ifPresent(value -> all.put(alias, value)));
+        return all;
     }
 
     /** API errors may quote the request. */

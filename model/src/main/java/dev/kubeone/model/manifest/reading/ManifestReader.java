@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.yaml.snakeyaml.nodes.Node;
 
 /**
@@ -87,25 +88,32 @@ public final class ManifestReader {
     }
 
     public ReadResult read() {
-        return text.map(this::read)
+        return read((cluster, findings) -> {});
+    }
+
+    /** @param further a check that runs if the manifest has no other problems */
+    public ReadResult read(BiConsumer<KubeOneCluster, Findings> further) {
+        return text.map(manifest -> read(manifest, further))
                 .orElseGet(() -> ReadResult.refused(
                         new Problem(name, 1, 1, "", "the file is not valid UTF-8", "Save it as UTF-8")));
     }
 
-    private ReadResult read(String manifest) {
+    private ReadResult read(String manifest, BiConsumer<KubeOneCluster, Findings> further) {
         SecretLeaves secrets = new SecretLeaves();
         Findings findings = new Findings(secrets::kept).with(files);
         Optional<Node> root = YamlTree.parse(manifest, findings);
-        return root.filter(Header::isOld).isPresent() ? migrated(manifest) : reading(root, findings, secrets);
+        return root.filter(Header::isOld).isPresent()
+                ? migrated(manifest, further)
+                : reading(root, findings, secrets, further);
     }
 
-    private ReadResult migrated(String manifest) {
+    private ReadResult migrated(String manifest, BiConsumer<KubeOneCluster, Findings> further) {
         try {
             Migrated migrated = Migration.migrate(manifest, ManifestVersion.CURRENT);
             SecretLeaves secrets = new SecretLeaves();
             Findings findings = new Findings(secrets::kept, migrated.text()::original).with(files);
             Optional<Node> root = YamlTree.parse(migrated.text().text(), findings);
-            return OldManifest.withMigrationNotes(reading(root, findings, secrets), migrated, name);
+            return OldManifest.withMigrationNotes(reading(root, findings, secrets, further), migrated, name);
         } catch (MigrationRefusedException refused) {
             return OldManifest.refused(refused, name);
         }
@@ -139,12 +147,17 @@ public final class ManifestReader {
     }
 
     /** Reads the current version, or a newer one to the extent that it is equivalent. */
-    private ReadResult reading(Optional<Node> root, Findings findings, SecretLeaves secrets) {
+    private ReadResult reading(
+            Optional<Node> root,
+            Findings findings,
+            SecretLeaves secrets,
+            BiConsumer<KubeOneCluster, Findings> further) {
         boolean newer = root.filter(Beta3::is).isPresent();
         Optional<KubeOneCluster> cluster = root.map(node -> Beta3.asBeta2(node, findings))
                 .filter(node -> Header.isManifest(node, findings))
                 .map(node -> overlay.over(node, findings))
                 .map(node -> manifest(node, newer, findings));
+        cluster.filter(any -> findings.problems().isEmpty()).ifPresent(valid -> further.accept(valid, findings));
         SourceLocations places = new SourceLocations(name, overlay.terraform().name());
         List<Problem> problems = findings.problems().stream()
                 .filter(places.first())

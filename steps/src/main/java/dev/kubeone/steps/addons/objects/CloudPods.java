@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.templates.TemplateData;
 import java.util.Set;
 
 /**
@@ -17,9 +18,8 @@ record CloudPods(KubeOneCluster manifest, String code) {
     static final String ANNOTATION = "kubeone.io/credentials";
 
     private static final Set<String> WORKLOADS = Set.of("DaemonSet", "Deployment", "StatefulSet");
-    private static final String CERTIFICATES = "ca-bundle";
-    private static final String CERTIFICATES_FOLDER = "/etc/kubeone/certs";
-    private static final String STORE = "secrets-store";
+    static final String CERTIFICATES = "ca-bundle";
+    static final String STORE = "secrets-store";
 
     /** Whether to apply the object. Secrets are omitted if a secrets store creates them. */
     boolean brings(KubeObject object) {
@@ -37,10 +37,10 @@ record CloudPods(KubeOneCluster manifest, String code) {
             template.withObject("/metadata/annotations").put(ANNOTATION, code);
         }
         if (trusts()) {
-            certificates(template);
+            certificates(template, "ca-bundle.pem");
         }
         if (!manifest.cloudProvider().secretProviderClassName().isEmpty()) {
-            secretsStore(template);
+            secretsStore(template, manifest);
         }
         return new KubeObject(object.apiVersion(), object.kind(), object.namespace(), object.name(), tree);
     }
@@ -50,17 +50,17 @@ record CloudPods(KubeOneCluster manifest, String code) {
         return !authority.bundle().isEmpty() || !authority.file().isEmpty();
     }
 
-    private static void certificates(ObjectNode template) {
+    static void certificates(ObjectNode template, String file) {
         volume(template, CERTIFICATES).withObject("/configMap").put("name", CERTIFICATES);
         for (var container : template.at("/spec/containers")) {
             var variables = ((ObjectNode) container).withArray("/env");
-            variables.addObject().put("name", "SSL_CERT_FILE").put("value", CERTIFICATES_FOLDER + "/ca-bundle.pem");
-            mount(container, CERTIFICATES, CERTIFICATES_FOLDER);
+            variables.addObject().put("name", "SSL_CERT_FILE").put("value", TemplateData.BUNDLE_DIRECTORY + "/" + file);
+            mount(container, CERTIFICATES, TemplateData.BUNDLE_DIRECTORY);
         }
     }
 
     /** The secrets store creates the pod's Secrets when the pod mounts this volume. */
-    private void secretsStore(ObjectNode template) {
+    static void secretsStore(ObjectNode template, KubeOneCluster manifest) {
         volume(template, STORE)
                 .withObject("/csi")
                 .put("driver", "secrets-store.csi.k8s.io")

@@ -6,12 +6,14 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.secret.SecretHeuristics;
+import dev.kubeone.model.templates.CloudData;
 import dev.kubeone.steps.secrets.CloudConfig;
 import dev.kubeone.steps.secrets.CloudCredentials;
 import dev.kubeone.steps.secrets.Secrets;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,22 +24,35 @@ import java.util.stream.Stream;
  *
  * @param credentials values by the names that the provider's tools use
  * @param texts the other inputs
+ * @param addons the secrets for the user's addons, if their templates read any
  */
-record CloudValues(Map<String, String> credentials, Map<CloudInput, Secret> texts, Secrets secrets) {
-    static final CloudValues NONE = new CloudValues(Map.of(), Map.of(), Secrets.WITHOUT_KEY);
+record CloudValues(
+        Map<String, String> credentials,
+        Map<CloudInput, Secret> texts,
+        Secrets secrets,
+        Optional<AddonSecrets> addons) {
+    static final CloudValues NONE = new CloudValues(Map.of(), Map.of(), Secrets.WITHOUT_KEY, Optional.empty());
 
     /** Resolves all values that the manifest makes available to the cluster. */
     static CloudValues opened(KubeOneCluster manifest, FileBundle files, Secrets secrets) {
         var provider = manifest.cloudProvider();
-        if (!provider.secretProviderClassName().isEmpty()) {
-            return new CloudValues(Map.of(), Map.of(), secrets);
-        }
         var references = CloudCredentials.references(manifest, files);
-        var texts = new EnumMap<CloudInput, Secret>(CloudInput.class);
         var credentials = CloudCredentials.values(references.getOrDefault(CloudCredentials.CREDENTIALS, ""), secrets);
-        texts.put(CloudInput.cloudConfig, CloudConfig.of(secrets.resolve(provider.cloudConfig()), credentials));
-        texts.put(CloudInput.csiConfig, CloudConfig.of(secrets.resolve(provider.csiConfig()), credentials));
-        return new CloudValues(credentials, texts, secrets);
+        var texts = new EnumMap<CloudInput, Secret>(CloudInput.class);
+        if (provider.secretProviderClassName().isEmpty()) {
+            texts.put(CloudInput.cloudConfig, CloudConfig.of(secrets.resolve(provider.cloudConfig()), credentials));
+            texts.put(CloudInput.csiConfig, CloudConfig.of(secrets.resolve(provider.csiConfig()), credentials));
+        }
+        var addons = AddonDirectory.readsCloud(files)
+                ? Optional.of(AddonSecrets.opened(manifest, files, secrets, credentials))
+                : Optional.<AddonSecrets>empty();
+        return new CloudValues(credentials, texts, secrets, addons);
+    }
+
+    /** Returns what the user's addons see of these values: placeholders during planning. */
+    CloudData ofAddons(KubeOneCluster manifest) {
+        return addons.map(opened -> opened.with(text(CloudInput.cloudConfig), text(CloudInput.csiConfig)))
+                .orElseGet(() -> CloudData.hidden(manifest, "sealed"));
     }
 
     /** Returns the template variables of a component. */
@@ -65,7 +80,7 @@ record CloudValues(Map<String, String> credentials, Map<CloudInput, Secret> text
                         credentials.entrySet().stream()
                                 .filter(value -> SecretHeuristics.shown(value.getKey(), value.getValue()))
                                 .map(value -> new Secret(value.getValue())),
-                        texts.values().stream())
+                        Stream.concat(texts.values().stream(), addons.stream().flatMap(AddonSecrets::hidden)))
                 .toList();
     }
 

@@ -1,29 +1,21 @@
 package dev.kubeone.steps.addons.objects;
 
-import dev.kubeone.catalog.components.Component;
-import dev.kubeone.catalog.objects.BadManifestException;
-import dev.kubeone.catalog.objects.KubeObject;
-import dev.kubeone.catalog.objects.Manifests;
-import dev.kubeone.catalog.templates.BadTemplateException;
 import dev.kubeone.catalog.templates.TemplateEngine;
 import dev.kubeone.hosts.Redactor;
 import dev.kubeone.model.components.WantedComponents;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.CertificateAuthority;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.templates.TemplateData;
 import dev.kubeone.steps.secrets.Secrets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Renders the objects that the manifest requires. Planning, drift detection and apply steps all use this list. */
@@ -54,7 +46,7 @@ public final class Components {
 
     /** Like {@link #of}, but with the secrets resolved for applying. */
     public List<ObjectSet> opened(KubeOneCluster manifest, FileBundle files, Given given) {
-        var cloud = given.cloud() && signsIn(manifest);
+        var cloud = given.cloud() && signsIn(manifest, files);
         return AddonParameters.references(manifest.addons(), files).isEmpty()
                         && !wantsAuthority(AddonBundles.unpack(files))
                         && !cloud
@@ -77,7 +69,7 @@ public final class Components {
     public record Given(Secrets secrets, Supplier<String> authority, boolean cloud) {}
 
     private static boolean wantsAuthority(Map<String, String> texts) {
-        return texts.values().stream().anyMatch(text -> text.contains("." + TemplateData.AUTHORITY));
+        return texts.values().stream().anyMatch(text -> text.contains(TemplateData.AUTHORITY));
     }
 
     /**
@@ -86,7 +78,7 @@ public final class Components {
      */
     public static boolean opensCloud(KubeOneCluster manifest, FileBundle files, Secrets secrets) {
         try {
-            if (signsIn(manifest)) {
+            if (signsIn(manifest, files)) {
                 CloudValues.opened(manifest, files, secrets);
             }
             return true;
@@ -104,15 +96,17 @@ public final class Components {
      * @param cloud whether the objects were rendered with the cloud provider credentials
      */
     public static Redactor redactor(KubeOneCluster manifest, FileBundle files, Secrets secrets, boolean cloud) {
-        var values = cloud && signsIn(manifest) ? CloudValues.opened(manifest, files, secrets) : CloudValues.NONE;
+        var values =
+                cloud && signsIn(manifest, files) ? CloudValues.opened(manifest, files, secrets) : CloudValues.NONE;
         return Redactor.of(
                 Stream.concat(AddonParameters.secrets(manifest.addons(), files, secrets), values.hidden().stream())
                         .toList());
     }
 
-    private static boolean signsIn(KubeOneCluster manifest) {
-        return WantedComponents.of(manifest).stream()
-                .anyMatch(component -> !component.reads().isEmpty());
+    private static boolean signsIn(KubeOneCluster manifest, FileBundle files) {
+        return AddonDirectory.readsCloud(files)
+                || WantedComponents.of(manifest).stream()
+                        .anyMatch(component -> !component.reads().isEmpty());
     }
 
     /** Exposes a CA bundle file to templates in the same field as an inline bundle, as KubeOne does. */
@@ -136,68 +130,9 @@ public final class Components {
             UnaryOperator<String> parameter,
             Supplier<String> authority,
             CloudValues cloud) {
-        var manifest = trusting(given, files);
         var texts = AddonBundles.unpack(files);
-        var data = new TemplateData(
-                manifest, files.templateSecrets(), parameter, wantsAuthority(texts) ? authority.get() : "");
-        var sets = new ArrayList<ObjectSet>();
-        for (var addon : UserAddon.of(manifest.addons(), texts)) {
-            sets.add(new ObjectSet(
-                    addon.name(), true, objects(addon.files(), addon.templated(), data.ofAddon(addon.name()))));
-        }
-        var replaced = sets.stream().map(ObjectSet::name).collect(Collectors.toSet());
-        for (var component : WantedComponents.of(manifest)) {
-            if (replaced.stream().noneMatch(component::isCalled)) {
-                sets.add(component(manifest, component, data, cloud));
-            }
-        }
-        return List.copyOf(sets);
-    }
-
-    private ObjectSet component(KubeOneCluster manifest, Component component, TemplateData data, CloudValues cloud) {
-        var files = objects(component.manifests(), true, data.ofComponent(component, cloud.of(component)));
-        if (!component.reads().isEmpty()) {
-            var pods = new CloudPods(manifest, cloud.code(component));
-            files.replaceAll((path, objects) ->
-                    objects.stream().filter(pods::brings).map(pods::in).toList());
-        }
-        return new ObjectSet(component.name(), false, files);
-    }
-
-    private Map<String, List<KubeObject>> objects(
-            Map<String, String> texts, boolean templated, TemplateData.Values data) {
-        var objects = new TreeMap<String, List<KubeObject>>();
-        (templated ? rendered(texts, data) : texts).forEach((path, text) -> objects.put(path, parsed(path, text)));
-        return objects;
-    }
-
-    private Map<String, String> rendered(Map<String, String> texts, TemplateData.Values data) {
-        try {
-            var written = new TreeMap<>(texts);
-            written.replaceAll((path, text) -> data.functions().in(text));
-            return engine.render(written, data.data());
-        } catch (BadTemplateException e) {
-            throw bad("render the templates of components and addons", e.file(), e);
-        }
-    }
-
-    private static List<KubeObject> parsed(String path, String text) {
-        try {
-            return Manifests.parse(text);
-        } catch (BadManifestException e) {
-            throw bad("read the manifests of components and addons", path, e);
-        }
-    }
-
-    private static OperatorException bad(String what, String path, RuntimeException e) {
-        return new OperatorException(
-                new Failure(
-                        FailureKind.MANIFEST,
-                        what,
-                        path,
-                        String.valueOf(e.getMessage()),
-                        "fix the file or its parameters, then start the run again"),
-                e);
+        var certificate = wantsAuthority(texts) ? authority.get() : "";
+        return new Rendering(engine, trusting(given, files), files, parameter, certificate, cloud).sets(texts);
     }
 
     /** The cached result, because planning requests the same objects many times. */

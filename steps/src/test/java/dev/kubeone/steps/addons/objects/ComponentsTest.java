@@ -187,7 +187,7 @@ class ComponentsTest {
         assertThat(value("\"{{ .Config.ClusterNetwork.HasIPv4 }} {{ .Config.ClusterNetwork.HasIPv6 }}\""))
                 .isEqualTo("true false");
         assertThat(value("\"{{ .Config.Versions.KubernetesMajorMinorVersion }}\""))
-                .isEqualTo("1.34");
+                .isEqualTo("v1.34");
         assertThat(value("{{ .Config.RegistryConfiguration.ImageRegistry \"quay.io\" }}"))
                 .isEqualTo("registry.example.com:5000");
         assertThat(value("\"{{ CABundle }}\"")).isEmpty();

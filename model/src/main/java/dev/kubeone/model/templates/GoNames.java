@@ -1,6 +1,5 @@
-package dev.kubeone.steps.addons.objects;
+package dev.kubeone.model.templates;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,15 +7,14 @@ import java.util.Locale;
 import java.util.Properties;
 
 /** Maps manifest fields to their names in KubeOne's Go types, such as "apiEndpoint" to APIEndpoint. */
-final class GoNames extends PropertyNamingStrategies.NamingBase {
-    private static final long serialVersionUID = 1;
-
+final class GoNames {
     /** Names that differ from the capitalized field name. */
     private static final Properties OTHERS = others();
 
-    @Override
-    public String translate(String name) {
-        return OTHERS.getProperty(name, name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1));
+    private GoNames() {}
+
+    static String of(String field) {
+        return OTHERS.getProperty(field, field.substring(0, 1).toUpperCase(Locale.ROOT) + field.substring(1));
     }
 
     private static Properties others() {

@@ -1,6 +1,7 @@
-package dev.kubeone.steps.addons.objects;
+package dev.kubeone.model.templates;
 
 import dev.kubeone.model.manifest.Addons;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,12 +14,30 @@ import java.util.TreeMap;
  * @param files contents by path in the addons directory
  * @param templated whether the files are templates
  */
-record UserAddon(String name, Map<String, String> files, boolean templated) {
+public record UserAddon(String name, Map<String, String> files, boolean templated) {
     /** The name of the top-level addon in facts and the applied record. */
-    static final String ROOT = "user-addons";
+    public static final String ROOT = "user-addons";
 
-    /** Returns the subdirectories by name, then the top-level files. Omits addons that the manifest deletes. */
-    static List<UserAddon> of(Addons wanted, Map<String, String> texts) {
+    /**
+     * Returns the addons to apply: the subdirectories by name, then the top-level files.
+     *
+     * @param texts the manifest files in the addons directory, by path
+     */
+    public static List<UserAddon> of(KubeOneCluster manifest, Map<String, String> texts) {
+        return undeleted(manifest.addons(), texts).stream()
+                .filter(addon -> !AddonNames.isLeftOut(manifest, addon.name()))
+                .toList();
+    }
+
+    /** Returns the names of the directories that replace a component that is not enabled. */
+    public static List<String> leftOut(KubeOneCluster manifest, Map<String, String> texts) {
+        return undeleted(manifest.addons(), texts).stream()
+                .map(UserAddon::name)
+                .filter(name -> AddonNames.isLeftOut(manifest, name))
+                .toList();
+    }
+
+    private static List<UserAddon> undeleted(Addons wanted, Map<String, String> texts) {
         if (wanted == null || !wanted.enable()) {
             return List.of();
         }
@@ -34,7 +53,9 @@ record UserAddon(String name, Map<String, String> files, boolean templated) {
         });
         var addons = new ArrayList<UserAddon>();
         folders.forEach((name, files) -> {
-            var entry = AddonParameters.named(wanted, name);
+            var entry = wanted.addons().stream()
+                    .filter(addon -> addon.name().equals(name))
+                    .findFirst();
             if (entry.filter(Addons.Addon::delete).isEmpty()) {
                 addons.add(new UserAddon(
                         name,

@@ -1,0 +1,72 @@
+package dev.kubeone.client.manifest;
+
+import dev.kubeone.model.gotemplate.CheckedTemplate;
+import dev.kubeone.model.gotemplate.TemplateFinding;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.ManifestPaths;
+import dev.kubeone.model.manifest.reading.Problem;
+import dev.kubeone.model.manifest.reading.ReadResult;
+import dev.kubeone.model.schema.Findings;
+import dev.kubeone.model.templates.AddonNames;
+import dev.kubeone.model.templates.UserAddon;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Validates the names and templates of addons. Only validation uses it, so that a broken addon does not prevent commands
+ * that do not apply addons.
+ */
+final class AddonsCheck {
+    private final Path folder;
+    private final Map<String, String> credentials;
+    private final List<Problem> problems = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    /** @param folder the absolute path of the manifest's directory */
+    AddonsCheck(Path folder, Map<String, String> credentials) {
+        this.folder = folder;
+        this.credentials = credentials;
+    }
+
+    /** Checks an otherwise valid manifest. Reports its fields to the findings, and collects those of other files. */
+    void check(KubeOneCluster manifest, Findings findings) {
+        var addons = manifest.addons();
+        if (!addons.enable()) {
+            return;
+        }
+        var directory = ManifestPaths.resolve(addons.path(), folder);
+        var texts = addons.path().isEmpty() ? Map.<String, String>of() : AddonFiles.texts(directory);
+        var directories = addons.path().isEmpty() ? Set.<String>of() : AddonsBundle.folders(directory);
+        AddonNames.unknown(addons, directories)
+                .forEach(each -> findings.problem("addons.addons[" + each.index() + "].name", each.why(), each.hint()));
+        UserAddon.leftOut(manifest, texts)
+                .forEach(name -> findings.warning(
+                        "addons.path",
+                        "the directory " + name + " is ignored because it replaces a component that is not enabled"));
+        new AddonTemplates(manifest, texts, credentials)
+                .files()
+                .forEach((path, checked) ->
+                        collect(Path.of(addons.path(), path).normalize().toString(), checked));
+    }
+
+    private void collect(String file, CheckedTemplate checked) {
+        checked.problems().forEach(finding -> problems.add(problem(file, finding)));
+        checked.warnings()
+                .forEach(finding -> warnings.add(problem(file, finding).text()));
+    }
+
+    private static Problem problem(String file, TemplateFinding finding) {
+        return new Problem(file, finding.line(), finding.column(), "", finding.message(), finding.hint());
+    }
+
+    /** Returns the result with the collected findings added. */
+    ReadResult addedTo(ReadResult reading) {
+        return reading.withFindings(
+                Stream.concat(reading.problems().stream(), problems.stream()).toList(),
+                Stream.concat(reading.warnings().stream(), warnings.stream()).toList());
+    }
+}

@@ -1,0 +1,51 @@
+package dev.kubeone.steps.addons.objects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kubeone.catalog.objects.KubeObject;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.templates.ControllerCredentials;
+import dev.kubeone.model.templates.TemplateData;
+import dev.kubeone.model.templates.UserAddon;
+import java.util.regex.Pattern;
+
+/** Changes the pods of an addon that replaces a cloud component, as KubeOne does. */
+record CopiedPods(KubeOneCluster manifest) {
+    private static final Pattern CHANGED = Pattern.compile("backups-restic|machinecontroller|operating-system-manager"
+            + "|ccm-(aws|azure|digitalocean|equinixmetal|gcp|hetzner|openstack|packet|vsphere)"
+            + "|csi-(aws-ebs|azuredisk|azurefile|digitalocean|external-snapshotter|gcp-compute-persistent|hetzner"
+            + "|kubevirt|nutanix|openstack-cinder|vmware-cloud-director|vsphere)");
+
+    static boolean changes(UserAddon addon) {
+        return addon.templated() && CHANGED.matcher(addon.name()).matches();
+    }
+
+    /** Adds the CA bundle and the secrets store volume, unless the pod already has them. */
+    KubeObject in(KubeObject object) {
+        var place = switch (object.kind()) {
+            case "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job" -> "/spec/template";
+            case "CronJob" -> "/spec/jobTemplate/spec/template";
+            default -> "";
+        };
+        var tree = object.tree().deepCopy();
+        if (place.isEmpty() || !(tree.at(place) instanceof ObjectNode template)) {
+            return object;
+        }
+        var bundle = manifest.certificateAuthority().bundle();
+        if (!bundle.isEmpty() && lacks(template, CloudPods.CERTIFICATES)) {
+            template.withObject("/metadata/annotations")
+                    .put("kubeone.k8c.io/cabundle-hash", ControllerCredentials.sha256(bundle));
+            CloudPods.certificates(template, TemplateData.BUNDLE_FILE);
+        }
+        if (!manifest.cloudProvider().secretProviderClassName().isEmpty() && lacks(template, CloudPods.STORE)) {
+            CloudPods.secretsStore(template, manifest);
+        }
+        return new KubeObject(object.apiVersion(), object.kind(), object.namespace(), object.name(), tree);
+    }
+
+    private static boolean lacks(JsonNode template, String volume) {
+        return template.at("/spec/volumes")
+                .valueStream()
+                .noneMatch(each -> each.path("name").asText().equals(volume));
+    }
+}

@@ -173,7 +173,8 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
     @Override
     public Plan plan(PlanRequest request) {
         try {
-            var desired = new DesiredCluster(request.manifest(), components, request.files(), request.options());
+            var desired = new DesiredCluster(request.manifest(), components, request.files(), request.options())
+                    .resolvedWith(secrets);
             var view = ClusterView.of(desired, request.facts(), catalog);
             return Planner.plan(request.kind(), view);
         } catch (OperatorException e) {

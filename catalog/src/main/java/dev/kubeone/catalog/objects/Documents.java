@@ -3,6 +3,8 @@ package dev.kubeone.catalog.objects;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NumericNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,7 @@ public final class Documents {
     private static final Pattern BEFORE_JSON = Pattern.compile("(---)?\\s*+(?=\\{)");
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_LONG_FOR_INTS)
+            .nodeFactory(new WholeNumbers())
             .build();
 
     private final List<Document> documents = new ArrayList<>();
@@ -106,10 +109,18 @@ public final class Documents {
                     e.getProblemMark() == null
                             ? line
                             : firstLine + e.getProblemMark().getLine(),
-                    e.getProblem());
+                    e.getProblem() + pasted(part));
         } catch (YAMLException | IllegalArgumentException e) {
             throw invalid(line, e.getMessage());
         }
+    }
+
+    /** Names a likely cause of a syntax error in text that was copied from a web page. */
+    private static String pasted(String part) {
+        if (part.startsWith("```")) {
+            return " (remove the Markdown fence)";
+        }
+        return part.contains("\u00A0") ? " (the document contains a no-break space)" : "";
     }
 
     private BadManifestException invalid(int line, @Nullable String message) {
@@ -120,6 +131,16 @@ public final class Documents {
 
     private static int lineBreaks(String text) {
         return (int) text.chars().filter(each -> each == '\n').count();
+    }
+
+    /** Reads {@code 80.0} as an integer, as in YAML. */
+    private static final class WholeNumbers extends JsonNodeFactory {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public NumericNode numberNode(double value) {
+            return PlainScalars.number(value);
+        }
     }
 
     private static LoaderOptions options() {

@@ -2,6 +2,7 @@ package dev.kubeone.catalog.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NumericNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public final class PlainScalars {
     }
 
     /** A whole number is an integer however it is written, as in the JSON that kubectl sends. */
-    static JsonNode number(double value) {
+    static NumericNode number(double value) {
         return value == Math.rint(value) && Math.abs(value) < 0x1p63
                 ? MAKE.numberNode(BigDecimal.valueOf(value).longValue())
                 : MAKE.numberNode(value);

@@ -176,6 +176,18 @@ class ManifestsTest {
     }
 
     @Test
+    void aWholeNumberInJsonIsAnInteger() {
+        assertThat(Documents.parse("{\"port\": 80.0, \"ratio\": 0.5}").get(0).tree())
+                .hasToString("{\"port\":80,\"ratio\":0.5}");
+    }
+
+    @Test
+    void namesTheRemainsOfAWebPage() {
+        assertThatThrownBy(() -> Manifests.parse("```yaml\n" + CONFIG)).hasMessageContaining("Markdown fence");
+        assertThatThrownBy(() -> Manifests.parse("a:\u00A0b\n" + CONFIG)).hasMessageContaining("no-break space");
+    }
+
+    @Test
     void acceptsDirectivesEmptyListsAndLargeDocuments() {
         assertThat(keys("%YAML 1.1\n---\n" + CONFIG + "...\n")).containsExactly("/ConfigMap/c");
         assertThat(keys("apiVersion: v1\nkind: List\nitems:\n")).isEmpty();

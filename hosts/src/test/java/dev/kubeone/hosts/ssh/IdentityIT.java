@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.HostException.Kind;
+import dev.kubeone.hosts.KeyAccess;
+import dev.kubeone.hosts.Secret;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +58,33 @@ class IdentityIT extends SshTestBase {
                 .passphrase("file:" + passphrase)
                 .build();
         assertThat(run(address, "echo in").stdout()).isEqualTo("in\n");
+    }
+
+    @Test
+    void usesASealedPassphraseAndOnlyAllowedKeys() throws Exception {
+        SshServer.keygen(directory, "locked", "-t", "ed25519", "-N", MARKER);
+        server.authorize(directory.resolve("locked.pub"));
+        var access = new KeyAccess() {
+            @Override
+            public Optional<String> refusal(String source) {
+                return source.endsWith("/locked") ? Optional.empty() : Optional.of("it is not listed");
+            }
+
+            @Override
+            public Optional<Secret> unseal(String reference) {
+                return Optional.of(new Secret(MARKER));
+            }
+        };
+
+        try (var limited = new SshHosts(strict().acceptingNewHostKeys().with(access))) {
+            var locked = at().key(directory.resolve("locked"));
+            assertThat(run(limited, locked.passphrase("sealed:abc").build(), "echo in")
+                            .stdout())
+                    .isEqualTo("in\n");
+            assertRefused(limited, locked.passphrase("env:HOME").build(), Kind.CREDENTIALS)
+                    .withMessageContaining("env:HOME cannot be used because it is not listed");
+            assertRefused(limited, at().build(), Kind.CREDENTIALS).withMessageContaining("it is not listed");
+        }
     }
 
     @Test

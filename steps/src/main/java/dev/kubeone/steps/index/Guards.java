@@ -62,6 +62,7 @@ public final class Guards {
                         new SameNames(),
                         new MovedNodes(),
                         new FilesTransferred(),
+                        new ReferencesResolve(),
                         new AddonsExist(),
                         new ChartsCanBeFetched(),
                         new UserDataPruned());

@@ -22,7 +22,7 @@ class AdoptionE2E {
     /** Prints every container, containerd and the kubelet with their process IDs. */
     private static final String PROCESSES = """
             set -eo pipefail
-            ctr -n k8s.io tasks list | awk '$3 == "RUNNING" {print $1, $2}'
+            ctr -n k8s.io tasks list 2>/dev/null | awk '$3 == "RUNNING" {print $1, $2}'
             pgrep -x -l 'containerd|kubelet'
             """;
 

@@ -14,6 +14,7 @@ import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.addons.objects.ProviderExamples;
+import dev.kubeone.steps.kubernetes.ClusterObjects;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
@@ -85,6 +86,22 @@ class Fabric8SetsIT {
         return client.configMaps().inNamespace(namespace).list().getItems().stream()
                 .map(each -> each.getMetadata().getName())
                 .toList();
+    }
+
+    @Test
+    void defaultStorageClassesAreListedWithTheirOwner() {
+        var text =
+                "{apiVersion: storage.k8s.io/v1, kind: StorageClass, provisioner: example.com/disk, metadata: {name: %s}}";
+        var marked = ", annotations: {storageclass.kubernetes.io/is-default-class: 'true'}";
+        var objects = new Fabric8Objects(new ApiCalls(new ApiConnection(client, null)));
+        objects.apply(Manifests.parse(text.formatted("plain") + "\n---\n" + text.formatted("unmanaged" + marked)));
+        apply("classes", Manifests.parse(text.formatted("managed" + marked)));
+
+        assertThat(objects.defaultStorageClasses())
+                .contains(
+                        new ClusterObjects.DefaultClass("managed", true),
+                        new ClusterObjects.DefaultClass("unmanaged", false))
+                .noneMatch(each -> each.name().equals("plain"));
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -47,10 +48,28 @@ final class AddonsCheck {
                 .forEach(name -> findings.warning(
                         "addons.path",
                         "the directory " + name + " is ignored because it replaces a component that is not enabled"));
+        UserAddon.of(manifest, texts)
+                .forEach(addon ->
+                        missingSecret(manifest, addon).ifPresent(warning -> findings.warning("addons.path", warning)));
         new AddonTemplates(manifest, texts, credentials)
                 .files()
                 .forEach((path, checked) ->
                         collect(Path.of(addons.path(), path).normalize().toString(), checked));
+    }
+
+    /** KubeOne creates these Secrets itself. Here they belong to the component that the addon replaces. */
+    private static Optional<String> missingSecret(KubeOneCluster manifest, UserAddon addon) {
+        var text = String.join("\n", addon.files().values());
+        if (addon.name().equals("ccm-aws")
+                && text.contains("secretName: cloud-config")
+                && manifest.cloudProvider().cloudConfig().isEmpty()) {
+            return Optional.of(
+                    "ccm-aws mounts the Secret cloud-config, which is created only if cloudProvider.cloudConfig is set");
+        }
+        return addon.name().equals("ccm-vsphere") && !text.contains("vsphere-ccm-credentials")
+                ? Optional.of(
+                        "ccm-vsphere replaces the component that creates the Secret vsphere-ccm-credentials. If the cloud configuration names that Secret, add it to the addon")
+                : Optional.empty();
     }
 
     private void collect(String file, CheckedTemplate checked) {

@@ -74,6 +74,15 @@ class AddonValidationTest extends CommandCase {
     }
 
     @Test
+    void validateWarnsIfACopyMountsASecretThatNothingCreates() throws IOException {
+        write("addons/ccm-aws/a.yaml", CONFIG_MAP + "  secretName: cloud-config\n");
+        write("kubeone.yaml", MANIFEST.replace("none: {}", "aws: {}\n  external: true") + "addons: {path: ./addons}\n");
+
+        assertThat(run("validate")).isZero();
+        assertThat(out()).contains("ccm-aws mounts the Secret cloud-config");
+    }
+
+    @Test
     void aDependencyIsListedWithTheComponentThatNeedsIt() throws IOException {
         write("kubeone.yaml", MANIFEST.replace("none: {}", "aws: {}\n  external: true"));
         environment.putAll(Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key"));

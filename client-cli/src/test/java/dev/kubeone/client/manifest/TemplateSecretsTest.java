@@ -51,6 +51,17 @@ class TemplateSecretsTest {
     }
 
     @Test
+    void sendsVariablesThatATemplateReads() throws IOException {
+        Files.writeString(
+                folder.resolve("restic/a.yaml"),
+                "a: {{ env \"AWS_ACCESS_KEY_ID\" }}{{ \"UNSET\" | env }} env \"HCLOUD_TOKEN\"");
+
+        assertThat(of(Map.of()).keySet())
+                .filteredOn(path -> path.startsWith("template/Environment/"))
+                .containsExactly("template/Environment/AWS_ACCESS_KEY_ID");
+    }
+
+    @Test
     void sendsCredentialsThatATemplateUses() {
         assertThat(of(Map.of()))
                 .containsExactly(Map.entry("template/Credentials/AWS_ACCESS_KEY_ID", "of the environment"));

@@ -7,17 +7,19 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.templates.ControllerCredentials;
 import dev.kubeone.model.templates.TemplateData;
 import dev.kubeone.model.templates.UserAddon;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /** Changes the pods of an addon that replaces a cloud component, as KubeOne does. */
 record CopiedPods(KubeOneCluster manifest) {
-    private static final Pattern CHANGED = Pattern.compile("backups-restic|machinecontroller|operating-system-manager"
-            + "|ccm-(aws|azure|digitalocean|equinixmetal|gcp|hetzner|openstack|packet|vsphere)"
-            + "|csi-(aws-ebs|azuredisk|azurefile|digitalocean|external-snapshotter|gcp-compute-persistent|hetzner"
-            + "|kubevirt|nutanix|openstack-cinder|vmware-cloud-director|vsphere)");
+    private static final Set<String> CHANGED = Set.of(("backups-restic machinecontroller operating-system-manager"
+                    + " ccm-aws ccm-azure ccm-digitalocean ccm-equinixmetal ccm-gcp ccm-hetzner ccm-openstack"
+                    + " ccm-vsphere csi-aws-ebs csi-azuredisk csi-azurefile csi-digitalocean"
+                    + " csi-external-snapshotter csi-gcp-compute-persistent csi-hetzner csi-kubevirt csi-nutanix"
+                    + " csi-openstack-cinder csi-vmware-cloud-director csi-vsphere")
+            .split(" "));
 
     static boolean changes(UserAddon addon) {
-        return addon.templated() && CHANGED.matcher(addon.name()).matches();
+        return addon.templated() && CHANGED.contains(addon.name());
     }
 
     /** Adds the CA bundle and the secrets store volume, unless the pod already has them. */

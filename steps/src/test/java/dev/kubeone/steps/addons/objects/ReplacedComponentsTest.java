@@ -2,13 +2,20 @@ package dev.kubeone.steps.addons.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.model.facts.ApiFacts;
+import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
+import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.templates.UserAddon;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.PackedAddons;
+import dev.kubeone.steps.addons.AddonsExist;
 import dev.kubeone.steps.kubernetes.ClusterObjects.DefaultClass;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.secrets.CloudCredentials;
 import dev.kubeone.steps.secrets.SealedValues;
 import dev.kubeone.steps.secrets.Secrets;
@@ -65,6 +72,24 @@ class ReplacedComponentsTest {
                 .containsExactly("cni-canal");
         assertThat(installed(AWS, "ccm-aws", "ccm-azure", "csi-external-snapshotter"))
                 .containsExactly("ccm-aws", "csi-external-snapshotter");
+    }
+
+    @Test
+    void anInstalledAddonIsNotPrunedBecauseItsDirectoryIsIgnored() {
+        var manifest = KubeoneTemplatesTest.manifest(NONE);
+        var files = PackedAddons.of(Map.of("web/a.yaml", MAP, "cni-cilium/a.yaml", MAP, "ccm-aws/a.yaml", MAP));
+        var api = ApiFacts.NONE.toBuilder()
+                .components(List.of("cni-cilium", "web"))
+                .build();
+        var view = ClusterView.of(
+                new DesiredCluster(manifest, Example.COMPONENTS, files, RunOptions.NONE),
+                new ClusterFacts(Example.facts(manifest, host -> host).hosts(), api),
+                OsCatalog.shipped());
+
+        assertThat(new AddonsExist().blockers(view))
+                .singleElement()
+                .asString()
+                .contains("addon cni-cilium is installed", "rename the directory");
     }
 
     @Test

@@ -79,9 +79,10 @@ final class ConfigImagesCommand implements Runnable {
                 && !named
                 && !Files.exists(root.around().directory().resolve(manifest.file()));
         if (version.isEmpty() && !absent) {
-            var file = manifest.read(root.around());
+            var file = HostlessManifest.read(manifest, root.around());
             var wanted = file.manifest().versions().kubernetes();
-            return dialogue.run(classified(ManifestImages.of(file), wanted), wanted, filter, file.warnings());
+            return dialogue.run(
+                    classified(ManifestImages.of(file), wanted), wanted, filter, HostlessManifest.warnings(file));
         }
         if (named) {
             throw new ParameterException(list, "--kubernetes-version cannot be combined with --manifest or --tfjson");

@@ -36,6 +36,9 @@ abstract class ConvergeCommand extends StartRunCommand {
             return dialogue.run(sealed, server);
         }
         var wanted = files.files(root(), manifestPath(), sealed.manifest().name());
+        if (scope.preparesOnly()) {
+            dialogue.expectNoCluster();
+        }
         if (detaches() || scope.preparesOnly()) {
             wanted.reportSkipped(screen, detaches() ? "--detach" : "--no-init");
             return dialogue.run(sealed, server);

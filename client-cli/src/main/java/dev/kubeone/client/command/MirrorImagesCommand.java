@@ -130,7 +130,7 @@ final class MirrorImagesCommand implements Callable<Integer> {
             return KubeOneImages.allVersions().stream().flatMap(this::copies);
         }
         if (version.isEmpty()) {
-            var file = manifest.read(root.around());
+            var file = HostlessManifest.read(manifest, root.around());
             var wanted = file.manifest().versions().kubernetes();
             warnOfUnknownTags(wanted);
             return filtered(ManifestImages.copies(file, registry), wanted);

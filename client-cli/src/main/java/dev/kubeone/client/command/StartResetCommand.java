@@ -2,6 +2,7 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,6 +29,9 @@ final class StartResetCommand extends StartRunCommand {
             description = "Keep the machines of MachineDeployments at the provider instead of deleting them first.")
     private boolean keepMachines;
 
+    @Option(names = "--destroy-workers", description = "With =false, the same as --keep-machines.")
+    private Optional<Boolean> destroyWorkers = Optional.empty();
+
     @Option(
             names = "--remove-volumes",
             description = "First delete dynamically provisioned volumes with the reclaim policy Delete, including "
@@ -45,6 +49,7 @@ final class StartResetCommand extends StartRunCommand {
 
     @Override
     RunOptions options() {
-        return RunOptions.of(new RunKind.ResetOptions(removeBinaries, keepMachines, removeVolumes, removeLbServices));
+        var keep = keepMachines || !destroyWorkers.orElse(true);
+        return RunOptions.of(new RunKind.ResetOptions(removeBinaries, keep, removeVolumes, removeLbServices));
     }
 }

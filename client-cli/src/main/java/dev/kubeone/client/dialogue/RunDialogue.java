@@ -29,6 +29,7 @@ public final class RunDialogue {
     private final RunOptions options;
     private String approvedHash = "";
     private boolean yesSuffices;
+    private boolean leavesCluster = true;
 
     /**
      * @param approved whether to run the plan without prompting
@@ -45,6 +46,11 @@ public final class RunDialogue {
     /** Accepts "yes" where the prompt would otherwise require the cluster name. */
     public void acceptYes() {
         yesSuffices = true;
+    }
+
+    /** Omits the suggestion to fetch the kubeconfig from the summary. */
+    public void expectNoCluster() {
+        leavesCluster = false;
     }
 
     /** Returns the exit code. */
@@ -67,7 +73,7 @@ public final class RunDialogue {
         var runs = new Runs(server);
         var reference = runs.start(kind, request(file, true));
         var run = runs.run(reference);
-        var follow = new RunFollower(screen, server, run);
+        var follow = new RunFollower(screen, server, run).suggestingNext(leavesCluster);
         var snapshot = follow.until(status -> false);
         showPlan(runs, run, follow);
         if (snapshot.status().filter(RunDialogue::wouldChange).isPresent()) {
@@ -117,7 +123,7 @@ public final class RunDialogue {
 
     private int follow(Server server, Runs runs, RunReference reference, String cluster) {
         var run = runs.run(reference);
-        var follow = new RunFollower(screen, server, run);
+        var follow = new RunFollower(screen, server, run).suggestingNext(leavesCluster);
         server.link(reference.workflowId(), reference.runId()).ifPresent(link -> screen.say("Web UI: " + link));
         var snapshot = Detach.possibleDuring(
                 approved ? NextActions.comeBack(cluster) : NextActions.comeBackAndApprove(cluster),

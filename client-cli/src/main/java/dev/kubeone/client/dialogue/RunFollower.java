@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  * it then keeps following on a terminal, and returns otherwise.
  */
 final class RunFollower {
+    private boolean suggestsNext = true;
     private final Screen screen;
     private final Server server;
     private final RunSource source;
@@ -110,9 +111,18 @@ final class RunFollower {
     }
 
     private List<String> summary(RunStatus status, String link) {
-        return screen.timings()
+        var lines = screen.timings()
                 ? SummaryText.withTimings(status, stages(status), link, screen.ink())
                 : SummaryText.lines(status, link, screen.ink());
+        return lines.stream()
+                .filter(line -> suggestsNext || !SummaryText.next(status).contains(line))
+                .toList();
+    }
+
+    /** Sets whether the summary suggests fetching the kubeconfig. */
+    RunFollower suggestingNext(boolean whether) {
+        suggestsNext = whether;
+        return this;
     }
 
     /** Timings are grouped by stage; a run without steps has none. */

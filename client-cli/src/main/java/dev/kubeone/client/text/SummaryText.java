@@ -60,7 +60,8 @@ public final class SummaryText {
                 .toList();
     }
 
-    private static List<String> next(RunStatus status) {
+    /** Returns the line that suggests the next command, if any. */
+    public static List<String> next(RunStatus status) {
         var usable = status.state() == RunState.DONE
                 || status.state() == RunState.NOTHING_TO_DO
                 || status.state() == RunState.DONE_IN_PART;

@@ -197,6 +197,42 @@ final class KubeOneOfflineTest extends KubeOneCase {
     }
 
     @Test
+    void imagesNeedNeitherANameNorHosts() throws IOException {
+        write("kubeone.yaml", """
+                apiVersion: kubeone.k8c.io/v1beta2
+                kind: KubeOneCluster
+                versions: {kubernetes: 1.34.4}
+                cloudProvider: {aws: {}, external: true}
+                """);
+
+        for (var dialect : Dialect.values()) {
+            for (var command : List.of("config images list", "mirror-images registry.example.com --dry-run")) {
+                assertThat(run(dialect, command + " -m kubeone.yaml")).isZero();
+                assertThat(out()).contains("kube-apiserver:v1.34.4", "aws-ebs-csi-driver");
+            }
+        }
+        write("kubeone.yaml", MANIFEST);
+        assertThat(client("config images list")).isZero();
+        assertThat(err()).isEmpty();
+    }
+
+    @Test
+    void terraformOutputComesFromAFileOrStandardInput() throws IOException {
+        var output = """
+                {"kubeone_hosts": {"value": {"control_plane":
+                    {"cluster_name": "from-terraform", "public_address": ["192.0.2.77"], "ssh_user": "op"}}}}
+                """;
+        write("tf.json", output);
+        answer(output);
+
+        for (var line : List.of("-t tf.json config dump", "config dump --tfjson=tf.json", "-t - config dump")) {
+            assertThat(kubeone(line)).as(line).isZero();
+            assertThat(out()).contains("name: from-terraform", "192.0.2.77");
+        }
+        assertThat(kubeone("-t tf.json config machinedeployments")).isZero();
+    }
+
+    @Test
     void mirrorImagesTakesSeveralVersionsAndKubeOnesFilters() {
         var mirror = "mirror-images registry.example.com --dry-run ";
         assertThat(kubeone(mirror + "--kubernetes-versions=v1.33.13,v1.34 --filter=control-plane"

@@ -1,0 +1,35 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.manifest.ManifestFile;
+import dev.kubeone.client.manifest.ManifestSource;
+import dev.kubeone.model.terraform.TerraformFile;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Reads a manifest for its images, which are needed before Terraform has provided the name and the hosts. */
+final class HostlessManifest {
+    private static final TerraformFile PLACEHOLDER =
+            new TerraformFile("placeholder hosts", """
+            {"kubeone_hosts": {"value": {"control_plane":
+                {"cluster_name": "example", "public_address": ["host.invalid"], "ssh_user": "root"}}}}
+            """.getBytes(StandardCharsets.UTF_8));
+
+    private HostlessManifest() {}
+
+    /** Omits the warnings about fields that the placeholder replaces. */
+    static List<String> warnings(ManifestFile file) {
+        return file.warnings().stream()
+                .filter(warning -> !warning.matches(".*: is overridden by .*Terraform output.*"))
+                .toList();
+    }
+
+    /** The result must not be used for a run. */
+    static ManifestFile read(ManifestOption manifest, ConsoleContext around) {
+        var terraform = manifest.terraform(around);
+        return ManifestSource.of(manifest.file(), around.directory())
+                .over(terraform.given() ? terraform : PLACEHOLDER)
+                .with(manifest.credentials(around))
+                .load();
+    }
+}

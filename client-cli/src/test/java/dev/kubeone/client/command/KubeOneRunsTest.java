@@ -1,0 +1,188 @@
+package dev.kubeone.client.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kubeone.client.Samples;
+import dev.kubeone.client.compat.Dialect;
+import dev.kubeone.client.run.Kubeconfigs;
+import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.messages.RunScope;
+import dev.kubeone.model.plan.RunKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests KubeOne's command lines that start a run. */
+final class KubeOneRunsTest extends KubeOneCase {
+
+    @Test
+    void applyWritesTheKubeconfigHereAndTheBackupBesideTheManifest() throws IOException {
+        cluster.plans(Samples.plan(), Samples.nothingToDo());
+        write("site/cluster.yaml", MANIFEST);
+        write("credentials.yaml", "AWS_ACCESS_KEY_ID: dummy\n");
+        write("prod-kubeconfig", "outdated");
+
+        assertThat(kubeone("-c credentials.yaml apply -m site/cluster.yaml -y -v"))
+                .isZero();
+
+        assertThat(cluster.ran).isNotEmpty();
+        assertThat(folder.resolve("prod-kubeconfig")).hasContent(ScriptedCluster.SECRET);
+        for (var name : List.of("prod-kubeconfig", "site/prod.tar.gz")) {
+            assertThat(Files.getPosixFilePermissions(folder.resolve(name)))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
+        assertThat(out() + err()).doesNotContain(ScriptedCluster.SECRET);
+    }
+
+    @Test
+    void theClientWritesOnlyABackupAndOnlyOnRequest() {
+        cluster.plans(Samples.nothingToDo());
+
+        assertThat(client("apply -y")).isZero();
+        assertThat(folder).isDirectoryNotContaining("glob:**/prod*");
+        assertThat(client("apply -y -b keys.tgz")).isZero();
+        assertThat(folder).isDirectoryNotContaining("glob:**/prod*").isDirectoryContaining("glob:**/keys.tgz");
+    }
+
+    @Test
+    void anUnwritableBackupStopsApplyBeforeTheRun() {
+        cluster.plans(Samples.plan());
+
+        assertThat(kubeone("apply -y --backup missing/keys.tgz")).isEqualTo(2);
+
+        assertThat(err()).contains("missing/keys.tgz", "nothing was changed");
+        assertThat(cluster.ran).isEmpty();
+    }
+
+    @Test
+    void withoutATerminalOrApprovalNothingIsChangedOrWritten() {
+        cluster.plans(Samples.plan());
+
+        assertThat(kubeone("apply")).isEqualTo(2);
+
+        assertThat(cluster.ran).isEmpty();
+        assertThat(folder).isDirectoryNotContaining("glob:**/prod*");
+    }
+
+    @Test
+    void eachLauncherHasItsOwnDefaultsForMachinesAndAdoption() {
+        cluster.plans(Samples.nothingToDo());
+
+        assertThat(scope(Dialect.KUBEONE, "")).isEqualTo(new RunScope(true, false, false, true, false));
+        assertThat(options().as(RunKind.ApplyOptions.class).adoptKubeOne()).isTrue();
+        assertThat(scope(Dialect.KUBEONE, " --upgrade-machine-deployments --create-machine-deployments"))
+                .isEqualTo(new RunScope(true, true, false, false, false));
+        assertThat(scope(Dialect.KUBEONE, " --create-machine-deployments=false --no-init"))
+                .isEqualTo(new RunScope(true, false, true, false, true));
+        assertThat(out()).doesNotContain("kubectl --kubeconfig");
+        assertThat(err()).contains("prod-kubeconfig is not written with --no-init");
+
+        scope(Dialect.CLIENT, " --upgrade-machine-deployments");
+        assertThat(options().own()).isEmpty();
+        assertThat(scope(Dialect.CLIENT, " --upgrade-machine-deployments=false"))
+                .isEqualTo(new RunScope(true, false, false, false, false));
+    }
+
+    @Test
+    void forceFlagsAreAcceptedAndMissingFlagsNameTheirReplacement() {
+        cluster.plans(Samples.nothingToDo());
+
+        for (var dialect : Dialect.values()) {
+            assertThat(run(dialect, "apply -y -d --force-upgrade --force-install --prune-images=false"))
+                    .isZero();
+            assertThat(err()).contains("--force-upgrade is not needed", "--force-install is not needed");
+            assertThat(run(dialect, "apply -y --prune-images")).isEqualTo(2);
+            assertThat(err()).contains("sudo crictl rmi --prune");
+            assertThat(run(dialect, "apply -y --force-upgrade --rotate-encryption-key"))
+                    .isEqualTo(2);
+            assertThat(err())
+                    .contains("encryptionProviders.enable to false and run " + dialect.executable() + " apply");
+        }
+    }
+
+    @Test
+    void installOfOlderReleasesTakesTheManifestAsAnArgumentAndDoesNotPrompt() throws IOException {
+        cluster.plans(Samples.plan(), Samples.nothingToDo());
+        Files.move(folder.resolve("kubeone.yaml"), folder.resolve("config.yaml"));
+
+        assertThat(kubeone("install config.yaml --backup keys.tgz")).isZero();
+        assertThat(cluster.ran).isNotEmpty();
+        assertThat(folder.resolve("keys.tgz")).exists();
+
+        assertThat(kubeone("upgrade -f config.yaml --upgrade-machine-deployments"))
+                .isZero();
+        assertThat(options().as(RunScope.class).upgradeMachineKubelets()).isTrue();
+
+        assertThat(kubeone("kubeconfig config.yaml")).isZero();
+        assertThat(out()).isEqualTo(ScriptedCluster.SECRET);
+
+        assertThat(client("install")).isEqualTo(2);
+        assertThat(err()).contains("start-install");
+    }
+
+    @Test
+    void theJsonLogIncludesProgress() throws IOException {
+        cluster.plans(Samples.plan(), Samples.nothingToDo());
+
+        assertThat(kubeone("-l json apply -y")).isZero();
+
+        assertThat(out()).isEmpty();
+        assertThat(err()).contains("done after");
+        for (var line : err().lines().toList()) {
+            assertThat(new ObjectMapper().readTree(line).path("msg").asText()).isNotBlank();
+        }
+    }
+
+    @Test
+    void resetAsksForYesAndRemovesVolumesAndLoadBalancers() {
+        cluster.plans(Samples.reset("cp-1"), Samples.reset("cp-1"), Samples.reset());
+        answer("yes\n");
+
+        assertThat(kubeone("reset")).isZero();
+
+        assertThat(err()).contains("This plan destroys the cluster.", "Only 'yes' is accepted");
+        assertThat(cluster.ran).containsExactly("ResetHost");
+        assertThat(options().own()).containsOnlyKeys("removeVolumes", "removeLbServices");
+    }
+
+    @Test
+    void resetTakesKubeOnesFlagsWithBothLaunchers() {
+        cluster.plans(Samples.reset());
+
+        assertThat(kubeone("reset kubeone.yaml -y --destroy-workers=false --remove-volumes=false"
+                        + " --remove-lb-services=false --remove-binaries"))
+                .isZero();
+        assertThat(options().own()).containsOnlyKeys("keepMachines", "removeBinaries");
+        assertThat(client("reset -m kubeone.yaml -y --destroy-workers")).isZero();
+        assertThat(options().own()).isEmpty();
+        assertThat(client("start-reset -y --destroy-workers=false --remove-volumes"))
+                .isZero();
+        assertThat(options().own()).containsOnlyKeys("keepMachines", "removeVolumes");
+    }
+
+    @Test
+    void kubeconfigUsesTheDefaultManifestAndAcceptsCredentials() throws IOException {
+        write("credentials.yaml", "AWS_ACCESS_KEY_ID: dummy\n");
+
+        for (var dialect : Dialect.values()) {
+            for (var line : List.of("kubeconfig", "-c credentials.yaml kubeconfig -m kubeone.yaml")) {
+                assertThat(run(dialect, line)).isZero();
+                assertThat(out()).isEqualTo(ScriptedCluster.SECRET);
+            }
+        }
+    }
+
+    private RunScope scope(Dialect dialect, String flags) {
+        assertThat(run(dialect, "apply -y" + flags)).isZero();
+        return options().as(RunScope.class);
+    }
+
+    private RunOptions options() {
+        try (var server = server()) {
+            return new Kubeconfigs(server).requestOf("prod").options();
+        }
+    }
+}

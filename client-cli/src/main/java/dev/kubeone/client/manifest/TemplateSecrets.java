@@ -12,6 +12,7 @@ import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.schema.Findings;
 import dev.kubeone.model.secret.FreeValue;
+import dev.kubeone.model.secret.WorkerSecrets;
 import dev.kubeone.model.templates.TemplateFunctions;
 import dev.kubeone.model.templates.TemplateInputs;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ final class TemplateSecrets {
             AddonFiles.texts(Path.of(addons.path())).values().stream()
                     .flatMap(TemplateFunctions::variables)
                     .filter(name -> !around.environment(name).isEmpty())
-                    .forEach(name -> put(found, TemplateInputs.ENVIRONMENT + name, around.environment(name)));
+                    .forEach(name -> put(found, TemplateInputs.ENVIRONMENT + name, variable(name, around)));
         }
         read(file, CredentialsFile.CUSTOM, CredentialsFile::read)
                 .forEach((name, value) -> put(found, "CustomCredentials/" + name, value));
@@ -69,6 +70,19 @@ final class TemplateSecrets {
         return found;
     }
 
+    /** A local worker inherits its own secret variables from the caller. */
+    private static String variable(String name, ConsoleContext around) {
+        if (WorkerSecrets.of(around.environment()).includes(name)) {
+            throw new OperatorException(
+                    FailureKind.CREDENTIALS,
+                    "read the variable " + name + " for an addon",
+                    "",
+                    "it is one of the worker's own secrets",
+                    "store the value in a separate variable");
+        }
+        return around.environment(name);
+    }
+
     /** As in KubeOne, {@code env:NAME} in the credentials file is a variable of the caller. */
     private static String parameter(String name, String written, ConsoleContext around) {
         var value = FreeValue.of(FreeValue.Place.PARAMETER, "", written);
@@ -76,7 +90,9 @@ final class TemplateSecrets {
             return value.kind() == FreeValue.Kind.TEXT ? value.text() : written;
         }
         // The text may be a password, so the message omits it.
-        return Optional.ofNullable(around.environment().get(value.text().substring("env:".length())))
+        return Optional.of(value.text().substring("env:".length()))
+                .filter(around.environment()::containsKey)
+                .map(variable -> variable(variable, around))
                 .orElseThrow(() -> failure(
                         "parameter " + name + " references a variable that is not set",
                         "export the variable, or prefix the value with " + FreeValue.TEXT + " if it is plain text"));

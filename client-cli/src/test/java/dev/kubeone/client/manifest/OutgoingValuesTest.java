@@ -1,14 +1,20 @@
 package dev.kubeone.client.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.sealing.WorkerKey;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +66,25 @@ class OutgoingValuesTest {
         assertThat(sent.addons().globalParams())
                 .containsEntry("zone", "env:SITE_ZONE")
                 .containsEntry("key", "env:TEMPORAL_API_KEY");
+    }
+
+    @Test
+    void aParameterInTheCredentialsFileReadsTheCallersVariable() {
+        var around = new ConsoleContext(
+                System.out,
+                System.err,
+                new BufferedReader(Reader.nullReader()),
+                false,
+                false,
+                Map.of("RESTIC", "restic-marker", "TEMPORAL_API_KEY", "key"),
+                Path.of(""),
+                Clock.systemUTC());
+        Function<String, Map<String, String>> read = value -> TemplateSecrets.of(
+                loaded.manifest().addons(), Map.of("addonParams", "backups: {password: '" + value + "'}"), around);
+
+        assertThat(read.apply("env:RESTIC")).containsValue("restic-marker");
+        assertThatThrownBy(() -> read.apply("env:RESTICK")).hasMessageContaining("is not set");
+        assertThatThrownBy(() -> read.apply("env:TEMPORAL_API_KEY")).hasMessageContaining("the worker's own");
     }
 
     @Test

@@ -187,19 +187,20 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     }
 
     @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        var planned = InputCodec.read(
+    public StepResult run(StepContext context, Inputs withContents) {
+        // As in the plan, with references in place of the contents of files.
+        var inputs = InputCodec.read(
                 Inputs.class,
                 context.input().step().inputs(),
                 context.input().step().id());
         var secrets = context.secrets().snapshot();
-        var values = ReleaseValues.of(planned.values(), context.input().files());
-        if (planned.resolvedValues()
+        var values = ReleaseValues.of(inputs.values(), context.input().files());
+        if (inputs.resolvedValues()
                 .filter(code -> !secrets.isCode(code, values.joined(secrets)))
                 .isPresent()) {
             throw ResolvedReferences.changed(context.input().step().title());
         }
-        var release = release(inputs, values.opened(secrets), secrets);
+        var release = release(withContents, values.opened(secrets), secrets);
         var transfers = new Transfers(
                 PlannedPruning.set(inputs.adoptable()),
                 PlannedPruning.set(inputs.wantedByAddons()),
@@ -208,7 +209,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 context.input().runId(), context.input().step().id(), redactor(values.secrets(secrets), release));
         try (var api = context.api()) {
             var result = new HelmWait(context.progress(), release.namespace(), release.name(), release.timeout())
-                    .run(api.releases(), releases -> releases.apply(release, digest(planned), transfers, caller));
+                    .run(api.releases(), releases -> releases.apply(release, digest(inputs), transfers, caller));
             return new StepResult(
                     result.changed(),
                     "release " + inputs.release() + " is deployed"

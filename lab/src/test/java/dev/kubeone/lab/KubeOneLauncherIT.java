@@ -45,7 +45,7 @@ class KubeOneLauncherIT {
                             .mustSucceed()
                             .output())
                     .contains("pki/ca.key");
-            assertThat(site.kubeone("status").mustSucceed().output()).contains("cp-1", "etcd");
+            assertThat(site.kubeone("status").mustSucceed().output()).contains("prod: healthy");
             assertThat(site.kubeone("reset", "-y").mustSucceed().output()).contains("prod: reset");
         }
     }

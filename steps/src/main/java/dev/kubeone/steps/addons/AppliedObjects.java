@@ -83,7 +83,7 @@ public final class AppliedObjects {
         if (digest.equals(applied) && drift.isEmpty()) {
             return Optional.empty();
         }
-        var folder = sets.stream().anyMatch(ObjectSet::own)
+        var folder = sets.stream().anyMatch(set -> readsFolder(set, view))
                 ? Optional.of(view.bundle().sha256())
                 : Optional.<String>empty();
         return Optional.of(Need.of(step, Applied.differences(what, applied, digest, drift))
@@ -98,6 +98,12 @@ public final class AppliedObjects {
                         pruning.deleteData(),
                         view.objects().code(sets)))
                 .policy(300, 6, true));
+    }
+
+    /** The built-in storage classes depend on the classes in the user's addons. */
+    private static boolean readsFolder(ObjectSet set, ClusterView view) {
+        return set.own()
+                || (DefaultClasses.isBuiltIn(set) && !view.bundle().sha256().isEmpty());
     }
 
     private static boolean ofCloud(ObjectSet set, ClusterView view) {

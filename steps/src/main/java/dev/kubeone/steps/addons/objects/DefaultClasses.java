@@ -89,7 +89,7 @@ public final class DefaultClasses {
         return new KubeObject(object.apiVersion(), object.kind(), object.namespace(), object.name(), tree);
     }
 
-    private static boolean isBuiltIn(ObjectSet set) {
+    public static boolean isBuiltIn(ObjectSet set) {
         return !set.own() && set.name().equals(COMPONENT);
     }
 

@@ -2,17 +2,20 @@ package dev.kubeone.steps.addons.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
+import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.templates.UserAddon;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.PackedAddons;
 import dev.kubeone.steps.addons.AddonsExist;
+import dev.kubeone.steps.addons.ApplyComponent;
 import dev.kubeone.steps.kubernetes.ClusterObjects.DefaultClass;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
@@ -21,6 +24,7 @@ import dev.kubeone.steps.secrets.SealedValues;
 import dev.kubeone.steps.secrets.Secrets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -104,6 +108,22 @@ class ReplacedComponentsTest {
                 .containsExactly("ours*", "ebs-csi", "standard-v2");
         assertThat(classes(sets(AWS, Map.of("class.yaml", storageClass("standard-v2", false)))))
                 .containsExactly("standard-v2", "ebs-csi*");
+    }
+
+    @Test
+    void theStepOfTheBuiltInClassesRendersWhatWasPlanned() {
+        var manifest = KubeoneTemplatesTest.manifest(AWS);
+        var files = PackedAddons.of(Map.of("class.yaml", storageClass("ours", true)));
+        var view = ClusterView.of(
+                new DesiredCluster(manifest, Example.COMPONENTS, files, RunOptions.NONE),
+                Example.facts(manifest, host -> host),
+                OsCatalog.shipped());
+        var component = ComponentCatalog.bundled().find("default-storage-class").orElseThrow();
+        var source = ObjectSource.of(new ApplyComponent(component).needed(view).orElseThrow(), manifest, files);
+
+        assertThat(classes(Example.COMPONENTS.of(
+                        manifest, Objects.requireNonNull(source).files())))
+                .containsExactly("ours*", "ebs-csi", "standard-v2");
     }
 
     @Test

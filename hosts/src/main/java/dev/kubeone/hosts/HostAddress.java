@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the host's display name in messages
  * @param host the IP address or DNS name
- * @param port the SSH port
+ * @param port the SSH port, or 0 for this machine
  * @param user root, or a user with passwordless sudo
  * @param privateKeyFile the local path of the private key
  * @param passphrase a reference to the key's passphrase: {@code env:NAME} or {@code file:PATH}
@@ -26,4 +26,10 @@ public record HostAddress(
         String certificateFile,
         String hostPublicKey,
         String agentSocket,
-        @Nullable HostAddress bastion) {}
+        @Nullable HostAddress bastion) {
+
+    /** Whether this is the machine that the worker runs on, which is used without SSH. */
+    public boolean local() {
+        return port == 0;
+    }
+}

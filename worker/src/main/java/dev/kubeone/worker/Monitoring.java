@@ -1,6 +1,7 @@
 package dev.kubeone.worker;
 
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.hosts.ssh.LocalHosts;
 import dev.kubeone.hosts.ssh.SshHosts;
 import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.worker.metrics.ClusterMetrics;
@@ -43,7 +44,7 @@ final class Monitoring implements AutoCloseable {
     /** @throws IllegalArgumentException if the address cannot be bound */
     void start(
             TemporalConnection connection, WorkerFactory factory, String queue, Hosts hosts, SnapshotStore snapshots) {
-        if (hosts instanceof SshHosts ssh) {
+        if (hosts instanceof LocalHosts all && all.remote() instanceof SshHosts ssh) {
             metrics.sshConnections(ssh, SshHosts::connections);
         }
         try {

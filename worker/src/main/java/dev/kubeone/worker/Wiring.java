@@ -16,6 +16,7 @@ import dev.kubeone.helm.HelmTemplates;
 import dev.kubeone.helm.NativeHelm;
 import dev.kubeone.hosts.FirstContact;
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.hosts.ssh.LocalHosts;
 import dev.kubeone.hosts.ssh.SshHosts;
 import dev.kubeone.hosts.ssh.SshOptions;
 import dev.kubeone.model.messages.WorkerFacts;
@@ -227,8 +228,9 @@ final class Wiring implements AutoCloseable {
 
     private static World real(WorkerConfig config, Secrets secrets) {
         var strict = SshOptions.withKnownHosts(config.knownHosts()).with(new ManifestKeyAccess(secrets));
-        var hosts = new SshHosts(config.acceptNewHostKeys() ? strict.acceptingNewHostKeys() : strict);
-        return new World(hosts, new TunnelledApis(hosts), hosts.firstContact());
+        var ssh = new SshHosts(config.acceptNewHostKeys() ? strict.acceptingNewHostKeys() : strict);
+        var hosts = new LocalHosts(ssh, config.offersOwnMachine());
+        return new World(hosts, new TunnelledApis(hosts), ssh.firstContact());
     }
 
     private static World simulated(WorkerConfig config) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param knownHosts KUBEONE_KNOWN_HOSTS: the file with accepted host keys; default {@code ~/.ssh/known_hosts}
  * @param acceptNewHostKeys KUBEONE_ACCEPT_NEW_HOST_KEYS=true: accept and record unknown host keys on first use
  * @param forbidNewHostKeys KUBEONE_ACCEPT_NEW_HOST_KEYS=false: do not record keys that a client has confirmed either
+ * @param localMode KUBEONE_LOCAL_MODE=true: set by the client for the worker that it starts on the user's machine
  * @param buildId KUBEONE_BUILD_ID: enables Worker Versioning with this build ID
  * @param allowedSigners KUBEONE_ALLOWED_SIGNERS: the file with the keys that may sign requests; default {@code
  *     allowed_signers} in the state directory. Empty with KUBEONE_TRUST=server, which trusts all clients of the server
@@ -34,6 +35,7 @@ record WorkerConfig(
         Path knownHosts,
         boolean acceptNewHostKeys,
         boolean forbidNewHostKeys,
+        boolean localMode,
         Optional<String> buildId,
         Optional<Path> allowedSigners,
         Optional<URI> webhook,
@@ -57,6 +59,7 @@ record WorkerConfig(
                 choice(environment, "KUBEONE_ACCEPT_NEW_HOST_KEYS", "false", "true")
                         .equals("true"),
                 "false".equals(environment.get("KUBEONE_ACCEPT_NEW_HOST_KEYS")),
+                "true".equals(environment.get("KUBEONE_LOCAL_MODE")),
                 Optional.of(environment.getOrDefault("KUBEONE_BUILD_ID", "")).filter(build -> !build.isBlank()),
                 allowedSigners(environment, state),
                 webhook(environment),
@@ -64,6 +67,11 @@ record WorkerConfig(
                 SnapshotConfig.from(environment, state),
                 monitoring(environment),
                 speed(environment));
+    }
+
+    /** Without signatures, any user who can connect to the local server could run commands as root. */
+    boolean offersOwnMachine() {
+        return localMode && allowedSigners.isPresent();
     }
 
     private static Optional<Path> allowedSigners(Map<String, String> environment, Path state) {

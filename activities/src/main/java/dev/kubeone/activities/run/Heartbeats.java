@@ -36,6 +36,7 @@ public final class Heartbeats implements AutoCloseable {
     private @Nullable Object sent;
     private long sentNanos = System.nanoTime();
     private boolean over;
+    private volatile boolean cancelled;
 
     private Heartbeats(ActivityExecutionContext execution, Supplier<?> last, BooleanSupplier mayStop, Thread worker) {
         this.execution = execution;
@@ -73,8 +74,9 @@ public final class Heartbeats implements AutoCloseable {
                 sent = now;
                 sentNanos = System.nanoTime();
             }
-        } catch (ActivityCanceledException cancelled) {
+        } catch (ActivityCanceledException requested) {
             if (mayStop.getAsBoolean()) {
+                cancelled = true;
                 interrupt();
             }
         } catch (ActivityCompletionException unwanted) {
@@ -96,6 +98,10 @@ public final class Heartbeats implements AutoCloseable {
     public synchronized void close() {
         over = true;
         pulse.cancel(false);
+        // An interrupted thread cannot report its result, and the run would wait for the heartbeat timeout.
+        if (cancelled && Thread.currentThread().equals(worker)) {
+            var unused = Thread.interrupted();
+        }
     }
 
     private static ThreadFactory daemons(String name) {

@@ -21,6 +21,8 @@ final class KubeOneCommands {
             EtcdCommand::new,
             "install",
             InstallCommand::new,
+            "local",
+            SingleNodeCommand::new,
             "migrate",
             MigrateCommand::new,
             "reset",

@@ -1,6 +1,7 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.compat.Dialect;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.dialogue.ReleaseWarnings;
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
@@ -55,6 +56,10 @@ abstract class StartRunCommand implements Callable<Integer> {
         return RunOptions.NONE;
     }
 
+    ManifestFile load(ManifestOption option, ConsoleContext around) {
+        return option.load(around);
+    }
+
     /** Rejects invalid flag combinations before the server is contacted. */
     void check() {}
 
@@ -66,7 +71,7 @@ abstract class StartRunCommand implements Callable<Integer> {
             dialogue.acceptYes();
         }
         check();
-        var file = manifest.load(root.around());
+        var file = load(manifest, root.around());
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
         ReleaseWarnings.of(kind(), file.manifest(), root.around().clock())
                 .forEach(warning -> root.around().err().println("warning: " + warning));

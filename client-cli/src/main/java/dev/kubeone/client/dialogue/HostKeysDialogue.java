@@ -30,7 +30,9 @@ public final class HostKeysDialogue {
      * @throws OperatorException if the user or the worker refuses a key
      */
     public void run(KubeOneCluster manifest, Server server) {
-        var hosts = manifest.hosts().stream().filter(host -> !pinned(host)).toList();
+        var hosts = manifest.hosts().stream()
+                .filter(host -> !host.local() && !pinned(host))
+                .toList();
         var simulated = server.taskQueue().equals(Names.SIMULATED_TASK_QUEUE);
         if (hosts.isEmpty() || simulated || !(accepted || around.inputIsTerminal())) {
             return;

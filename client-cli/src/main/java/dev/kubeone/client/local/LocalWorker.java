@@ -74,11 +74,18 @@ final class LocalWorker {
         var process = BackgroundProcess.start(
                 List.of(launcher.get().toString()),
                 Map.of(
-                        "TEMPORAL_ADDRESS", server.address(),
-                        "TEMPORAL_NAMESPACE", "default",
-                        "KUBEONE_HOSTS", kind.word(),
-                        "KUBEONE_PAYLOADS", "file:" + folders.payloads().toAbsolutePath(),
-                        "KUBEONE_ALLOWED_SIGNERS", folders.allowedSigners().toString()),
+                        "TEMPORAL_ADDRESS",
+                        server.address(),
+                        "TEMPORAL_NAMESPACE",
+                        "default",
+                        "KUBEONE_LOCAL_MODE",
+                        "true",
+                        "KUBEONE_HOSTS",
+                        kind.word(),
+                        "KUBEONE_PAYLOADS",
+                        "file:" + folders.payloads().toAbsolutePath(),
+                        "KUBEONE_ALLOWED_SIGNERS",
+                        folders.allowedSigners().toString()),
                 NOT_INHERITED,
                 folders.log(name(kind)));
         var record = ProcessRecord.of(process, kind.word(), 0, 0);

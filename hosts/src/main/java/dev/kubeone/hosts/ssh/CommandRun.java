@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a short command over a single SSH channel. */
+/** Runs a short command over a single channel. */
 final class CommandRun {
     /** The exit codes of timeout(1) for a command that was terminated or killed. */
     private static final int TIMED_OUT = 124;
@@ -22,14 +22,14 @@ final class CommandRun {
     private static final int KILLED = 137;
     private static final int PATIENCE_SECONDS = 20;
 
-    private final SshConnection connection;
+    private final Shell shell;
     private final HostAddress at;
     private final Executor threads;
     private final Command command;
 
-    CommandRun(SshConnection connection, Executor threads, Command command) {
-        this.connection = connection;
-        this.at = connection.address();
+    CommandRun(Shell shell, Executor threads, Command command) {
+        this.shell = shell;
+        this.at = shell.address();
         this.threads = threads;
         this.command = command;
     }
@@ -38,8 +38,7 @@ final class CommandRun {
         var script = ("export LC_ALL=C HOME=/root\n" + ShellText.exports(command.environment()) + command.script())
                 .getBytes(StandardCharsets.UTF_8);
         long start = System.nanoTime();
-        try (var channel =
-                ExecChannel.open(connection, threads, RemoteBash.commandLine(at, script.length, command.timeout()))) {
+        try (var channel = shell.open(RemoteBash.commandLine(at, script.length, command.timeout()))) {
             var stdout = BoundedBytes.collect(channel.stdout(), threads);
             var stderr = BoundedBytes.collect(channel.stderr(), threads);
             send(channel, script);
@@ -54,7 +53,7 @@ final class CommandRun {
     }
 
     /** Ignores write errors. If the command exited immediately, its output explains the failure better. */
-    private static void send(ExecChannel channel, byte[] script) {
+    private static void send(Shell.Channel channel, byte[] script) {
         try (var stdin = channel.stdin()) {
             stdin.write(script);
             stdin.flush();

@@ -21,16 +21,16 @@ final class CommandStream {
     private static final byte[] MARK = (RemoteBash.READY + "\n").getBytes(StandardCharsets.UTF_8);
     private static final int LONGEST_BANNER = 64 * 1024;
 
-    private final SshConnection connection;
+    private final Shell shell;
     private final HostAddress at;
     private final Executor threads;
     private final Command command;
     private final ByteArrayOutputStream banner = new ByteArrayOutputStream();
     private boolean ready;
 
-    CommandStream(SshConnection connection, Executor threads, Command command) {
-        this.connection = connection;
-        this.at = connection.address();
+    CommandStream(Shell shell, Executor threads, Command command) {
+        this.shell = shell;
+        this.at = shell.address();
         this.threads = threads;
         this.command = command;
     }
@@ -38,8 +38,7 @@ final class CommandStream {
     CommandResult into(OutputStream sink) {
         var script = ("export LC_ALL=C HOME=/root\n" + ShellText.exports(command.environment()) + command.script())
                 .getBytes(StandardCharsets.UTF_8);
-        try (var channel = ExecChannel.open(
-                        connection, threads, RemoteBash.commandLine(at, script.length, command.timeout()));
+        try (var channel = shell.open(RemoteBash.commandLine(at, script.length, command.timeout()));
                 var pump = StreamPump.start(channel.stdout(), threads)) {
             var stderr = BoundedBytes.collect(channel.stderr(), threads);
             try (var stdin = channel.stdin()) {

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A command running on a host, with its standard streams. */
-final class ExecChannel implements AutoCloseable {
+final class ExecChannel implements Shell.Channel {
     private static final Logger LOG = LoggerFactory.getLogger(ExecChannel.class);
     private static final int SECONDS_UNTIL_EXIT_STATUS = 15;
 
@@ -91,20 +91,23 @@ final class ExecChannel implements AutoCloseable {
         }
     }
 
-    InputStream stdout() {
+    @Override
+    public InputStream stdout() {
         return command.getInputStream();
     }
 
-    InputStream stderr() {
+    @Override
+    public InputStream stderr() {
         return command.getErrorStream();
     }
 
-    OutputStream stdin() {
+    @Override
+    public OutputStream stdin() {
         return command.getOutputStream();
     }
 
-    /** Call after both streams reach EOF. As in a shell, the code is 128 or higher if a signal killed the command. */
-    int exitCode() throws IOException {
+    @Override
+    public int exitCode() throws IOException {
         command.join(SECONDS_UNTIL_EXIT_STATUS, TimeUnit.SECONDS);
         if (command.getExitStatus() != null) {
             return command.getExitStatus();

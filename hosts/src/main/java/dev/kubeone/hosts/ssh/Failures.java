@@ -16,6 +16,9 @@ final class Failures {
 
     /** {@code cp-1 (op@10.0.0.1:22)}. */
     static String where(HostAddress at) {
+        if (at.local()) {
+            return at.name() + " (this machine)";
+        }
         var login = at.user() + "@" + at.host() + ":" + at.port();
         return at.name().equals(at.host()) ? login : at.name() + " (" + login + ")";
     }

@@ -17,14 +17,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** An SSH channel on which run-job.sh starts or attaches to a job and reports its progress. */
+/** A channel on which run-job.sh starts or attaches to a job and reports its progress. */
 final class JobChannel implements JobStream.Events {
     /** The script assumes that the client is gone after 45 seconds without a heartbeat. */
     private static final long NANOS_BETWEEN_BEATS = Duration.ofSeconds(10).toNanos();
 
     private static final byte[] BEAT = {'\n'};
 
-    private final SshConnection connection;
+    private final Shell shell;
     private final HostAddress at;
     private final Executor threads;
     private final Job job;
@@ -33,9 +33,9 @@ final class JobChannel implements JobStream.Events {
     private OutputStream stdin = OutputStream.nullOutputStream();
     private JobStream.@Nullable End end;
 
-    JobChannel(SshConnection connection, Executor threads, Job job, JobProgress progress) {
-        this.connection = connection;
-        this.at = connection.address();
+    JobChannel(Shell shell, Executor threads, Job job, JobProgress progress) {
+        this.shell = shell;
+        this.at = shell.address();
         this.threads = threads;
         this.job = job;
         this.progress = progress;
@@ -44,7 +44,7 @@ final class JobChannel implements JobStream.Events {
     /** Returns the result, or empty if the job's unit disappeared and the job must be looked up again. */
     Optional<JobResult> follow() {
         var runner = JobPayload.runner(job, progress.attempt(), progress.offset());
-        try (var channel = ExecChannel.open(connection, threads, RemoteBash.commandLine(at, runner.length))) {
+        try (var channel = shell.open(RemoteBash.commandLine(at, runner.length))) {
             stdin = channel.stdin();
             var stderr = BoundedBytes.collect(channel.stderr(), threads);
             if (!read(channel, runner)) {
@@ -61,7 +61,7 @@ final class JobChannel implements JobStream.Events {
     }
 
     /** Returns true if the job finished, or false if the stream closed first. */
-    private boolean read(ExecChannel channel, byte[] runner) throws IOException, InterruptedException {
+    private boolean read(Shell.Channel channel, byte[] runner) throws IOException, InterruptedException {
         try (var pump = StreamPump.start(channel.stdout(), threads)) {
             send(runner);
             long beat = System.nanoTime();

@@ -16,16 +16,16 @@ final class JobRun {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final long MILLIS_BETWEEN_DIALS = 500;
 
-    private final SshConnection connection;
+    private final Shell shell;
     private final HostAddress at;
     private final Executor threads;
     private final CountDownLatch closed;
     private final Job job;
     private final JobProgress progress;
 
-    JobRun(SshConnection connection, Executor threads, CountDownLatch closed, Job job, OutputListener output) {
-        this.connection = connection;
-        this.at = connection.address();
+    JobRun(Shell shell, Executor threads, CountDownLatch closed, Job job, OutputListener output) {
+        this.shell = shell;
+        this.at = shell.address();
         this.threads = threads;
         this.closed = closed;
         this.job = job;
@@ -37,7 +37,7 @@ final class JobRun {
         while (true) {
             long seen = progress.changes();
             try {
-                var result = new JobChannel(connection, threads, job, progress).follow();
+                var result = new JobChannel(shell, threads, job, progress).follow();
                 if (result.isPresent()) {
                     return result.get();
                 }

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The shared SSH connection to an address. Connects on first use and reconnects after a failure. */
-final class SshConnection implements AutoCloseable {
+final class SshConnection implements Shell, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SshConnection.class);
 
     /**
@@ -49,8 +49,14 @@ final class SshConnection implements AutoCloseable {
         this.closed = closed;
     }
 
-    HostAddress address() {
+    @Override
+    public HostAddress address() {
         return address;
+    }
+
+    @Override
+    public Channel open(String commandLine) {
+        return ExecChannel.open(this, threads, commandLine);
     }
 
     Semaphore sessions() {

@@ -1,4 +1,4 @@
-/** The SSH implementation of host access. This is the only package that depends on the SSH library. */
+/** Host access through a shell, over SSH or on this machine. This is the only package that depends on the SSH library. */
 @NullMarked
 package dev.kubeone.hosts.ssh;
 

@@ -58,6 +58,11 @@ public record HostConfig(
                 .build();
     }
 
+    /** Whether this is the worker's own machine. A manifest cannot select it, because 0 is not a valid port there. */
+    public boolean local() {
+        return sshPort == 0;
+    }
+
     public HostConfigBuilder toBuilder() {
         return HostConfigBuilder.builder(this);
     }

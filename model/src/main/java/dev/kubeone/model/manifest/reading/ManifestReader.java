@@ -74,12 +74,18 @@ public final class ManifestReader {
 
     /** Merges the Terraform output into the manifest. */
     public ManifestReader over(TerraformFile terraform) {
-        return new ManifestReader(text, name, new Overlay(terraform, overlay.credentials()), files);
+        return new ManifestReader(text, name, new Overlay(terraform, overlay.credentials(), overlay.node()), files);
     }
 
     /** Uses the entries of a credentials file, keyed by name. */
     public ManifestReader with(Map<String, String> credentials) {
-        return new ManifestReader(text, name, new Overlay(overlay.terraform(), credentials), files);
+        return new ManifestReader(text, name, new Overlay(overlay.terraform(), credentials, overlay.node()), files);
+    }
+
+    /** Replaces the manifest's name, hosts and provider with those of a single-node cluster. */
+    public ManifestReader on(SingleNode node) {
+        return new ManifestReader(
+                text, name, new Overlay(overlay.terraform(), overlay.credentials(), Optional.of(node)), files);
     }
 
     /** Provides access to the files that the manifest references. */

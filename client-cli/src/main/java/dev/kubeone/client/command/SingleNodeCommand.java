@@ -1,0 +1,126 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.client.compat.Dialect;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.console.OwnAddress;
+import dev.kubeone.client.dialogue.RunDialogue;
+import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.manifest.ManifestFile;
+import dev.kubeone.client.manifest.ManifestSource;
+import dev.kubeone.client.manifest.SingleNodeManifest;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.reading.SingleNode;
+import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.network.IpAddress;
+import dev.kubeone.model.plan.RunKind;
+import java.nio.file.Files;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "single-node",
+        description = {
+            "Install or update a one-node cluster on this machine.",
+            "The cluster is named local, has no cloud provider, and runs workloads on its control plane. Requires "
+                    + "local mode and root or passwordless sudo, but no SSH. The manifest is optional; its name, "
+                    + "hosts, provider and machines are ignored."
+        },
+        footer = {"", "Example:", "  kubeone-client single-node --kubernetes-version 1.34.4"})
+final class SingleNodeCommand extends ConvergeCommand {
+    private static final String DEFAULT_FILE = "kubeone.yaml";
+
+    @Option(
+            names = "--kubernetes-version",
+            defaultValue = "",
+            paramLabel = "VERSION",
+            description = "Kubernetes version if there is no manifest. Default: the same as for init.")
+    private String version;
+
+    @Option(
+            names = {"--apiendpoint", "--api-endpoint"},
+            defaultValue = "",
+            paramLabel = "HOST",
+            description = "Host name or address of the Kubernetes API. Default: the manifest's, or the node's address.")
+    private String apiEndpoint;
+
+    @Option(
+            names = "--node-address",
+            defaultValue = "",
+            paramLabel = "IP",
+            description = "IP address of this machine. Default: that of the interface with the default route.")
+    private String address;
+
+    @Mixin
+    private FixOption fix;
+
+    @Option(names = "--reset", description = "Destroy the cluster instead, like start-reset.")
+    private boolean reset;
+
+    SingleNodeCommand() {
+        super(RunKind.APPLY);
+    }
+
+    @Override
+    RunKind kind() {
+        return reset ? RunKind.RESET : RunKind.APPLY;
+    }
+
+    @Override
+    RunOptions options() {
+        return reset
+                ? RunOptions.NONE
+                : super.options()
+                        .and(new RunKind.ApplyOptions(fix.kinds("all"), false, root().dialect() == Dialect.KUBEONE));
+    }
+
+    @Override
+    void check() {
+        super.check();
+        if (!address.isEmpty() && IpAddress.parse(address).isEmpty()) {
+            throw usage(
+                    "--node-address", "\"" + address + "\" is not an IP address", "pass an address of this machine");
+        }
+        if (!version.isEmpty() && !version.matches("v?1\\.\\d{1,3}\\.\\d{1,3}")) {
+            throw usage(
+                    "--kubernetes-version", "\"" + version + "\" is not a version", "pass a version such as 1.34.4");
+        }
+    }
+
+    @Override
+    ManifestFile load(ManifestOption manifest, ConsoleContext around) {
+        var node = new SingleNode(address.isEmpty() ? OwnAddress.find() : address, apiEndpoint);
+        var credentials = manifest.credentials(around);
+        var file = manifest.file();
+        var source = new SingleNodeManifest(
+                ManifestSource.of(file, around.directory()).with(credentials), node);
+        if (file.equals(DEFAULT_FILE) && !Files.exists(around.directory().resolve(file))) {
+            return source.generate(
+                    version.isEmpty() ? KubernetesReleases.bundled().defaultVersion() : version);
+        }
+        if (!version.isEmpty()) {
+            around.err().println("warning: --kubernetes-version is ignored because " + file + " exists");
+        }
+        return source.load().withCredentials(credentials, around);
+    }
+
+    @Override
+    int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
+        if (!server.local()) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "manage a cluster on this machine",
+                    server.address(),
+                    "a Temporal server is configured, and its workers do not run commands on this machine",
+                    "use local mode: unset TEMPORAL_ADDRESS and TEMPORAL_PROFILE, and omit --address and --profile");
+        }
+        return super.carryOut(dialogue, screen, sealed, server);
+    }
+
+    private static OperatorException usage(String flag, String why, String next) {
+        return new OperatorException(FailureKind.USAGE, "read " + flag, "", why, next);
+    }
+}

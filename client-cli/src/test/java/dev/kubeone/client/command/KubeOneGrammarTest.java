@@ -39,6 +39,8 @@ final class KubeOneGrammarTest {
             install: a.yaml -b a --no-init --force --create-machine-deployments
             kubeconfig:
             kubeconfig generate: --cn a --on b --on c -s --super-admin --ttl 1h30m
+            local: -y --auto-approve -b a --backup a --no-init --force-install --force-upgrade
+            local: --kubernetes-version 1.34.4 --api-endpoint 192.0.2.1
             migrate to-ccm-csi: -y --auto-approve --complete
             migrate to-containerd:
             mirror-images: registry.example.com --filter control-plane -k v1.34 --kubernetes-versions v1.34,v1.35

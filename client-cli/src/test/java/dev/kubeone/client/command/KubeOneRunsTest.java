@@ -175,6 +175,15 @@ final class KubeOneRunsTest extends KubeOneCase {
         }
     }
 
+    @Test
+    void theServerCommandsOfLocalPointToTheClient() {
+        environment.put("XDG_STATE_HOME", folder.toString());
+
+        assertThat(kubeone("local status")).isEqualTo(2);
+
+        assertThat(err()).contains("run: kubeone-client local status");
+    }
+
     private RunScope scope(Dialect dialect, String flags) {
         assertThat(run(dialect, "apply -y" + flags)).isZero();
         return options().as(RunScope.class);

@@ -8,10 +8,12 @@ import dev.kubeone.model.access.ClientCertificateAnswer;
 import dev.kubeone.model.access.ClientCertificateRequest;
 import dev.kubeone.model.access.PkiArchiveAnswer;
 import dev.kubeone.model.access.PkiArchiveRequest;
+import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.health.ClusterHealth;
 import dev.kubeone.model.health.Health;
 import dev.kubeone.model.health.HealthRequest;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.sealing.RecipientKey;
 import dev.kubeone.simulation.ExampleCluster;
@@ -61,6 +63,11 @@ class AccessIT {
             site.startWorker();
             assertThat(health(limited.client()).nodes())
                     .allMatch(node -> node.condition().reason().equals("the host has not joined a cluster"));
+            var early = start(site.client(), "KubeconfigWorkflow", new KubeconfigRequest(MANIFEST, ""));
+            assertThatThrownBy(() -> early.getResult(Object.class))
+                    .satisfies(failed -> assertThat(
+                                    FailureCodec.decode(failed).orElseThrow().kind())
+                            .isEqualTo(FailureKind.KUBERNETES_API));
             assertThat(site.result(site.start(MANIFEST), 120).state()).isEqualTo(RunState.DONE);
             assertThat(health(limited.client()).health()).isEqualTo(Health.HEALTHY);
 

@@ -224,10 +224,14 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
 
     @Override
     public KubeconfigAnswer readKubeconfig(KubeconfigRequest request) {
-        var kubeconfig = apis.kubeconfig(request.manifest().controlPlane().hosts());
-        return new KubeconfigAnswer(Sealer.seal(
-                request.publicKeyset(),
-                kubeconfig.reveal().getBytes(StandardCharsets.UTF_8),
-                request.manifest().name()));
+        try {
+            var kubeconfig = apis.kubeconfig(request.manifest().controlPlane().hosts());
+            return new KubeconfigAnswer(Sealer.seal(
+                    request.publicKeyset(),
+                    kubeconfig.reveal().getBytes(StandardCharsets.UTF_8),
+                    request.manifest().name()));
+        } catch (OperatorException e) {
+            throw FailureCodec.encode(e.failure(), e);
+        }
     }
 }

@@ -8,6 +8,7 @@ import picocli.CommandLine.Parameters;
         name = "etcd",
         description = "Show the etcdctl command for an etcd operation.",
         footer = {"", "Example:", "  kubeone-client etcd members"})
+@SuppressWarnings("DoNotCallSuggester") // picocli calls these methods
 final class EtcdCommand {
     private static final String ANY_POD = "\"$(kubectl -n kube-system get pod -l component=etcd -o name | head -n 1)\"";
     private static final String PKI = "/etc/kubernetes/pki/etcd/";

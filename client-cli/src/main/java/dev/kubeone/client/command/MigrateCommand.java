@@ -25,6 +25,7 @@ final class MigrateCommand {
     }
 
     @Command(name = "to-containerd", description = "Show how to migrate a cluster from Docker.")
+    @SuppressWarnings("DoNotCallSuggester") // picocli calls it
     int toContainerd() {
         throw Unsupported.of(
                 "migrate to containerd",

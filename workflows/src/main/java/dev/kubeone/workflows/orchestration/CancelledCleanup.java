@@ -6,7 +6,7 @@ import dev.kubeone.model.plan.StepPolicy;
 import io.temporal.workflow.Promise;
 import io.temporal.workflow.Workflow;
 import java.util.List;
-import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Allows new volumes and load balancers again if a reset is canceled after it has blocked them. */
@@ -33,7 +33,7 @@ final class CancelledCleanup {
                 .id(PlannedStep.CLUSTER + "/" + ALLOWS)
                 .name(ALLOWS)
                 .title("allow new volumes and load balancers")
-                .inputs(Map.of())
+                .inputs(new TreeMap<>())
                 .differences(List.of())
                 .reason("the reset was canceled")
                 .policy(new StepPolicy(60, 4, true, false))

@@ -43,7 +43,7 @@ class AdoptionE2E {
             assertThat(kubectl(cluster, "get namespaces,configmaps,pods -A -o name"))
                     .doesNotContain("kubeone");
 
-            adopt(cluster, manifest);
+            assertThat(adopt(cluster, manifest)).as("failed requests").isEmpty();
 
             assertThat(cluster.client("apply", "--adopt", "-y", "-m", manifest)
                             .mustSucceed()
@@ -62,7 +62,7 @@ class AdoptionE2E {
             var hosts = cluster.hosts();
             new PlainCluster(hosts, 3).run("install", FROM);
             var manifest = manifest(cluster, FROM);
-            adopt(cluster, manifest.toString());
+            var failed = adopt(cluster, manifest.toString());
 
             apply(cluster, manifest);
             assertThat(kubectl(cluster, "exec deployment/web -- echo reached")).contains("reached");
@@ -79,10 +79,12 @@ class AdoptionE2E {
             for (var host : List.of(hosts.controlPlane(1), hosts.controlPlane(3), hosts.worker(1))) {
                 hosts.onHost(host, "test ! -e /etc/kubernetes -a ! -e /var/lib/etcd/member && ! pgrep -x kubelet");
             }
+            assertThat(failed).as("requests that failed during the adoption").isEmpty();
         }
     }
 
-    private static void adopt(LabCluster cluster, String manifest) {
+    /** Returns the requests that failed meanwhile. */
+    private static List<ApiProbe.Bad> adopt(LabCluster cluster, String manifest) {
         var before = processes(cluster);
         try (var probe = new ApiProbe(cluster.hosts(), 10)) {
             var adopted =
@@ -90,11 +92,13 @@ class AdoptionE2E {
 
             assertThat(adopted.output()).contains("take a snapshot of etcd", "record ownership");
             assertThat(probe.sent()).isGreaterThan(20);
-            assertThat(probe.bad()).allMatch(request -> request.problem().equals("slow"));
             System.out.println("adoption: " + adopted.took().toSeconds() + " s, " + probe.sent() + " requests, "
-                    + probe.bad().size() + " slow, " + before.size() + " processes");
+                    + probe.bad().size() + " slow or failed, " + before.size() + " processes");
+            assertThat(processes(cluster)).containsAll(before);
+            return probe.bad().stream()
+                    .filter(request -> !request.problem().equals("slow"))
+                    .toList();
         }
-        assertThat(processes(cluster)).containsAll(before);
     }
 
     private static List<String> processes(LabCluster cluster) {

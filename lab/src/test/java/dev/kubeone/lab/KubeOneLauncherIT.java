@@ -49,4 +49,20 @@ class KubeOneLauncherIT {
             assertThat(site.kubeone("reset", "-y").mustSucceed().output()).contains("prod: reset");
         }
     }
+
+    @Test
+    void manifestOutputsAndCredentialsMayComeFromProcessSubstitution() {
+        var script = """
+                "$0" config dump \\
+                  -m <(echo '{apiVersion: kubeone.k8c.io/v1beta2, kind: KubeOneCluster, versions: {kubernetes: 1.36.3},
+                    cloudProvider: {none: {}}}') \\
+                  -t <(echo '{"kubeone_hosts": {"value": {"control_plane":
+                    {"cluster_name": "piped", "public_address": ["192.0.2.77"], "ssh_user": "op"}}}}') \\
+                  -c <(echo 'HCLOUD_TOKEN: unused')
+                """;
+
+        var dumped = Program.run(Map.of(), "bash", "-c", script, Checkout.KUBEONE.toString());
+
+        assertThat(dumped.mustSucceed().output()).contains("name: piped", "192.0.2.77");
+    }
 }

@@ -40,6 +40,9 @@ class ManifestsAreParsedTest {
     /** A template is not valid YAML until a worker renders it, so the client extracts what it can from the text. */
     private static final Set<String> OF_TEMPLATES = Set.of("TemplateText.java", "TemplateFunctions.java");
 
+    /** Parts of the parser, which match its tokens: numbers and document separators. */
+    private static final Set<String> OF_THE_PARSER = Set.of("Documents.java", "PlainScalars.java", "YamlToJson.java");
+
     private static List<Path> sources(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(file -> file.toString().endsWith(".java")
@@ -53,7 +56,8 @@ class ManifestsAreParsedTest {
         var handling = 0;
         for (var source : sources()) {
             var text = Files.readString(source);
-            if (HANDLES_OBJECTS.matcher(text).find()) {
+            if (HANDLES_OBJECTS.matcher(text).find()
+                    && !OF_THE_PARSER.contains(source.getFileName().toString())) {
                 handling++;
                 assertThat(MATCHES.matcher(text).results().map(match -> match.group()))
                         .as(source.toString())

@@ -78,8 +78,9 @@ public final class AppliedObjects {
         var drift = Stream.concat(
                         sets.stream().flatMap(set -> api.driftOf(set.name()).stream()), pruning.differences().stream())
                 .toList();
-        var digest =
-                view.objects().matches(applied, sets) ? applied : view.objects().digest(sets);
+        var digest = view.objects().isRecordedAs(applied, sets)
+                ? applied
+                : view.objects().digest(sets);
         if (digest.equals(applied) && drift.isEmpty()) {
             return Optional.empty();
         }

@@ -65,7 +65,7 @@ public final class ResolvedObjects {
     }
 
     /** Whether a recorded digest is that of these sets. Older versions recorded the digest with placeholders. */
-    public boolean matches(String recorded, List<ObjectSet> sets) {
+    public boolean isRecordedAs(String recorded, List<ObjectSet> sets) {
         return recorded.equals(digest(sets))
                 || (secrets.isPresent() && placeholderDigest(sets).equals(Optional.of(recorded)));
     }

@@ -27,3 +27,8 @@ certificates:
   suffix: crt
   update: [update-ca-certificates, --fresh]
 unitsOff: []
+kubeOne:
+  kubernetesSource: [/etc/apt/sources.list.d/kubernetes.list, /etc/apt/keyrings/kubernetes-apt-keyring.gpg]
+  containerdSource: [/etc/apt/sources.list.d/docker.list, /etc/apt/keyrings/docker.gpg]
+  files: [/etc/apt/apt.conf.d/proxy.conf]
+  nftables: []

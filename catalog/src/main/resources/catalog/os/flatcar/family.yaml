@@ -8,3 +8,8 @@ certificates:
   suffix: pem
   update: [update-ca-certificates]
 unitsOff: []
+kubeOne:
+  kubernetesSource: []
+  containerdSource: []
+  files: []
+  nftables: [flatcar]

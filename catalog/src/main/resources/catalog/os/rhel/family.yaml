@@ -33,3 +33,8 @@ certificates:
   suffix: pem
   update: [update-ca-trust, extract]
 unitsOff: [nm-cloud-setup.timer, nm-cloud-setup.service]
+kubeOne:
+  kubernetesSource: [/etc/yum.repos.d/kubernetes.repo]
+  containerdSource: [/etc/yum.repos.d/docker-ce.repo]
+  files: []
+  nftables: [rhel]

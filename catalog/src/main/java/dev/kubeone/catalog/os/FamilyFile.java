@@ -31,7 +31,8 @@ final class FamilyFile {
                 root.path("binDir"),
                 packages ? Optional.of(manager(root.section("packages"))) : Optional.empty(),
                 certificates(root.section("certificates")),
-                root.texts("unitsOff"));
+                root.texts("unitsOff"),
+                root.has("kubeOne") ? kubeOne(root.section("kubeOne")) : KubeOneSetup.NONE);
         root.close();
     }
 
@@ -102,6 +103,16 @@ final class FamilyFile {
                         "content", "unknown placeholder @" + name + "@; valid placeholders are " + placeholders));
         section.close();
         return template;
+    }
+
+    private static KubeOneSetup kubeOne(Section section) {
+        var setup = new KubeOneSetup(
+                section.texts("kubernetesSource"),
+                section.texts("containerdSource"),
+                section.texts("files"),
+                section.texts("nftables"));
+        section.close();
+        return setup;
     }
 
     private static CertificateStore certificates(Section section) {

@@ -20,7 +20,8 @@ public record OsFamily(
         String binDir,
         Optional<PackageManager> packages,
         CertificateStore certificates,
-        List<String> unitsOff) {
+        List<String> unitsOff,
+        KubeOneSetup kubeOne) {
     public OsFamily {
         systems = List.copyOf(systems);
         unitsOff = List.copyOf(unitsOff);

@@ -2,13 +2,13 @@ package dev.kubeone.model.templates;
 
 import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.components.ComponentCatalog;
+import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.credentials.CredentialCatalog;
 import dev.kubeone.model.gotemplate.Go;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.network.Cidr;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -104,8 +104,10 @@ public final class TemplateData {
     }
 
     private boolean hasNftables() {
-        return manifest.controlPlane().hosts().stream()
-                .anyMatch(host -> Set.of("flatcar", "rhel").contains(host.operatingSystem()));
+        var systems = OsCatalog.shipped().families().stream()
+                .flatMap(family -> family.kubeOne().nftables().stream())
+                .toList();
+        return manifest.controlPlane().hosts().stream().anyMatch(host -> systems.contains(host.operatingSystem()));
     }
 
     /** On Hetzner, Canal uses the private network unless a parameter selects an interface. */

@@ -1,11 +1,17 @@
 package dev.kubeone.steps.adoption;
 
+import dev.kubeone.catalog.os.KubeOneSetup;
+import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.HostView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The configuration that KubeOne or kubeadm left on a node. There are no facts for a node that a run created. */
 public final class AdoptionCheck extends HostCheck<AdoptionCheck.Facts> {
@@ -46,6 +52,20 @@ public final class AdoptionCheck extends HostCheck<AdoptionCheck.Facts> {
     private AdoptionCheck() {
         super("adoption", "the settings of KubeOne or kubeadm", Facts.class, 30);
         guard(Scope.CONFIGURE, new Adoptable(), new InheritedSettings());
+    }
+
+    @Override
+    public Map<String, String> environment(KubeOneCluster manifest, HostConfig host) {
+        return Map.of(
+                "KUBERNETES_SOURCES", paths(KubeOneSetup::kubernetesSource),
+                "CONTAINERD_SOURCES", paths(KubeOneSetup::containerdSource),
+                "FAMILY_FILES", paths(KubeOneSetup::files));
+    }
+
+    private static String paths(Function<KubeOneSetup, List<String>> which) {
+        return OsCatalog.shipped().families().stream()
+                .flatMap(family -> which.apply(family.kubeOne()).stream())
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns KubeOne's repository files. If the manifest disables repositories, the user wrote those files. */

@@ -35,12 +35,13 @@ public final class InheritSettings implements HostStep<InheritSettings.Inputs>, 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var facts = ADOPTION.of(host);
-        var files = Stream.concat(ADOPTION.sources(view.manifest(), host).stream(), facts.files().stream())
-                .toList();
+        var sources = ADOPTION.sources(view.manifest(), host);
+        var files = Stream.concat(sources.stream(), facts.files().stream()).toList();
         var encryption =
                 Optional.ofNullable(host.facts().components().apiServerFlags().get(Encryption.FLAG));
         var entries = Stream.of(
-                        files.stream().map(path -> "file " + path),
+                        sources.stream().map(path -> "source " + path),
+                        facts.files().stream().map(path -> "file " + path),
                         facts.flags().stream().map(flag -> "flag " + flag.component() + " " + flag.name()),
                         facts.mounts().stream().map(mount -> "mount " + mount.component() + " " + mount.path()))
                 .flatMap(lines -> lines.map(line -> line + "\n"))

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Purpose: collects how another tool configured this node. After an adoption, only the inherited settings that remain.
-# Inputs:  none
+# Inputs:  KUBERNETES_SOURCES, CONTAINERD_SOURCES, FAMILY_FILES   the files of KubeOne in all OS families, separated by spaces
 # Effect:  none
 
 if ! is_node; then exit 0; fi
@@ -53,12 +53,12 @@ if ! grep -qs '^serverTLSBootstrap: true' "$kubelet/config.yaml" /etc/kubernetes
 
 # KubeOne writes this file on every host, with or without a proxy.
 if [[ -e $state/inherited || -e /etc/kubeone/proxy-env ]]; then
-  sources=(/etc/apt/sources.list.d/kubernetes.list /etc/apt/keyrings/kubernetes-apt-keyring.gpg /etc/yum.repos.d/kubernetes.repo)
-  if ! has dockerd; then sources+=(/etc/apt/sources.list.d/docker.list /etc/apt/keyrings/docker.gpg /etc/yum.repos.d/docker-ce.repo); fi
-  for path in "${sources[@]}"; do
-    if [[ -f $path ]] && inherited "file $path"; then fact sources "$path"; fi
+  sources=$KUBERNETES_SOURCES
+  if ! has dockerd; then sources+=" $CONTAINERD_SOURCES"; fi
+  for path in $sources; do
+    if [[ -f $path ]] && inherited "source $path"; then fact sources "$path"; fi
   done
-  for path in /etc/systemd/system/{containerd,kubelet}.service.d/http-proxy.conf /etc/apt/apt.conf.d/proxy.conf \
+  for path in /etc/systemd/system/{containerd,kubelet}.service.d/http-proxy.conf $FAMILY_FILES \
     /etc/sysctl.d/k8s.conf /etc/modules-load.d/containerd.conf /etc/systemd/journald.conf.d/max_disk_use.conf \
     /etc/kubernetes/encryption-providers/{custom-,}encryption-providers.yaml /etc/kubernetes/{cloud-config,audit/policy.yaml} \
     /etc/kubernetes/admission/{admission-config,podnodeselector,eventratelimit}.yaml; do

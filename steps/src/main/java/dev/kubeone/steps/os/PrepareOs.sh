@@ -88,7 +88,7 @@ elif remove_file /etc/kubeone/proxy-env; then
   remove_file /etc/systemd/system/kubelet.service.d/kubeone-proxy.conf || true
   if [[ -n $PACKAGE_PROXY_FILE ]]; then remove_file "$PACKAGE_PROXY_FILE" || true; fi
 fi
-supersede /etc/systemd/system/{containerd,kubelet}.service.d/http-proxy.conf /etc/apt/apt.conf.d/proxy.conf
+supersede /etc/systemd/system/{containerd,kubelet}.service.d/http-proxy.conf
 systemctl daemon-reload
 
 case ${FIREWALL:-keep} in

@@ -126,7 +126,7 @@ forget() {
 supersede() {
   local path
   for path in "$@"; do
-    if grep -qsxF -- "file $path" "$KUBEONE_STATE/inherited"; then
+    if grep -qsxF -e "file $path" -e "source $path" "$KUBEONE_STATE/inherited"; then
       rm -f "$KUBEONE_STATE/record/files$path"
       remove_file "$path" || true
     fi

@@ -37,6 +37,9 @@ class AdoptionCheckTest {
     void host(@TempDir Path root) {
         host = new ScratchHost(root)
                 .command("dockerd", "true")
+                .input("KUBERNETES_SOURCES", "$ROOT/etc/apt/sources.list.d/kubernetes.list")
+                .input("CONTAINERD_SOURCES", "$ROOT/etc/apt/sources.list.d/docker.list")
+                .input("FAMILY_FILES", "")
                 .node()
                 .file("/etc/kubernetes/manifests/kube-apiserver.yaml", API_SERVER)
                 .file("/var/lib/kubelet/config.yaml", "cgroupDriver: systemd\nclusterDomain: corp.local\n")

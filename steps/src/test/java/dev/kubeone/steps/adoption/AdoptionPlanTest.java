@@ -108,7 +108,8 @@ class AdoptionPlanTest {
         collected = List.of("kubeOne", "sources\t" + list);
 
         assertThat(step(adoption(), "w-1/InheritSettings").reason()).contains(list);
-        assertThat(step(adoption(), "w-1/InheritSettings").inputs()).containsEntry("INHERITED", "file " + list + "\n");
+        assertThat(step(adoption(), "w-1/InheritSettings").inputs())
+                .containsEntry("INHERITED", "source " + list + "\n");
     }
 
     @Test

@@ -64,6 +64,17 @@ public final class ScratchHost {
         return this;
     }
 
+    /** Overrides an input of the collector; "$ROOT" is the temporary directory. */
+    public ScratchHost input(String name, String value) {
+        functions
+                .append("export ")
+                .append(name)
+                .append("='")
+                .append(value.replace("$ROOT", root.toString()))
+                .append("'\n");
+        return this;
+    }
+
     /** Makes the host a Ready node. */
     public ScratchHost node() {
         node = true;

@@ -47,9 +47,11 @@ fi
 wipe /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/cni /etc/cni/net.d /run/flannel /run/calico \
   /var/lib/calico /run/cilium /var/run/kubernetes /var/log/pods /var/log/containers /run/kubeone-discovery.conf /etc/kubeone
 give_others_back
-while read -r path; do
-  if [[ $BINARIES == remove || $path != /etc/@(apt/sources.list.d|apt/keyrings|yum.repos.d)/* ]]; then supersede "$path"; fi
-done < <(sed -n 's/^file //p' "$KUBEONE_STATE/inherited" 2>/dev/null || true)
+if [[ -e $KUBEONE_STATE/inherited ]]; then
+  while read -r sort path; do
+    if [[ $sort == file || ($sort == source && $BINARIES == remove) ]]; then supersede "$path"; fi
+  done <"$KUBEONE_STATE/inherited"
+fi
 rmdir /etc/kubernetes/{encryption-providers,audit,admission,} 2>/dev/null || true
 rmdir /etc/cni 2>/dev/null || true
 if remove_file /etc/systemd/journald.conf.d/kubeone.conf; then systemctl restart systemd-journald; fi

@@ -17,7 +17,7 @@ class RbacComparisonTest {
         var upstream =
                 clusterWide("a", "{apiGroups: [a.io, b.io], resources: [cats, dogs], verbs: [get, list, watch]}");
         var ours = clusterWide("x", "{apiGroups: [a.io, b.io], resources: [cats], verbs: [get, list, watch]}")
-                + clusterWide("y", "{apiGroups: [a.io], resources: [dogs], verbs: [list]}");
+                + clusterWide("z", "{apiGroups: [a.io], resources: [dogs], verbs: [list]}");
 
         assertThat(missing(upstream, ours))
                 .containsExactly(

@@ -112,7 +112,9 @@ public final class PkiFiles {
         var result = hosts.session(HostAddresses.of(host))
                 .run(new Command(
                         "read-keys",
-                        Script.file("access/read-keys.sh").text(),
+                        Script.file("access/read-keys.sh")
+                                .with("access/api-server-files.sh")
+                                .text(),
                         Map.of("FILES", String.join(" ", required), "ENCRYPTION", encryption),
                         LIMIT));
         if (!result.succeeded()) {

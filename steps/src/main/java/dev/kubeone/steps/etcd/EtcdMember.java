@@ -31,6 +31,12 @@ public final class EtcdMember {
         this.session = session;
     }
 
+    /** The state that a member must be in to provide a snapshot. */
+    public enum State {
+        QUORUM,
+        RESPONDING
+    }
+
     /** A snapshot file on the host, as reported by etcdutl on that host. */
     public record Taken(long bytes, String sha256, String hash, long revision, long keys) {}
 
@@ -40,7 +46,18 @@ public final class EtcdMember {
      * @throws OperatorException if the member is not healthy, or etcdutl does not accept the file
      */
     public Taken take(String name) {
-        var values = lines(run(command("etcd-snapshot", "etcd/take-snapshot.sh", name, TAKE)));
+        return take(Map.of("NAME", name));
+    }
+
+    /** Like {@link #take(String)}, but accepts a member whose database is full. */
+    public Taken take(String name, State required) {
+        return take(Map.of(
+                "NAME", name, "HEALTH", "?exclude=NOSPACE" + (required == State.QUORUM ? "" : "&serializable=true")));
+    }
+
+    private Taken take(Map<String, String> inputs) {
+        var script = Script.file("etcd/take-snapshot.sh").with("etcd/etcd.sh").text();
+        var values = lines(run(new Command("etcd-snapshot", script, inputs, TAKE)));
         var status = parse(values.getOrDefault("status", ""));
         return new Taken(
                 Long.parseLong(values.getOrDefault("bytes", "0")),

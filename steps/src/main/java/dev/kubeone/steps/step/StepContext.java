@@ -12,6 +12,7 @@ import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.steps.snapshots.SnapshotStore;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +59,10 @@ public final class StepContext {
 
     public SnapshotStore snapshots() {
         return services.snapshots();
+    }
+
+    public BackupStore backups() {
+        return services.backups();
     }
 
     /** Resolves secret references. Resolve a value only immediately before use. */

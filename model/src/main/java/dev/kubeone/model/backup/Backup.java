@@ -1,0 +1,70 @@
+package dev.kubeone.model.backup;
+
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+
+/**
+ * The metadata of a backup. It contains no secrets. Text that is unknown for a bare snapshot is "".
+ *
+ * @param name unique within the cluster and chronologically sortable, such as "20261123T063000Z-1a2b3c4d"
+ * @param origin the run and step, or the request, that took it
+ * @param scheduled whether a schedule took it; retention deletes only these
+ * @param member the control plane that it was taken from
+ * @param kubernetesVersion the API server version, without a leading v
+ * @param etcdVersion such as "3.5.21"
+ * @param endpoint the API endpoint as host:port
+ * @param caHash the digest of the cluster CA, as in {@code HostFacts.ClusterState}
+ * @param hash etcd's hash of the keys, as reported by etcdutl
+ * @param bytes the size of the snapshot
+ * @param sha256 the digest of the snapshot, in hex
+ * @param encryptionConfig the host path of the API server's encryption configuration, or ""
+ * @param recipients the operators' public keys that can decrypt the archive
+ * @param verifiedAtMs when it was last restored into a scratch etcd, or 0 if never or if the last attempt found damage
+ */
+@RecordBuilder
+public record Backup(
+        String cluster,
+        String name,
+        Kind kind,
+        String origin,
+        boolean scheduled,
+        long takenAtMs,
+        String member,
+        String kubernetesVersion,
+        String etcdVersion,
+        String endpoint,
+        String caHash,
+        long revision,
+        long keys,
+        String hash,
+        long bytes,
+        String sha256,
+        List<ControlPlane> controlPlanes,
+        String encryptionConfig,
+        List<String> recipients,
+        long verifiedAtMs) {
+
+    /** What a backup contains. */
+    public enum Kind {
+        /** An encrypted archive with everything needed to rebuild the cluster. */
+        FULL,
+        /** Only an etcd snapshot, such as the one that precedes an upgrade. */
+        SNAPSHOT
+    }
+
+    /** A control plane host of the manifest: its display name and its private address. */
+    public record ControlPlane(String name, String address) {}
+
+    public Backup {
+        controlPlanes = controlPlanes == null ? List.of() : List.copyOf(controlPlanes);
+        recipients = recipients == null ? List.of() : List.copyOf(recipients);
+    }
+
+    public boolean full() {
+        return kind == Kind.FULL;
+    }
+
+    public BackupBuilder toBuilder() {
+        return BackupBuilder.builder(this);
+    }
+}

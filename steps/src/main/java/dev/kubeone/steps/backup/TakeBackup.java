@@ -1,0 +1,51 @@
+package dev.kubeone.steps.backup;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.StepContext;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes a backup before an operation that may lose data or keys. It requires an etcd member that responds, but neither
+ * quorum nor the API.
+ */
+public final class TakeBackup implements ClusterStep<BackupSource> {
+
+    @Override
+    public String title() {
+        return "back up the cluster";
+    }
+
+    /** No difference requires a backup. Operations plan it with {@link #planned}. */
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view) {
+        return Optional.empty();
+    }
+
+    /** Returns the step, which an operator can skip if it fails. */
+    public Optional<PlannedStep> planned(ClusterView view, String reason) {
+        return Need.of(this, reason)
+                .inputs(BackupSource.of(view.manifest()))
+                .policy(3600, 3, true)
+                .planned();
+    }
+
+    @Override
+    public StepResult run(StepContext context, BackupSource source) {
+        var input = context.input();
+        var order = new BackupTaker.Order(
+                input.cluster(), input.runId() + "/" + input.step().id(), false, List.of());
+        var backup = new BackupTaker(context::session, context.backups(), context.progress()::line)
+                .take(order, source, input.controlPlanes());
+        return new StepResult(
+                true,
+                backup.name() + ": " + backup.keys() + " keys at revision " + backup.revision() + "; "
+                        + context.backups().place(backup)
+                        + (backup.recipients().isEmpty() ? "; only the worker's key can decrypt it" : ""),
+                0);
+    }
+}

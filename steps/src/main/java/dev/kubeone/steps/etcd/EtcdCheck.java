@@ -1,5 +1,6 @@
 package dev.kubeone.steps.etcd;
 
+import dev.kubeone.model.network.IpAddress;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
@@ -21,18 +22,79 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
      * @param alarm NOSPACE or CORRUPT
      * @param unstartedMembers peer URLs of members that were added and never started
      * @param otherFiles files in etcd's data directory that are not etcd's
+     * @param status absent if the member did not respond
+     * @param members the member list; read from the database file if the member did not respond
+     * @param peers IDs of the members that this member is connected to
+     * @param corruptMembers IDs of the members with a CORRUPT alarm
+     * @param damage the log line in which a member without a leader reports unusable data
+     * @param generation incremented by each restore and recovery; absent before the first one
      */
-    public record Facts(Optional<String> alarm, List<String> unstartedMembers, List<String> otherFiles) {}
+    public record Facts(
+            Optional<String> alarm,
+            List<String> unstartedMembers,
+            List<String> otherFiles,
+            Optional<Status> status,
+            List<Member> members,
+            List<String> peers,
+            List<String> corruptMembers,
+            Optional<String> damage,
+            Optional<String> generation) {
+
+        public long generationNumber() {
+            return generation.map(Long::parseLong).orElse(0L);
+        }
+    }
+
+    /**
+     * IDs are hexadecimal, as etcdctl prints them.
+     *
+     * @param leader "" if the member has no leader
+     * @param size of the database file, in bytes
+     * @param sizeInUse the part of it that defragmenting keeps
+     * @param quota in bytes; the member's flag, or etcd's default
+     */
+    public record Status(
+            String clusterId,
+            String memberId,
+            String leader,
+            String raftIndex,
+            String size,
+            String sizeInUse,
+            String quota) {}
+
+    /**
+     * @param name "" if the member has not started
+     * @param role "voter" or "learner"
+     */
+    public record Member(String id, String name, String peerUrl, String role) {
+
+        public boolean votes() {
+            return role.equals("voter");
+        }
+
+        public String displayName() {
+            return name.isEmpty() ? peerUrl : name;
+        }
+
+        public String address() {
+            return peerUrl.replaceAll("^\\w+://\\[?|]?:\\d+$", "");
+        }
+
+        public boolean isAt(String other) {
+            var parsed = IpAddress.parse(other);
+            return parsed.isPresent() ? parsed.equals(IpAddress.parse(address())) : other.equals(address());
+        }
+    }
 
     private EtcdCheck() {
-        super("etcd", "etcd", Facts.class, 30);
+        super("etcd", "etcd", Facts.class, 40);
         guard(Scope.INSTALL, new LostMembers(), new OddControlPlanes());
         guard(Scope.JOIN, otherFiles(false));
     }
 
     @Override
     public Script collector() {
-        return super.collector().with("check/curl.sh", "etcd/etcd.sh");
+        return super.collector().with("check/curl.sh", "etcd/etcd.sh", "etcd/etcd-store.sh");
     }
 
     /** With an alarm etcd is read-only, and so is the API. */

@@ -1,0 +1,114 @@
+package dev.kubeone.steps.etcd;
+
+import static dev.kubeone.steps.etcd.EtcdCheck.ETCD;
+
+import dev.kubeone.steps.etcd.EtcdCheck.Member;
+import dev.kubeone.steps.etcd.EtcdCheck.Status;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An etcd cluster that has a quorum, as its members report it.
+ *
+ * <p>The control planes can run several. A first member that lost its data founds a new cluster, even with the old
+ * cluster and member IDs, and members that return after a recovery still elect a leader among themselves.
+ *
+ * @param hosts the hosts whose member responds and follows this cluster's leader; at least one
+ */
+public record EtcdCluster(List<HostView> hosts) {
+
+    /** Returns the clusters on the control plane hosts, including hosts that are being removed. */
+    public static List<EtcdCluster> all(ClusterView view) {
+        var groups = new LinkedHashMap<String, List<HostView>>();
+        for (var host : candidates(view)) {
+            ETCD.of(host)
+                    .status()
+                    .filter(status -> !status.leader().isEmpty())
+                    .ifPresent(status -> groups.computeIfAbsent(key(host, status), any -> new ArrayList<>())
+                            .add(host));
+        }
+        return groups.values().stream().map(EtcdCluster::new).toList();
+    }
+
+    /** Members may report different leaders during an election, so the leader does not identify a cluster. */
+    private static String key(HostView host, Status status) {
+        return status.clusterId() + (ETCD.of(host).members().size() == 1 ? "/" + host.name() : "");
+    }
+
+    /**
+     * Returns the cluster that has the current data. Empty if no cluster has a quorum, or if the facts do not show which
+     * one is current.
+     */
+    public static Optional<EtcdCluster> current(ClusterView view) {
+        var current = all(view).stream()
+                .filter(cluster -> candidates(view).stream().allMatch(cluster::prevailsOver))
+                .toList();
+        return current.size() == 1 ? Optional.of(current.get(0)) : Optional.empty();
+    }
+
+    /** The hosts that can have a member. */
+    public static List<HostView> candidates(ClusterView view) {
+        return Stream.concat(view.controlPlanes().stream(), view.leaving().stream().filter(HostView::controlPlane))
+                .toList();
+    }
+
+    /** Whether the host has no data that could be more current than this cluster's. */
+    private boolean prevailsOver(HostView other) {
+        var facts = ETCD.of(other);
+        if (contains(other) || !other.facts().cluster().etcdData()) {
+            return true;
+        }
+        if (facts.generationNumber() != generation() && !lists(other)) {
+            return facts.generationNumber() < generation();
+        }
+        if (members().size() > 1) {
+            return facts.generationNumber() <= generation() || facts.damage().isPresent();
+        }
+        // A single member may be an empty new cluster. It prevails only over members that it has outlived.
+        return facts.damage().filter(line -> line.contains("permanently removed")).isPresent();
+    }
+
+    public boolean contains(HostView host) {
+        return hosts.stream().anyMatch(own -> own.name().equals(host.name()));
+    }
+
+    private boolean lists(HostView host) {
+        return member(host).isPresent();
+    }
+
+    public long generation() {
+        return hosts.stream().mapToLong(host -> ETCD.of(host).generationNumber()).max().orElse(0);
+    }
+
+    public List<Member> members() {
+        return ETCD.of(hosts.get(0)).members();
+    }
+
+    /** Returns the host's entry in the member list: by ID if it is part of this cluster, otherwise by address. */
+    public Optional<Member> member(HostView host) {
+        var id = ETCD.of(host).status().filter(status -> contains(host)).map(Status::memberId);
+        return members().stream()
+                .filter(member -> id.isPresent()
+                        ? member.id().equals(id.get())
+                        : member.isAt(host.config().privateAddress()) || member.isAt(host.config().publicAddress()))
+                .findFirst();
+    }
+
+    /** Whether the member responded on its host, or one that did is connected to it. */
+    public boolean isUp(Member member) {
+        return hosts.stream()
+                .map(ETCD::of)
+                .anyMatch(facts -> facts.peers().contains(member.id())
+                        || facts.status().filter(status -> status.memberId().equals(member.id())).isPresent());
+    }
+
+    public boolean isLeader(HostView host) {
+        return contains(host)
+                && ETCD.of(host).status().filter(status -> status.memberId().equals(status.leader())).isPresent();
+    }
+}

@@ -41,6 +41,8 @@ final class SimulatedCommand {
                                 ? SimulatedKeys.output(command.environment().getOrDefault("FILES", ""))
                                 : "");
             case "host-health" -> health();
+            case "etcd-state" -> etcdState();
+            case "etcd-request" -> success("{}");
             case "etcd-health" ->
                 host.model().controlPlane()
                         ? success(etcdHealth())
@@ -72,6 +74,11 @@ final class SimulatedCommand {
         settle();
         var controlPlane = Boolean.parseBoolean(command.environment().get("CONTROL_PLANE"));
         return success(SimulatedHealth.output(world, host.model(), controlPlane));
+    }
+
+    private CommandResult etcdState() {
+        settle();
+        return success(SimulatedEtcd.state(world, host.model()));
     }
 
     private void settle() {

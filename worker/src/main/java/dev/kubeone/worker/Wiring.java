@@ -1,6 +1,7 @@
 package dev.kubeone.worker;
 
 import dev.kubeone.activities.access.AccessActivitiesImpl;
+import dev.kubeone.activities.etcd.EtcdActivitiesImpl;
 import dev.kubeone.activities.kubernetes.TunnelledApis;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.notices.Webhook;
@@ -148,6 +149,7 @@ final class Wiring implements AutoCloseable {
                         .toList(),
                 look,
                 new AccessActivitiesImpl(services.hosts(), services.apis(), Clock.systemUTC()),
+                new EtcdActivitiesImpl(services.hosts()),
                 new HostKeyActivitiesImpl(world.firstContact(), config.forbidNewHostKeys()),
                 rehearsals,
                 schedules,

@@ -1,6 +1,7 @@
 package dev.kubeone.activities.run;
 
 import dev.kubeone.workflows.contract.AccessActivities;
+import dev.kubeone.workflows.contract.EtcdActivities;
 import dev.kubeone.workflows.contract.ObservationActivities;
 import io.temporal.activity.ActivityExecutionContext;
 import io.temporal.common.interceptors.ActivityInboundCallsInterceptor;
@@ -13,11 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Sends heartbeats for all {@link ObservationActivities} and {@link AccessActivities}, so that the loss of a worker is detected quickly. Steps send
+ * Sends heartbeats for all {@link ObservationActivities}, {@link AccessActivities} and {@link EtcdActivities}, so that the loss of a worker is detected quickly. Steps send
  * separate heartbeats that include their progress.
  */
 public final class ObservationHeartbeats extends WorkerInterceptorBase {
-    private static final Set<String> TYPES = Stream.of(ObservationActivities.class, AccessActivities.class)
+    private static final Set<String> TYPES = Stream.of(
+                    ObservationActivities.class, AccessActivities.class, EtcdActivities.class)
             .flatMap(type -> POJOActivityInterfaceMetadata.newInstance(type).getMethodsMetadata().stream())
             .map(POJOActivityMethodMetadata::getActivityTypeName)
             .collect(Collectors.toUnmodifiableSet());

@@ -35,6 +35,7 @@ final class Commands {
         ALL.put("drift", DriftCommand::new);
         ALL.put("reconcile", ReconcileCommand::new);
         ALL.put("schedule", ScheduleCommand::new);
+        ALL.put("etcd", EtcdCommand::new);
         ALL.put("machines", MachinesCommand::new);
         ALL.put("machinedeployments", MachineDeploymentsCommand::new);
         ALL.put("proxy", ProxyCommand::new);

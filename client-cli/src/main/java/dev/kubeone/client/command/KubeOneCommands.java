@@ -17,8 +17,6 @@ final class KubeOneCommands {
             CertificatesCommand::new,
             "document",
             DocumentCommand::new,
-            "etcd",
-            EtcdCommand::new,
             "install",
             InstallCommand::new,
             "local",
@@ -33,7 +31,7 @@ final class KubeOneCommands {
             KubeOneVersionCommand::new));
 
     /** {@code kubeone-client} accepts these too, but does not list them. */
-    private static final Set<String> SHARED = Set.of("certificates", "document", "etcd", "migrate", "reset");
+    private static final Set<String> SHARED = Set.of("certificates", "document", "migrate", "reset");
 
     private KubeOneCommands() {}
 

@@ -4,6 +4,7 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowFailedException;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
@@ -23,8 +24,28 @@ import java.util.concurrent.TimeoutException;
 public record WorkerRequest(Class<?> workflow, String prefix, String what, Duration limit) {
     /** @throws OperatorException if the workflow fails or no worker responds in time */
     public <R> R send(Server server, String cluster, Object request, Class<R> result) {
+        return send(server, cluster, prefix + "/" + cluster + "/" + UUID.randomUUID(), request, result);
+    }
+
+    /** Like {@link #send}, but refuses while an earlier request of this kind is open for the cluster. */
+    public <R> R sendExclusively(Server server, String cluster, Object request, Class<R> result) {
+        try {
+            return send(server, cluster, prefix + "/" + cluster, request, result);
+        } catch (WorkflowExecutionAlreadyStarted cause) {
+            throw new OperatorException(
+                    new Failure(
+                            FailureKind.HELD_BY_ANOTHER_RUN,
+                            what,
+                            cluster,
+                            "an earlier request is still in progress",
+                            "retry when it has finished"),
+                    cause);
+        }
+    }
+
+    private <R> R send(Server server, String cluster, String id, Object request, Class<R> result) {
         var options = WorkflowOptions.newBuilder()
-                .setWorkflowId(prefix + "/" + cluster + "/" + UUID.randomUUID())
+                .setWorkflowId(id)
                 .setTaskQueue(server.taskQueue())
                 .setWorkflowExecutionTimeout(limit)
                 .setStaticSummary(cluster + ": " + what)

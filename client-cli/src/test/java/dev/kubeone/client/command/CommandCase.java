@@ -16,6 +16,9 @@ import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RehearseActivities;
 import dev.kubeone.workflows.orchestration.ApplyWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ClientCertificateWorkflowImpl;
+import dev.kubeone.workflows.orchestration.EtcdDefragmentWorkflowImpl;
+import dev.kubeone.workflows.orchestration.EtcdDisarmWorkflowImpl;
+import dev.kubeone.workflows.orchestration.EtcdStatusWorkflowImpl;
 import dev.kubeone.workflows.orchestration.HealthWorkflowImpl;
 import dev.kubeone.workflows.orchestration.HostKeysWorkflowImpl;
 import dev.kubeone.workflows.orchestration.InstallWorkflowImpl;
@@ -86,6 +89,7 @@ abstract class CommandCase {
             .build());
     final ScriptedCluster cluster = new ScriptedCluster();
     final ScriptedAccess access = new ScriptedAccess();
+    final ScriptedEtcd etcd = new ScriptedEtcd();
     final ScriptedHostKeys hostKeys = new ScriptedHostKeys();
     final List<RehearsalRequest> rehearsed = new CopyOnWriteArrayList<>();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -114,11 +118,14 @@ abstract class CommandCase {
                 ClientCertificateWorkflowImpl.class,
                 PkiArchiveWorkflowImpl.class,
                 HealthWorkflowImpl.class,
+                EtcdStatusWorkflowImpl.class,
+                EtcdDefragmentWorkflowImpl.class,
+                EtcdDisarmWorkflowImpl.class,
                 MachinesWorkflowImpl.class,
                 RehearseWorkflowImpl.class,
                 WorkerKeyWorkflowImpl.class);
         worker.registerActivitiesImplementations(
-                cluster, (RehearseActivities) this::rehearsed, hostKeys, access, cluster.steps());
+                cluster, (RehearseActivities) this::rehearsed, hostKeys, access, etcd, cluster.steps());
         temporal.start();
     }
 

@@ -284,15 +284,11 @@ final class KubeOneOfflineTest extends KubeOneCase {
     @Test
     void missingCommandsNameTheirReplacement() {
         for (var dialect : Dialect.values()) {
-            refused(dialect, "etcd members -o json", "member list -w json");
-            refused(dialect, "etcd disarm --all", "alarm disarm");
-            refused(dialect, "etcd defragment cp-2", "exec etcd-cp-2 -- etcdctl");
             refused(dialect, "etcd snapshot etcd.db", "snapshot save /var/lib/etcd/");
             refused(dialect, "certificates renew", "sudo kubeadm certs renew all");
             refused(dialect, "migrate to-containerd", "with the KubeOne release");
             assertThat(run(dialect, "migrate to-ccm-csi -y --complete")).isZero();
         }
-        refused(Dialect.KUBEONE, "etcd members -m kubeone.yaml -t tf.json", "member list -w table");
     }
 
     private void refused(Dialect dialect, String line, String replacement) {

@@ -3,6 +3,9 @@ package dev.kubeone.workflows.connection;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.orchestration.ClientCertificateWorkflowImpl;
+import dev.kubeone.workflows.orchestration.EtcdDefragmentWorkflowImpl;
+import dev.kubeone.workflows.orchestration.EtcdDisarmWorkflowImpl;
+import dev.kubeone.workflows.orchestration.EtcdStatusWorkflowImpl;
 import dev.kubeone.workflows.orchestration.HealthWorkflowImpl;
 import dev.kubeone.workflows.orchestration.HostKeysWorkflowImpl;
 import dev.kubeone.workflows.orchestration.KubeconfigWorkflowImpl;
@@ -86,6 +89,9 @@ public final class WorkerSetup {
                 ClientCertificateWorkflowImpl.class,
                 PkiArchiveWorkflowImpl.class,
                 HealthWorkflowImpl.class,
+                EtcdStatusWorkflowImpl.class,
+                EtcdDefragmentWorkflowImpl.class,
+                EtcdDisarmWorkflowImpl.class,
                 MachinesWorkflowImpl.class,
                 RehearseWorkflowImpl.class,
                 WorkerKeyWorkflowImpl.class);

@@ -1,5 +1,7 @@
 package dev.kubeone.workflows.trust;
 
+import dev.kubeone.model.etcd.DefragmentRequest;
+import dev.kubeone.model.etcd.DisarmRequest;
 import dev.kubeone.model.messages.HostKeysRequest;
 import dev.kubeone.model.messages.MachinesRequest;
 import dev.kubeone.model.messages.RunRequest;
@@ -26,6 +28,8 @@ final class ProvenRuns {
     private static final String NOTICE = "NoticeWorkflow";
     private static final String HOST_KEYS = "HostKeysWorkflow";
     private static final String MACHINES = "MachinesWorkflow";
+    private static final String DEFRAGMENT = "EtcdDefragmentWorkflow";
+    private static final String DISARM = "EtcdDisarmWorkflow";
 
     /** The maximum combined clock skew and request latency between client and server. */
     static final Duration FRESH = Duration.ofMinutes(5);
@@ -176,6 +180,12 @@ final class ProvenRuns {
     private static @Nullable Object decoded(RunStart start) {
         if (start.type().equals(HOST_KEYS)) {
             return start.input(HostKeysRequest.class);
+        }
+        if (start.type().equals(DEFRAGMENT)) {
+            return start.input(DefragmentRequest.class);
+        }
+        if (start.type().equals(DISARM)) {
+            return start.input(DisarmRequest.class);
         }
         if (start.type().equals(MACHINES)) {
             return start.input(MachinesRequest.class);

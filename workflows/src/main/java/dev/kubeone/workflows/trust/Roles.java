@@ -1,5 +1,7 @@
 package dev.kubeone.workflows.trust;
 
+import dev.kubeone.model.etcd.DefragmentRequest;
+import dev.kubeone.model.etcd.DisarmRequest;
 import dev.kubeone.model.messages.HostKeysRequest;
 import dev.kubeone.model.messages.MachinesRequest;
 import dev.kubeone.model.messages.RunRequest;
@@ -11,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Determines the role that a request requires. */
 final class Roles {
-    private static final Set<String> LOOKS = Set.of("RehearseWorkflow", "WorkerKeyWorkflow", "HealthWorkflow");
+    private static final Set<String> LOOKS =
+            Set.of("RehearseWorkflow", "WorkerKeyWorkflow", "HealthWorkflow", "EtcdStatusWorkflow");
     private static final Set<String> CREDENTIALS =
             Set.of("KubeconfigWorkflow", "ClientCertificateWorkflow", "PkiArchiveWorkflow");
 
@@ -31,6 +34,12 @@ final class Roles {
         }
         if (input instanceof HostKeysRequest keys) {
             return keys.confirmed().isEmpty() ? Role.VIEW : Role.OPERATE;
+        }
+        if (input instanceof DefragmentRequest defragment) {
+            return defragment.force() ? Role.ADMIN : Role.OPERATE;
+        }
+        if (input instanceof DisarmRequest disarm) {
+            return disarm.force() ? Role.ADMIN : Role.OPERATE;
         }
         if (input instanceof MachinesRequest machines) {
             return machines.change() == MachinesRequest.Change.NONE ? Role.VIEW : Role.OPERATE;

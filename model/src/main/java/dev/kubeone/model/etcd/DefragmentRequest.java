@@ -1,0 +1,12 @@
+package dev.kubeone.model.etcd;
+
+import dev.kubeone.model.manifest.KubeOneCluster;
+
+/**
+ * Requests the defragmentation of one etcd member.
+ *
+ * @param member as accepted by {@link EtcdStatus#member}
+ * @param compact whether to discard all old revisions first
+ * @param force whether to proceed even if the other members have no quorum without this one
+ */
+public record DefragmentRequest(KubeOneCluster manifest, String member, boolean compact, boolean force) {}

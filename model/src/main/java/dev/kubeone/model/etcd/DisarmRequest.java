@@ -1,0 +1,11 @@
+package dev.kubeone.model.etcd;
+
+import dev.kubeone.model.manifest.KubeOneCluster;
+
+/**
+ * Requests that etcd alarms be disarmed.
+ *
+ * @param member as accepted by {@link EtcdStatus#member}, or "" for all alarms
+ * @param force whether to disarm a CORRUPT alarm too
+ */
+public record DisarmRequest(KubeOneCluster manifest, String member, boolean force) {}

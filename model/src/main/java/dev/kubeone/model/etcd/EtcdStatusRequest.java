@@ -1,0 +1,6 @@
+package dev.kubeone.model.etcd;
+
+import dev.kubeone.model.manifest.KubeOneCluster;
+
+/** Requests the state of the etcd members on a manifest's control plane hosts. */
+public record EtcdStatusRequest(KubeOneCluster manifest) {}

@@ -1,0 +1,43 @@
+package dev.kubeone.simulation;
+
+import java.util.stream.Collectors;
+
+/** Generates the output of {@code etcd/space/state.sh} for a simulated host. A simulated etcd is never full. */
+final class SimulatedEtcd {
+    private SimulatedEtcd() {}
+
+    static String state(SimulatedWorld world, HostModel model) {
+        if (!model.controlPlane()) {
+            return "name=" + model.hostname() + "\nabsent=true\n";
+        }
+        var own = model.membership().orElseThrow();
+        var cluster = world.cluster(own.cluster());
+        var nodes = cluster.members().stream()
+                .filter(member -> member.model().controlPlane())
+                .map(ClusterModel.Member::node)
+                .toList();
+        var members = nodes.stream().map(node -> """
+                        {"ID":"%1$s","name":"%2$s","peerURLs":["https://%2$s:2380"],"clientURLs":["https://%2$s:2379"]}\
+                        """.formatted(id(node), node)).collect(Collectors.joining(","));
+        var name = own.config().nodeName();
+        return """
+                name=%s
+                free=20000000000
+                status={"header":{"cluster_id":"%s","member_id":"%s","revision":"%d"},"version":"3.5.24",\
+                "dbSize":"4194304","dbSizeInUse":"4194304","leader":"%s","raftIndex":"%4$d","raftTerm":"2"}
+                members={"members":[%s]}
+                health={"health":"true"}
+                quota=2.147483648e+09
+                """.formatted(
+                        name,
+                        id(own.cluster()),
+                        id(name),
+                        1000 + cluster.record().objects().size(),
+                        id(nodes.get(0)),
+                        members);
+    }
+
+    private static String id(String name) {
+        return Integer.toUnsignedString(name.hashCode());
+    }
+}

@@ -1,0 +1,31 @@
+package dev.kubeone.workflows.orchestration;
+
+import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.workflows.contract.EtcdActivities;
+import dev.kubeone.workflows.contract.FailureCodec;
+import io.temporal.failure.ActivityFailure;
+import io.temporal.workflow.Functions.Func1;
+import io.temporal.workflow.Promise;
+import io.temporal.workflow.Workflow;
+
+/** Runs one of the {@link EtcdActivities}, and restarts it if its worker is lost. */
+final class EtcdCall {
+    /** Long enough to compact and defragment a large database. Each request to etcd has its own timeout. */
+    private static final StepPolicy POLICY = new StepPolicy(1800, 2, false, false);
+
+    private EtcdCall() {}
+
+    /**
+     * Returns the activity's result. A failure is encoded with {@link FailureCodec}.
+     *
+     * @param what the action, as a verb phrase
+     */
+    static <R> R result(String what, Func1<EtcdActivities, Promise<R>> call) {
+        var activities = Workflow.newActivityStub(EtcdActivities.class, StepOptions.step(POLICY, "cluster: " + what));
+        try {
+            return WorkerLoss.survived(() -> call.apply(activities)).get();
+        } catch (ActivityFailure failed) {
+            throw FailureCodec.encode(StepFailure.read(failed, what, ""), failed);
+        }
+    }
+}

@@ -1,6 +1,7 @@
 package dev.kubeone.hosts;
 
 import java.io.OutputStream;
+import java.util.function.Consumer;
 
 /** A session with one host. All methods block, are interruptible, and throw {@link HostException} on failure. */
 public interface HostSession {
@@ -23,6 +24,14 @@ public interface HostSession {
      * @throws java.io.UncheckedIOException if writing to the sink fails
      */
     CommandResult stream(Command command, OutputStream sink);
+
+    /**
+     * Runs a short command as root and streams data to its standard input, with no size limit and bounded memory use.
+     * The input ends early if the source or the connection fails, so the command must verify what it has received.
+     *
+     * @throws HostException as for {@link #run}; exceptions of the source are passed on
+     */
+    CommandResult upload(Command command, Consumer<OutputStream> source);
 
     /**
      * Runs a job as root so that it succeeds at most once, even if this process or the connection fails. Starts the

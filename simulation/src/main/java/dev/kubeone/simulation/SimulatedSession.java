@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 
 /** A session with one simulated host. */
 final class SimulatedSession implements HostSession {
@@ -43,6 +44,12 @@ final class SimulatedSession implements HostSession {
             throw new UncheckedIOException(e);
         }
         return new CommandResult(result.exitCode(), "", result.stderr());
+    }
+
+    @Override
+    public CommandResult upload(Command command, Consumer<OutputStream> source) {
+        source.accept(OutputStream.nullOutputStream());
+        return run(command);
     }
 
     @Override

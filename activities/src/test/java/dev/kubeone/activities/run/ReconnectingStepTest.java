@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,11 @@ class ReconnectingStepTest {
 
         @Override
         public CommandResult stream(Command command, OutputStream sink) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CommandResult upload(Command command, Consumer<OutputStream> source) {
             throw new UnsupportedOperationException();
         }
 

@@ -6,12 +6,14 @@ import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.HostException.Kind;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a short command over a single channel. */
@@ -35,13 +37,18 @@ final class CommandRun {
     }
 
     CommandResult run() {
+        return run(stdin -> {});
+    }
+
+    /** @param input writes the script's standard input */
+    CommandResult run(Consumer<OutputStream> input) {
         var script = ("export LC_ALL=C HOME=/root\n" + ShellText.exports(command.environment()) + command.script())
                 .getBytes(StandardCharsets.UTF_8);
         long start = System.nanoTime();
         try (var channel = shell.open(RemoteBash.commandLine(at, script.length, command.timeout()))) {
             var stdout = BoundedBytes.collect(channel.stdout(), threads);
             var stderr = BoundedBytes.collect(channel.stderr(), threads);
-            send(channel, script);
+            new CommandInput(channel.stdin()).send(script, input);
             long deadline =
                     start + command.timeout().plusSeconds(PATIENCE_SECONDS).toNanos();
             var out = await(stdout, deadline);
@@ -49,17 +56,6 @@ final class CommandRun {
             return result(channel.exitCode(), out, err, System.nanoTime() - start);
         } catch (IOException e) {
             throw Failures.broken(at, "running " + command.name(), e);
-        }
-    }
-
-    /** Ignores write errors. If the command exited immediately, its output explains the failure better. */
-    private static void send(Shell.Channel channel, byte[] script) {
-        try (var stdin = channel.stdin()) {
-            stdin.write(script);
-            stdin.flush();
-        } catch (IOException e) {
-            // A broken connection is detected when the output streams are read.
-            return;
         }
     }
 

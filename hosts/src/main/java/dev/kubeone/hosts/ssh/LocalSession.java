@@ -12,6 +12,7 @@ import dev.kubeone.hosts.Tunnel;
 import java.io.OutputStream;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A {@link HostSession} with this machine. */
@@ -42,6 +43,11 @@ final class LocalSession implements HostSession {
     @Override
     public CommandResult stream(Command command, OutputStream sink) {
         return new CommandStream(shell.get(), threads, command).into(sink);
+    }
+
+    @Override
+    public CommandResult upload(Command command, Consumer<OutputStream> source) {
+        return new CommandRun(shell.get(), threads, command).run(source);
     }
 
     @Override

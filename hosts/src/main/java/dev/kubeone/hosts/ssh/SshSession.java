@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 
 /** A {@link HostSession} over a shared SSH connection. */
@@ -48,6 +49,11 @@ final class SshSession implements HostSession {
     @Override
     public CommandResult stream(Command command, OutputStream sink) {
         return new CommandStream(connection, threads, command).into(sink);
+    }
+
+    @Override
+    public CommandResult upload(Command command, Consumer<OutputStream> source) {
+        return new CommandRun(connection, threads, command).run(source);
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.kubeone.steps.Example;
 import java.io.OutputStream;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** A probe that fails or times out is retried once, and is unknown if it fails again. */
@@ -99,6 +100,11 @@ class ProbeRetryTest {
 
         @Override
         public CommandResult stream(Command command, OutputStream sink) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CommandResult upload(Command command, Consumer<OutputStream> source) {
             throw new UnsupportedOperationException();
         }
 

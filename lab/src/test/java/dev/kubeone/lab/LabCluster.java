@@ -142,6 +142,13 @@ final class LabCluster implements AutoCloseable {
                 environment, List.of(Checkout.CLIENT.toString(), command, "-y", "-m", manifest.toString()));
     }
 
+    /** Starts the client without waiting for it to finish. */
+    Program startClient(List<String> arguments) {
+        var command = new ArrayList<>(List.of(Checkout.CLIENT.toString()));
+        command.addAll(arguments);
+        return Program.start(environment, command);
+    }
+
     Ended client(String... arguments) {
         var command = new ArrayList<>(List.of(Checkout.CLIENT.toString()));
         command.addAll(Arrays.asList(arguments));

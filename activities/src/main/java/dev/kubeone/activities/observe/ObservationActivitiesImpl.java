@@ -33,6 +33,7 @@ import dev.kubeone.steps.machines.MachineCommands;
 import dev.kubeone.steps.machines.MachineObserver;
 import dev.kubeone.steps.observe.AddonDrift;
 import dev.kubeone.steps.observe.HostObserver;
+import dev.kubeone.steps.observe.Inspections;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
@@ -64,6 +65,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
     private final Notices notices;
     private final Secrets secrets;
     private final Components components;
+    private final StepServices services;
 
     /**
      * Creates the activities.
@@ -78,6 +80,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
         this.apis = services.apis();
         this.secrets = services.secrets();
         this.components = services.components();
+        this.services = services;
         this.catalog = catalog;
         this.notices = notices;
     }
@@ -176,7 +179,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
             var desired = new DesiredCluster(request.manifest(), components, request.files(), request.options())
                     .resolvedWith(secrets);
             var view = ClusterView.of(desired, request.facts(), catalog);
-            return Planner.plan(request.kind(), view);
+            return Planner.plan(request.kind(), Inspections.added(request.kind(), view, services));
         } catch (OperatorException e) {
             throw FailureCodec.encode(e.failure(), e);
         }

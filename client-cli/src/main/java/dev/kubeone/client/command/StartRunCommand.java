@@ -12,15 +12,16 @@ import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
 
 /** Base class for commands that start a run. */
 abstract class StartRunCommand implements Callable<Integer> {
     private final RunKind kind;
 
-    @ParentCommand
-    private RootCommand root;
+    @Spec
+    private CommandSpec spec;
 
     @Mixin
     private HostKeysOption hostKeys;
@@ -65,9 +66,10 @@ abstract class StartRunCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
+        var root = root();
         var screen = timings.applyTo(output.screen(root));
         var dialogue = new RunDialogue(kind(), screen, approved, detach, options());
-        if (root.dialect() == Dialect.KUBEONE) {
+        if (root.dialect() == Dialect.KUBEONE && !kind().isOneOff()) {
             dialogue.acceptYes();
         }
         check();
@@ -87,7 +89,7 @@ abstract class StartRunCommand implements Callable<Integer> {
     }
 
     RootCommand root() {
-        return root;
+        return (RootCommand) spec.root().userObject();
     }
 
     String manifestPath() {

@@ -19,7 +19,12 @@ final class ApprovalQuestion {
     static boolean approved(ConsoleContext around, RunKind kind, String cluster) {
         return kind.confirmedByName()
                 ? Question.confirmed(
-                        around, "This plan destroys the cluster. Enter the cluster name to confirm: ", cluster)
+                        around,
+                        (kind.removesCluster()
+                                        ? "This plan destroys the cluster."
+                                        : "This plan replaces the data in etcd.")
+                                + " Enter the cluster name to confirm: ",
+                        cluster)
                 : approvedWithYes(around, kind, cluster);
     }
 }

@@ -59,7 +59,22 @@ public enum RunKind {
             Role.OPERATOR,
             Confirmation.YES,
             Unreachable.AWAITED,
-            Facts.SAFETY);
+            Facts.SAFETY),
+    RESTORE(
+            new Names("restore", "Restore %s %s", "Plan to restore %s %s", "restore BACKUP --dry-run"),
+            Effect.ONE_OFF,
+            Role.ADMIN,
+            Confirmation.CLUSTER_NAME,
+            Unreachable.AWAITED,
+            Facts.CONNECTIONS,
+            Facts.BACKUP),
+    RECOVER(
+            new Names("recover", "Recover etcd of %s %s", "Plan to recover etcd of %s %s", "etcd recover --dry-run"),
+            Effect.ONE_OFF,
+            Role.ADMIN,
+            Confirmation.CLUSTER_NAME,
+            Unreachable.AWAITED,
+            Facts.ETCD_DATA);
 
     /** The components of an options record are JSON fields of the request; see {@code RunOptions}. */
     public record UpgradeOptions(List<ApproveEach> approveEach) {}
@@ -76,6 +91,22 @@ public enum RunKind {
             boolean removeBinaries, boolean keepMachines, boolean removeVolumes, boolean removeLbServices) {
         public ResetOptions(boolean removeBinaries, boolean keepMachines) {
             this(removeBinaries, keepMachines, false, false);
+        }
+    }
+
+    /**
+     * @param backup the name of a backup in the store, or "latest"
+     * @param requestedAtMs identifies the request, and keeps the plan the same while it awaits approval
+     */
+    public record RestoreOptions(String backup, long requestedAtMs) {}
+
+    /**
+     * @param from the control plane to recover from, or "" for the one with the newest data
+     * @param requestedAtMs identifies the request
+     */
+    public record RecoverOptions(String from, long requestedAtMs) {
+        public RecoverOptions {
+            from = from == null ? "" : from;
         }
     }
 
@@ -135,7 +166,11 @@ public enum RunKind {
         /** Whether hosts that are not nodes yet can connect to the others. */
         CONNECTIONS,
         /** Hosts of nodes that are not in the manifest, if the request removes them. */
-        LEAVING_HOSTS
+        LEAVING_HOSTS,
+        /** The requested backup, read completely, and what was written since. */
+        BACKUP,
+        /** How recent each etcd member's data is, read from its files if it is stopped. */
+        ETCD_DATA
     }
 
     @SuppressWarnings("ImmutableEnumChecker") // a record of strings

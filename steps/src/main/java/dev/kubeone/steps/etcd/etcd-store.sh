@@ -62,6 +62,7 @@ print_if_members() {
   if ((n == 0)); then visit $(($1 + $2 + 16)) 0 print_value; else visit_page "$n" 0 print_value; fi
 }
 
+# members_once [function]: calls the function, by default print_if_members, for each bucket
 members_once() {
   local -a bytes
   local n page_size first meta=0
@@ -72,7 +73,7 @@ members_once() {
   number $((page_size + 64)) 8
   if ((n > first)); then meta=$page_size; fi
   number $((meta + 32)) 8
-  visit_page "$n" 0 print_if_members
+  visit_page "$n" 0 "${1:-print_if_members}"
 }
 
 # stored_members [seconds]: a line of JSON for each, once two reads agree. Fails if they do not in time.

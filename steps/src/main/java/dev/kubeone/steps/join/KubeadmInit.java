@@ -18,12 +18,14 @@ import java.util.Set;
 
 /** Initializes the first control plane. */
 public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptStep {
+    /** @param seed a directory on the host with the CAs and etcd data to start from */
     public record Inputs(
             String kubeadmConfig,
             ControlPlaneFiles.Inputs files,
             Encryption.Inputs encryption,
             Optional<String> endpoint,
-            Optional<Integer> endpointPort) {}
+            Optional<Integer> endpointPort,
+            Optional<String> seed) {}
 
     @Override
     public String title() {
@@ -32,6 +34,15 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        return planned(view, host, Optional.empty());
+    }
+
+    /** Plans the step with the CAs and etcd data of a backup, which an earlier step has put into the directory. */
+    public Optional<PlannedStep> seeded(ClusterView view, HostView host, String directory) {
+        return planned(view, host, Optional.of(directory));
+    }
+
+    private Optional<PlannedStep> planned(ClusterView view, HostView host, Optional<String> seed) {
         if (host.member()) {
             return Optional.empty();
         }
@@ -44,7 +55,8 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
                         ControlPlaneFiles.inputs(view),
                         Encryption.inputs(view.manifest()),
                         Optional.of(view.manifest().apiEndpoint().host()),
-                        Optional.of(view.manifest().apiEndpoint().port())))
+                        Optional.of(view.manifest().apiEndpoint().port()),
+                        seed))
                 // Allows four minutes for kubeadm to start the API server and eight for the load balancer to detect it.
                 .policy(900, 3, false)
                 .interruptible()

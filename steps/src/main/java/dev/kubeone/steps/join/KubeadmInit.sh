@@ -2,6 +2,7 @@
 # Purpose: make this host the cluster's first control plane.
 # Inputs:  KUBEADM_CONFIG   content of the kubeadm configuration
 #          ENDPOINT, ENDPOINT_PORT   see endpoint/own-endpoint.sh
+#          SEED             optional directory with the pki and data/member of a restored backup
 #          AUDIT_POLICY, … API_SERVER_FILE_<n>   optional API server files, see write_api_server_files
 #          ENCRYPTION, and as a secret ENCRYPTION_CONFIGURATION: see encryption/encryption.sh
 # Effect:  a running control plane behind the endpoint. A crashed or failed attempt is resumed if the API server is
@@ -37,13 +38,18 @@ echo "$wanted" >"$KUBEONE_STATE/init-started"
 if ((${#rest[@]} == 0)); then
   remove_earlier_node
   rm -rf "$KUBEONE_STATE/record" # left by a previous node
+  if [[ -n ${SEED:-} ]]; then
+    install -d -m 700 /var/lib/etcd
+    cp -a "$SEED/pki" /etc/kubernetes/
+    cp -a "$SEED/data/member" /var/lib/etcd/
+  fi
   write_encryption key || true
 fi
 endpoint_rules -D # left by a killed attempt
 said=$(mktemp)
 trap 'endpoint_rules -D; rm -f "$said"' EXIT
 endpoint_rules -I
-rest+=("--ignore-preflight-errors=$(spared_checks)")
+rest+=("--ignore-preflight-errors=$(spared_checks)" ${SEED:+--ignore-preflight-errors=DirAvailable--var-lib-etcd})
 before=$(api_server_starts)
 kubeadm init --config "$config" --skip-token-print --skip-certificate-key-print "${rest[@]}" > >(tee "$said") 2>&1 &
 initialising=$!

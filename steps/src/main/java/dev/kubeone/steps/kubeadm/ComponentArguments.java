@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The flags and mounts of the control plane components. Flags set in the manifest take precedence. */
-final class ComponentArguments {
+public final class ComponentArguments {
     static final String NODE_RESTRICTION = "NodeRestriction";
 
     private static final int USUAL_NODE_MASK = 24;
@@ -75,7 +75,7 @@ final class ComponentArguments {
         return members;
     }
 
-    static String inUrl(String address) {
+    public static String inUrl(String address) {
         return address.contains(":") ? "[" + address + "]" : address;
     }
 

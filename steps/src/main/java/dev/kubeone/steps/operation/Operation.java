@@ -17,6 +17,11 @@ public interface Operation {
 
     Completion completion(ClusterView view);
 
+    /** Returns warnings that change while the cluster runs. They do not affect the plan's hash. */
+    default List<String> notes(ClusterView view) {
+        return List.of();
+    }
+
     /** Whether the run may start on a cluster that is not adopted yet. It must then adopt it or change nothing. */
     default boolean acceptsForeignCluster(ClusterView view) {
         return false;

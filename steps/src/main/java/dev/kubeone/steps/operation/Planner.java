@@ -35,8 +35,10 @@ public final class Planner {
         var found = outline.findings().stream()
                 .flatMap(finding -> Stream.of(finding.what(), finding.what() + " → " + finding.next()))
                 .toList();
+        var notes = proceeds ? operation.notes(view) : List.<String>of();
         var warnings = Stream.of(
                         guards.stream().flatMap(guard -> guard.warnings(view).stream()),
+                        notes.stream(),
                         outsideWindows(view),
                         proceeds ? new MachineScope(view).warnings() : Stream.<String>of(),
                         quarantine.warnings())
@@ -61,9 +63,16 @@ public final class Planner {
                 .build();
         // Symptoms contain restart counts and container names, which would change the hash before approval.
         var symptoms = new UnhealthyComponents().warnings(view);
-        var lasting = warnings.stream().filter(text -> !symptoms.contains(text)).toList();
+        var lasting = warnings.stream()
+                .filter(text -> !symptoms.contains(text) && !notes.contains(text))
+                .toList();
         return unsigned.signed(
                 PlanDigest.of(PlanBuilder.builder(unsigned).warnings(lasting).build()));
+    }
+
+    /** Whether the hosts have the marker of this request. */
+    public static boolean isComplete(RunKind kind, ClusterView view) {
+        return Operations.of(kind).completion(view).isRecorded(kind, view);
     }
 
     /** Other blockers would only distract from a missing adoption. */

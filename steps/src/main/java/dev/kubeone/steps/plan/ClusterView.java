@@ -37,6 +37,7 @@ public final class ClusterView {
     private final List<HostView> workers;
     private final OsCatalog catalog;
     private final Predicate<String> included;
+    private final Optional<Record> inspected;
 
     /** @param included selects the hosts to include, by display name */
     private ClusterView(
@@ -44,42 +45,54 @@ public final class ClusterView {
             ResolvedObjects objects,
             ClusterFacts facts,
             OsCatalog catalog,
-            Predicate<String> included) {
+            Predicate<String> included,
+            Optional<Record> inspected) {
         this.desired = desired;
         this.objects = objects;
         this.facts = facts;
         this.catalog = catalog;
         this.included = included;
+        this.inspected = inspected;
         this.controlPlanes = views(manifest().controlPlane().hosts(), Role.CONTROL_PLANE);
         this.workers = views(manifest().staticWorkers().hosts(), Role.WORKER);
     }
 
     /** A view of all hosts of the manifest. */
     public static ClusterView of(DesiredCluster desired, ClusterFacts facts, OsCatalog catalog) {
-        return new ClusterView(desired, desired.objects(), facts, catalog, any -> true);
+        return new ClusterView(desired, desired.objects(), facts, catalog, any -> true, Optional.empty());
     }
 
     /** Returns a copy with a different target version. */
     public ClusterView to(String version) {
         var varied = desired.to(version);
-        return new ClusterView(varied, varied.objects(), facts, catalog, included);
+        return new ClusterView(varied, varied.objects(), facts, catalog, included, inspected);
     }
 
     /** Returns a copy with different facts, such as those predicted after a part of the plan. */
     public ClusterView seeing(ClusterFacts seen) {
-        return new ClusterView(desired, objects, seen, catalog, included);
+        return new ClusterView(desired, objects, seen, catalog, included, inspected);
     }
 
     /** Returns a copy limited to these hosts. Files and cluster objects are still rendered from the whole manifest. */
     public ClusterView only(Collection<HostView> hosts) {
         var names = hosts.stream().map(HostView::name).collect(Collectors.toSet());
-        return new ClusterView(desired, objects, facts, catalog, names::contains);
+        return new ClusterView(desired, objects, facts, catalog, names::contains, inspected);
+    }
+
+    /** Returns a copy with facts that were read for this request only, such as those of a backup. */
+    public ClusterView inspecting(Record more) {
+        return new ClusterView(desired, objects, facts, catalog, included, Optional.of(more));
+    }
+
+    /** Returns the facts of {@link #inspecting}, if they have this type. */
+    public <T extends Record> Optional<T> inspected(Class<T> type) {
+        return inspected.filter(type::isInstance).map(type::cast);
     }
 
     /** Returns a copy that fixes all kinds of drift. */
     public ClusterView fixingAll() {
         var all = desired.options().withFix(EnumSet.allOf(DriftKind.class));
-        return new ClusterView(desired.with(all), objects, facts, catalog, included);
+        return new ClusterView(desired.with(all), objects, facts, catalog, included, inspected);
     }
 
     /** Whether the plan lists every difference, not only the first ones. */

@@ -1,0 +1,36 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.dialogue.PlanDialogue;
+import dev.kubeone.client.dialogue.RunDialogue;
+import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.manifest.ManifestFile;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.plan.RunKind;
+import picocli.CommandLine.Option;
+
+/** Base class for commands that replace the data in etcd. */
+abstract class ReplaceDataCommand extends StartRunCommand {
+
+    @Option(names = "--dry-run", description = "Only show the plan.")
+    private boolean dryRun;
+
+    ReplaceDataCommand(RunKind kind) {
+        super(kind);
+    }
+
+    /** Distinguishes this request from earlier ones with the same arguments. */
+    long now() {
+        return root().around().clock().millis();
+    }
+
+    @Override
+    int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
+        if (!dryRun) {
+            return dialogue.run(sealed, server);
+        }
+        var request = new RunRequest(
+                sealed.manifest(), sealed.files(), false, true, screen.around().who(), options());
+        return new PlanDialogue(kind(), screen).run(request, server);
+    }
+}

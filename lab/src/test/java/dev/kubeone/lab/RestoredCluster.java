@@ -1,0 +1,138 @@
+package dev.kubeone.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.lab.Program.Ended;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+
+/** Writes data before and after a backup, and checks what a restore or a recovery has left of it. */
+final class RestoredCluster {
+
+    static final String SECRET = "mark3r-of-a-restored-secret";
+
+    private final LabCluster cluster;
+    private final LabHosts hosts;
+    private final Path manifest;
+
+    RestoredCluster(LabCluster cluster, Path manifest) {
+        this.cluster = cluster;
+        this.hosts = cluster.hosts();
+        this.manifest = manifest;
+    }
+
+    /** Runs the client with the manifest. */
+    Ended client(String... arguments) {
+        return cluster.client(Stream.concat(Stream.of(arguments), Stream.of("-m", manifest.toString()))
+                .toArray(String[]::new));
+    }
+
+    String kubectl(String arguments) {
+        return kubectl(hosts.controlPlane(1), arguments);
+    }
+
+    String kubectl(String host, String arguments) {
+        return hosts.onHost(host, "kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout 20s " + arguments)
+                .strip();
+    }
+
+    void writeData() {
+        kubectl("create secret generic before --from-literal=word=" + SECRET);
+    }
+
+    void assertData(String host) {
+        assertThat(kubectl(host, "get secret before -o 'jsonpath={.data.word}' | base64 -d"))
+                .isEqualTo(SECRET);
+    }
+
+    /** Deletes the data, and creates a ConfigMap and a running pod that the backup does not have. */
+    void diverge() {
+        kubectl("delete secret before");
+        kubectl("create configmap after");
+        kubectl(
+                "run ghost --image=docker.io/library/busybox:1.35 --grace-period=1 --overrides='{\"spec\": {\"nodeName\": \""
+                        + hosts.worker(1) + "\"}}' -- sleep 86399");
+        Awaitility.await("the pod to run").atMost(Duration.ofMinutes(2)).until(this::ghostRuns);
+    }
+
+    private boolean ghostRuns() {
+        return hosts.tryOnHost(hosts.worker(1), "pgrep -fx 'sleep 86399'").code() == 0;
+    }
+
+    /** Asserts that {@link #diverge} was undone, in the API and on the worker. */
+    void assertRestored() {
+        assertData(hosts.controlPlane(1));
+        assertThat(kubectl("get configmap/after pod/ghost --ignore-not-found")).isEmpty();
+        Awaitility.await("the ghost pod to be stopped")
+                .atMost(Duration.ofSeconds(90))
+                .until(() -> !ghostRuns());
+        assertNothingToDo();
+    }
+
+    void assertNothingToDo() {
+        assertThat(client("apply", "-y").mustSucceed().output()).containsIgnoringCase("nothing to do");
+    }
+
+    /** Calls etcd's JSON API on a host. */
+    Ended etcd(String host, String path, String body) {
+        return hosts.tryOnHost(
+                host,
+                "cd /etc/kubernetes/pki/etcd && curl -fsS --max-time 2 --cacert ca.crt --cert peer.crt --key peer.key -d '"
+                        + body + "' https://127.0.0.1:2379" + path);
+    }
+
+    /**
+     * Runs a command to its end, and kills the worker as soon as each step has started. Steps of the same kind that
+     * start together on several hosts share one kill.
+     *
+     * @return the names of the steps at which the worker was killed
+     */
+    List<String> killingAtEveryStep(String... arguments) {
+        var seen = new HashSet<>(stepLogs());
+        var killed = new ArrayList<String>();
+        try (var client =
+                cluster.startClient(Stream.concat(Stream.of(arguments), Stream.of("-y", "-m", manifest.toString()))
+                        .toList())) {
+            Awaitility.await("the run to end")
+                    .atMost(Duration.ofMinutes(30))
+                    .pollInterval(Duration.ofMillis(30))
+                    .until(() -> {
+                        var started = stepLogs().stream()
+                                .filter(seen::add)
+                                .map(log -> log.getFileName().toString().replaceFirst(".*?([A-Z][A-Za-z]+).*", "$1"))
+                                .filter(step -> !killed.contains(step))
+                                .distinct()
+                                .toList();
+                        if (!started.isEmpty()) {
+                            cluster.killWorker();
+                            killed.addAll(started);
+                            cluster.startWorker();
+                        }
+                        return !client.alive();
+                    });
+            client.await(Duration.ofSeconds(1)).mustSucceed();
+        }
+        return killed;
+    }
+
+    /** The worker creates a step's log when the step starts. */
+    private List<Path> stepLogs() {
+        var runs = cluster.folder().resolve("state/runs");
+        if (!Files.isDirectory(runs)) {
+            return List.of();
+        }
+        try (var files = Files.walk(runs)) {
+            return files.filter(file -> file.toString().endsWith(".log")).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("listing " + runs, e);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# Purpose: replace the data of this host's stopped etcd member with the prepared data.
+# Inputs:  NODE         the node name
+#          WORK         contains the prepared data, and the encryption configuration that it needs, if any
+#          KEPT         the directory for the previous data
+#          GENERATION   the number that marks this data as newer than that of former members
+# Effect:  /var/lib/etcd/member is the prepared data; the previous data and encryption configuration are in KEPT
+
+if [[ -e $WORK/replaced ]]; then exit 0; fi
+if [[ ! -d $WORK/data/member ]]; then
+  fail --decision "the prepared data in $WORK is missing" "cancel this run and start it again"
+fi
+stop_control_plane "$NODE"
+keep_data "$KEPT"
+install -d -m 700 /var/lib/etcd
+place "$WORK/data/member" /var/lib/etcd/member
+
+wanted=$WORK/pki/kubeone/encryption.yaml
+current=$(api_server_file encryption-provider-config)
+if [[ -s $wanted ]] && ! cmp -s "$wanted" "$current"; then
+  if [[ -e $current && ! -e $KEPT/encryption.yaml ]]; then cp -a "$current" "$KEPT/encryption.yaml"; fi
+  install -D -m 600 "$wanted" "$current.kubeone-new"
+  mv -f "$current.kubeone-new" "$current"
+  changed "encryption configuration of the backup"
+fi
+if [[ -e $WORK/unencrypted && -n $current ]]; then touch "$KUBEONE_STATE/secrets-to-rewrite"; fi
+
+write_file "$KUBEONE_STATE/etcd-generation" 0644 "$GENERATION"$'\n' as-it-is || true
+touch "$WORK/replaced"
+sync -f "$WORK"
+changed "etcd data replaced"

@@ -1,0 +1,46 @@
+package dev.kubeone.steps.etcd.data;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/** Starts a stopped control plane and waits until it serves. All members must be started in parallel. */
+public final class StartControlPlane implements HostStep<StartControlPlane.Inputs>, ScriptStep {
+
+    public record Inputs(String work) {}
+
+    @Override
+    public String title() {
+        return "start the control plane";
+    }
+
+    /** No difference requires this step. Operations plan it with {@link #planned}. */
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        return Optional.empty();
+    }
+
+    public Optional<PlannedStep> planned(HostView host, Replacement replacement) {
+        return Need.of(this, host, "the API server and the controllers start with empty caches")
+                .inputs(new Inputs(replacement.work()))
+                .policy(1200, 3, false)
+                .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("etcd/etcd.sh", "controlplane/health.sh", "kubelet/static-pods.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.kubeone.steps.operation.restore;
+
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.etcd.data.Replacement;
+import dev.kubeone.steps.operation.Completion;
+import dev.kubeone.steps.operation.Operation;
+import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.install.InstallOperation;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.restore.BackupCompatible;
+import dev.kubeone.steps.restore.BackupOfThisCluster;
+import dev.kubeone.steps.restore.RestoreLoss;
+import dev.kubeone.steps.restore.RestorePoint;
+import dev.kubeone.steps.step.Step;
+import dev.kubeone.steps.versions.SameVersion;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Restores a backup in place if a control plane of the manifest is still a node, and otherwise onto new hosts. */
+public final class RestoreOperation implements Operation, Sequence {
+
+    private final InPlace inPlace = new InPlace();
+    private final OnNewHosts onNewHosts = new OnNewHosts();
+
+    @Override
+    public List<Guard> guards(ClusterView view) {
+        var backup = List.of(new BackupOfThisCluster(), new BackupCompatible(), new RestoreLoss());
+        var hosts = RestorePoint.inPlace(view).isEmpty()
+                ? InstallOperation.guards(new SameVersion())
+                : InPlace.guards(view);
+        return Stream.<Guard>concat(backup.stream(), hosts.stream()).toList();
+    }
+
+    @Override
+    public List<String> notes(ClusterView view) {
+        return RestoreLoss.objects(view).stream().toList();
+    }
+
+    @Override
+    public Sequence sequence() {
+        return this;
+    }
+
+    /** The marker identifies the request, not the backup, which can be restored more than once. */
+    @Override
+    public Completion completion(ClusterView view) {
+        return Completion.byMarker(
+                Replacement.id(view.options(RunKind.RestoreOptions.class).requestedAtMs()));
+    }
+
+    @Override
+    public Stream<Step<?>> steps() {
+        return Stream.concat(inPlace.steps(), onNewHosts.steps());
+    }
+
+    @Override
+    public Outline outline(ClusterView view) {
+        var point = RestorePoint.of(view).orElseThrow();
+        return RestorePoint.inPlace(view).isEmpty() ? onNewHosts.outline(view, point) : inPlace.outline(view, point);
+    }
+}

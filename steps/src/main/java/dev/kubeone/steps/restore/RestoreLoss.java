@@ -1,0 +1,83 @@
+package dev.kubeone.steps.restore;
+
+import dev.kubeone.model.plan.Count;
+import dev.kubeone.steps.backup.BackupSource;
+import dev.kubeone.steps.etcd.data.MemberData;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes the age of the backup and what a restore loses. */
+public final class RestoreLoss implements Guard {
+
+    private static final int NAMED = 8;
+
+    @Override
+    public List<String> warnings(ClusterView view) {
+        return RestorePoint.of(view).map(point -> warnings(view, point)).orElse(List.of());
+    }
+
+    private static List<String> warnings(ClusterView view, RestorePoint point) {
+        var backup = point.backup();
+        var warnings = new ArrayList<String>();
+        warnings.add("backup " + backup.name() + " (Kubernetes " + backup.kubernetesVersion() + ") is "
+                + age(Duration.ofMillis(point.requestedAtMs() - backup.takenAtMs()))
+                + " old; every change to the cluster's objects after "
+                + Instant.ofEpochSecond(backup.takenAtMs() / 1000)
+                + " is lost, and deleted objects return; the contents of volumes are not restored");
+        if (!view.manifest().dynamicWorkers().isEmpty()) {
+            warnings.add(
+                    "machines created after the backup become unknown to the cluster; delete them at the provider");
+        }
+        if (RestorePoint.inPlace(view).isEmpty()) {
+            warnings.add("the old control planes must stay off, because they have the same CA");
+            if (!backup.endpoint().equals(BackupSource.of(view.manifest()).endpoint()) && backup.full()) {
+                warnings.add("the API endpoint was " + backup.endpoint()
+                        + "; kubeconfigs and machines that use it must be replaced");
+            }
+            return warnings;
+        }
+        if (point.members().stream().noneMatch(MemberData::responds)) {
+            warnings.add(
+                    "no etcd member responds, so the current state is not backed up; its data directories are kept");
+        }
+        if (point.otherEncryption()) {
+            warnings.add("the encryption configuration is replaced by the backup's; if the manifest has a custom one,"
+                    + " add the backup's keys to it before the next apply");
+        }
+        for (var host : view.hosts()) {
+            if (!host.facts().reachable()) {
+                warnings.add(host.name() + " is unreachable; restart its kubelet when it returns");
+            } else if (!host.member()) {
+                warnings.add(host.name() + " is not a node; run kubeone-client apply afterward to join it");
+            }
+        }
+        return warnings;
+    }
+
+    /** The objects that were written since the backup. This changes constantly in a running cluster. */
+    public static Optional<String> objects(ClusterView view) {
+        return RestorePoint.of(view).flatMap(RestorePoint::changes).map(changes -> {
+            var created = changes.created();
+            var named = String.join(", ", created.subList(0, Math.min(NAMED, created.size())));
+            return "the restore deletes " + (changes.more() ? "at least " : "")
+                    + Count.of(created.size(), "newer object")
+                    + (created.isEmpty() ? "" : " (" + named + (created.size() > NAMED ? ", …)" : ")"))
+                    + " and reverts " + Count.of(changes.modified(), "modified object");
+        });
+    }
+
+    private static String age(Duration age) {
+        if (age.toMinutes() < 1) {
+            return "less than a minute";
+        }
+        if (age.toHours() < 2) {
+            return Count.of(age.toMinutes(), "minute");
+        }
+        return age.toDays() < 2 ? Count.of(age.toHours(), "hour") : Count.of(age.toDays(), "day");
+    }
+}

@@ -17,6 +17,7 @@ import org.awaitility.Awaitility;
 /** Writes data before and after a backup, and checks what a restore or a recovery has left of it. */
 final class RestoredCluster {
 
+    static final String ENCRYPTION = "features:\n  encryptionProviders: {enable: true}\n";
     static final String SECRET = "mark3r-of-a-restored-secret";
 
     private final LabCluster cluster;

@@ -13,6 +13,9 @@ public final class ControlPlanesKnown implements Guard {
 
     @Override
     public List<Blocker> blockers(ClusterView view) {
+        if (RestorePoint.inPlace(view).isEmpty()) {
+            return List.of();
+        }
         var unreachable = view.controlPlanes().stream()
                 .filter(host -> !host.facts().reachable())
                 .map(host -> blocker(

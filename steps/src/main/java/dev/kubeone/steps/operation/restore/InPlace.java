@@ -24,7 +24,6 @@ import dev.kubeone.steps.os.OsCheck;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.restore.ControlPlanesKnown;
 import dev.kubeone.steps.restore.PrepareRestore;
 import dev.kubeone.steps.restore.RestorePoint;
 import dev.kubeone.steps.restore.UploadSnapshot;
@@ -59,7 +58,6 @@ final class InPlace {
 
     static List<Guard> guards(ClusterView view) {
         return List.of(
-                new ControlPlanesKnown(),
                 OsCheck.OS.rootAccess(),
                 new UniqueIdentities(),
                 new NotInAnotherCluster(),

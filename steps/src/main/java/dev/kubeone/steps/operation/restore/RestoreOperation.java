@@ -10,6 +10,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.restore.BackupCompatible;
 import dev.kubeone.steps.restore.BackupOfThisCluster;
+import dev.kubeone.steps.restore.ControlPlanesKnown;
 import dev.kubeone.steps.restore.RestoreLoss;
 import dev.kubeone.steps.restore.RestorePoint;
 import dev.kubeone.steps.step.Step;
@@ -25,7 +26,7 @@ public final class RestoreOperation implements Operation, Sequence {
 
     @Override
     public List<Guard> guards(ClusterView view) {
-        var backup = List.of(new BackupOfThisCluster(), new BackupCompatible(), new RestoreLoss());
+        var backup = List.of(new BackupOfThisCluster(), new BackupCompatible(), new RestoreLoss(), new ControlPlanesKnown());
         var hosts = RestorePoint.inPlace(view).isEmpty()
                 ? InstallOperation.guards(new SameVersion())
                 : InPlace.guards(view);

@@ -209,17 +209,22 @@ final class HostModel {
     }
 
     /** Removes all cluster state, and the binaries if requested. */
+    void resetNode(LedgerEntry entry) {
+        membership = null;
+        halfMade = false;
+        controlPlane = "";
+        unfinished = "";
+        recorded = "";
+        active.remove("kubelet");
+    }
+
     void reset(LedgerEntry entry) {
         var repositories = CATALOG.families().stream()
                 .flatMap(family -> family.packages().stream())
                 .flatMap(packages -> packages.repositories().paths())
                 .toList();
-        membership = null;
-        halfMade = false;
-        controlPlane = "";
-        unfinished = "";
+        resetNode(entry);
         owner = "";
-        recorded = "";
         enabled.clear();
         active.clear();
         if (entry.variable("BINARIES").equals("remove")) {

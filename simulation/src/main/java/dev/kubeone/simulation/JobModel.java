@@ -240,6 +240,21 @@ record JobModel(
                         environment -> List.of(
                                 "kubeone: packages of " + environment.get("KUBERNETES_VERSION") + " are available"),
                         NOTHING));
+        BY_NAME.put(
+                "RemoveEtcdMember",
+                new JobModel(
+                        Duration.ofSeconds(1),
+                        JobPreconditions::noObstacle,
+                        environment ->
+                                List.of("kubeone: changed etcd member " + environment.get("MEMBER_NAME") + " removed"),
+                        NOTHING));
+        BY_NAME.put(
+                "ResetNode",
+                new JobModel(
+                        Duration.ofSeconds(15),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed node " + environment.get("NODE") + " reset"),
+                        HostModel::resetNode));
         BY_NAME.put("KubeadmUpgradeApply", kubeadmUpgrade(Duration.ofSeconds(75)));
         BY_NAME.put("KubeadmUpgradeNode", kubeadmUpgrade(Duration.ofSeconds(60)));
         BY_NAME.put(

@@ -46,6 +46,19 @@ public record SafetyFacts(
         kubeadmSettings = kubeadmSettings == null ? List.of() : List.copyOf(kubeadmSettings);
     }
 
+    public SafetyFacts withEtcd(List<EtcdFacts> members) {
+        return new SafetyFacts(
+                budgets,
+                unavailable,
+                deprecatedApis,
+                members,
+                webhooks,
+                webhooksOnOneNode,
+                kubeadmSettings,
+                refusedPods,
+                forbiddenPods);
+    }
+
     /**
      * A PodDisruptionBudget.
      *

@@ -26,8 +26,8 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
      * @param members the member list; read from the database file if the member did not respond
      * @param peers IDs of the members that this member is connected to
      * @param corruptMembers IDs of the members with a CORRUPT alarm
-     * @param damage the log line in which a member without a leader reports unusable data
-     * @param generation incremented by each restore and recovery; absent before the first one
+     * @param damage the error with which a member without a leader reports unusable data
+     * @param generation increases with each restore and recovery; absent before the first one
      */
     public record Facts(
             Optional<String> alarm,
@@ -88,7 +88,7 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
 
     private EtcdCheck() {
         super("etcd", "etcd", Facts.class, 40);
-        guard(Scope.INSTALL, new LostMembers(), new OddControlPlanes());
+        guard(Scope.INSTALL, new EtcdQuorum(), new LostMembers(), new OddControlPlanes());
         guard(Scope.JOIN, otherFiles(false));
     }
 
@@ -133,8 +133,7 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
                             new Problem(
                                     "the etcd member at " + url
                                             + " never started and prevents other control planes from joining",
-                                    "to find its ID, run " + etcdctl(host.nodeName())
-                                            + " member list, then run the same command with member remove ID")));
+                                    "run kubeone-client apply --remove-hosts")));
         }
     }
 

@@ -53,7 +53,8 @@ public record EtcdCluster(List<HostView> hosts) {
 
     /** The hosts that can have a member. */
     public static List<HostView> candidates(ClusterView view) {
-        return Stream.concat(view.controlPlanes().stream(), view.leaving().stream().filter(HostView::controlPlane))
+        return Stream.concat(
+                        view.controlPlanes().stream(), view.leaving().stream().filter(HostView::controlPlane))
                 .toList();
     }
 
@@ -63,52 +64,77 @@ public record EtcdCluster(List<HostView> hosts) {
         if (contains(other) || !other.facts().cluster().etcdData()) {
             return true;
         }
-        if (facts.generationNumber() != generation() && !lists(other)) {
-            return facts.generationNumber() < generation();
+        var several = members().stream().filter(Member::votes).count() > 1;
+        if (facts.generationNumber() != generation()) {
+            return facts.generationNumber() < generation()
+                    || (several && facts.damage().isPresent());
         }
-        if (members().size() > 1) {
-            return facts.generationNumber() <= generation() || facts.damage().isPresent();
-        }
-        // A single member may be an empty new cluster. It prevails only over members that it has outlived.
-        return facts.damage().filter(line -> line.contains("permanently removed")).isPresent();
+        // A single member may be an empty new cluster, which must not replace members that have the data.
+        return several
+                || !other.member()
+                || facts.damage().filter(line -> line.contains("removed")).isPresent();
     }
 
     public boolean contains(HostView host) {
         return hosts.stream().anyMatch(own -> own.name().equals(host.name()));
     }
 
-    private boolean lists(HostView host) {
-        return member(host).isPresent();
+    /** Whether a member reports this cluster's ID. */
+    public boolean isSame(Status status) {
+        return ETCD.of(hosts.get(0))
+                .status()
+                .filter(own -> own.clusterId().equals(status.clusterId()))
+                .isPresent();
     }
 
     public long generation() {
-        return hosts.stream().mapToLong(host -> ETCD.of(host).generationNumber()).max().orElse(0);
+        return hosts.stream()
+                .mapToLong(host -> ETCD.of(host).generationNumber())
+                .max()
+                .orElse(0);
     }
 
     public List<Member> members() {
         return ETCD.of(hosts.get(0)).members();
     }
 
-    /** Returns the host's entry in the member list: by ID if it is part of this cluster, otherwise by address. */
+    /** Returns the host's entry in the member list. */
     public Optional<Member> member(HostView host) {
-        var id = ETCD.of(host).status().filter(status -> contains(host)).map(Status::memberId);
-        return members().stream()
-                .filter(member -> id.isPresent()
-                        ? member.id().equals(id.get())
-                        : member.isAt(host.config().privateAddress()) || member.isAt(host.config().publicAddress()))
+        if (contains(host)) {
+            return members().stream().filter(member -> isOn(member, host)).findFirst();
+        }
+        var others = members().stream()
+                .filter(member -> hosts.stream().noneMatch(own -> isOn(member, own)))
+                .toList();
+        var config = host.config();
+        // A name alone proves nothing about a new host: the member may still run on the old one.
+        var named = host.member() || !host.facts().reachable();
+        return Stream.concat(
+                        others.stream()
+                                .filter(member ->
+                                        member.isAt(config.privateAddress()) || member.isAt(config.publicAddress())),
+                        others.stream().filter(member -> named && member.name().equals(host.nodeName())))
                 .findFirst();
+    }
+
+    private static boolean isOn(Member member, HostView host) {
+        return ETCD.of(host)
+                .status()
+                .filter(status -> status.memberId().equals(member.id()))
+                .isPresent();
     }
 
     /** Whether the member responded on its host, or one that did is connected to it. */
     public boolean isUp(Member member) {
         return hosts.stream()
-                .map(ETCD::of)
-                .anyMatch(facts -> facts.peers().contains(member.id())
-                        || facts.status().filter(status -> status.memberId().equals(member.id())).isPresent());
+                .anyMatch(host -> isOn(member, host) || ETCD.of(host).peers().contains(member.id()));
     }
 
     public boolean isLeader(HostView host) {
         return contains(host)
-                && ETCD.of(host).status().filter(status -> status.memberId().equals(status.leader())).isPresent();
+                && ETCD.of(host)
+                        .status()
+                        .filter(status -> status.memberId().equals(status.leader()))
+                        .isPresent();
     }
 }

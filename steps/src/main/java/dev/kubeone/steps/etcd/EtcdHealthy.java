@@ -1,13 +1,10 @@
 package dev.kubeone.steps.etcd;
 
-import static dev.kubeone.steps.kubelet.KubeletCheck.KUBELET;
-
 import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
 import dev.kubeone.model.facts.SafetyFacts.Probe;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
-import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +14,7 @@ import java.util.stream.Stream;
  * alarms.
  */
 public final class EtcdHealthy implements Guard {
-    private static final String SEE_LOG = "check its log under /var/log/pods on the host";
+    public static final String SEE_LOG = "check its log under /var/log/pods on the host";
 
     /** etcd becomes read-only when it exceeds its quota, which is 2 GiB by default. */
     private static final long LARGE = 1_600_000_000L;
@@ -48,44 +45,35 @@ public final class EtcdHealthy implements Guard {
         return view.facts().api().safety().etcd();
     }
 
-    /**
-     * What to do about a member that is not healthy. A reset is mentioned only if the host shows that etcd exited with an
-     * error: a failed health check alone is no evidence of damaged data.
-     */
-    public static String advice(HostView host) {
-        var crashed = KUBELET.of(host).stoppedPods().stream()
-                .anyMatch(pod -> pod.name().equals("etcd") && !pod.lastError().isEmpty());
-        return crashed
-                ? SEE_LOG
-                        + "; only if it reports damaged data and most members are healthy, run kubeadm reset --force on the"
-                        + " host, then run kubeone-client apply to rejoin it"
-                : SEE_LOG;
-    }
-
     private Stream<Blocker> state(ClusterView view, EtcdFacts member) {
         var unknown = member.whyUnknown(Probe.MEMBER);
         if (unknown.isPresent()) {
             return Stream.of(blocker(member.host(), Problem.unknown("etcd", unknown.get())));
         }
-        return member.problem().isEmpty() ? known(member, view.controlPlanes().size()) : unhealthy(view, member);
+        return member.problem().isEmpty() ? known(member, joined(view)) : unhealthy(member);
     }
 
-    private Stream<Blocker> unhealthy(ClusterView view, EtcdFacts member) {
+    /** Control planes join after an upgrade. */
+    private static int joined(ClusterView view) {
+        return (int) view.controlPlanes().stream()
+                .filter(host -> host.member()
+                        || !host.facts().reachable()
+                        || members(view).stream()
+                                .anyMatch(member -> member.host().equals(host.name())))
+                .count();
+    }
+
+    private Stream<Blocker> unhealthy(EtcdFacts member) {
         if (member.problem().contains("ALARM")) {
             return Stream.of(blocker(
                     member.host(),
                     "etcd has raised an alarm and is read-only: " + member.problem(),
                     EtcdCheck.disarm(member.host(), member.problem())));
         }
-        var advice = view.controlPlanes().stream()
-                .filter(host -> host.name().equals(member.host()))
-                .findFirst()
-                .map(EtcdHealthy::advice)
-                .orElse(SEE_LOG);
         return Stream.of(blocker(
                 member.host(),
                 "the host's etcd member is unhealthy: " + member.problem(),
-                advice + "; no other member can be restarted while one is down"));
+                SEE_LOG + "; no other member can be restarted while one is down"));
     }
 
     private Stream<Blocker> known(EtcdFacts member, int wanted) {
@@ -95,7 +83,7 @@ public final class EtcdHealthy implements Guard {
                         member.host(),
                         "the host's etcd member lists " + member.members() + " started members, but there are " + wanted
                                 + " control planes",
-                        "finish pending joins with start-install, or remove stale members with etcdctl member remove"));
+                        "run kubeone-client apply --remove-hosts with the current version in the manifest"));
     }
 
     private Blocker raised(EtcdFacts member, String alarm) {

@@ -28,7 +28,7 @@ damage() {
   errors+='|crc mismatch|invalid database|checksum error|invalid page type|assertion failed: Page|failed to get all reachable pages'
   errors+='|failed to recover v3 backend|failed to find database snapshot file|wal: (file|snapshot) not found|found data inconsistency'
   line=$(find /var/log/pods/kube-system_etcd-*/etcd -name '*.log' -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -n 2 |
-    cut -d' ' -f2- | xargs -r tail -qn 200 | grep -oE "($errors)[^\"]{0,100}" | tail -n 1 || true)
+    cut -d' ' -f2- | xargs -r tail -qn 200 | grep -oE "$errors" | tail -n 1 | sed -E 's/\([0-9]+\)//' || true)
   if [[ -n $line ]]; then fact damage "$line"; fi
 }
 

@@ -28,6 +28,8 @@ touch "$KUBEONE_STATE/join-started"
 if [[ -n ${PKI_ARCHIVE:-} ]]; then
   install -d -m 755 /etc/kubernetes/pki
   base64 -d <<<"$PKI_ARCHIVE" | tar -C /etc/kubernetes/pki -xf -
+  rm -f "$KUBEONE_STATE/etcd-generation"
+  if [[ -e /etc/kubernetes/pki/etcd-generation ]]; then mv /etc/kubernetes/pki/etcd-generation "$KUBEONE_STATE/"; fi
 fi
 # kubeadm gives all kubelets the resolvConf path of the first control plane. A host without systemd-resolved lacks that file and
 # cannot start pods.

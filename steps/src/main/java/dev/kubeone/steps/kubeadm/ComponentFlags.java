@@ -40,7 +40,7 @@ public final class ComponentFlags {
             SCHEDULER,
             Map.of("bind-address", "127.0.0.1", "leader-elect", "true"));
 
-    /** Depends on the control plane hosts, and is updated when one joins or is upgraded. */
+    /** A list whose order does not matter. */
     private static final String MEMBERS = "etcd-servers";
 
     private ComponentFlags() {}
@@ -61,7 +61,6 @@ public final class ComponentFlags {
                     case ETCD -> arguments.etcd();
                     default -> throw new IllegalArgumentException("unknown control plane component: " + part);
                 });
-        flags.remove(MEMBERS);
         USUAL.getOrDefault(part, Map.of()).forEach(flags::putIfAbsent);
         return flags;
     }
@@ -105,11 +104,17 @@ public final class ComponentFlags {
             var is = seen.get(name);
             var should = wanted.get(name);
             // Some kubeadm releases omit flags that have the component's default value.
-            if (!Objects.equals(is, should) && !(is == null && Objects.equals(should, usual.get(name)))) {
+            if (!same(name, is, should) && !(is == null && Objects.equals(should, usual.get(name)))) {
                 differences.add(Difference.of(part + "'s flag " + name, shown(is), shown(should)));
             }
         }
         return differences;
+    }
+
+    private static boolean same(String name, @Nullable String is, @Nullable String should) {
+        return (name.equals(MEMBERS) && is != null && should != null)
+                ? new TreeSet<>(List.of(is.split(","))).equals(new TreeSet<>(List.of(should.split(","))))
+                : Objects.equals(is, should);
     }
 
     private static String shown(@Nullable String value) {

@@ -29,6 +29,7 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
      * @param missingAddress the manifest's address, if no interface has it
      * @param missingRoutes the pod network, if it has no routes to other nodes; there may be no other node
      * @param apiUnreachable the kubelet's API endpoint, if it does not respond
+     * @param lostAddress the address that the node joined with, if the host now has the manifest's address instead
      */
     public record Facts(
             List<String> configs,
@@ -41,7 +42,8 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
             Optional<String> missingRoutes,
             List<Pod> isolatedPods,
             Optional<Range> wrongRange,
-            Optional<Unreachable> apiUnreachable) {}
+            Optional<Unreachable> apiUnreachable,
+            Optional<String> lostAddress) {}
 
     public record Address(String wanted, String actual) {}
 

@@ -65,6 +65,17 @@ isolated_pods() {
   done
 }
 
+lost_address() {
+  local joined own
+  joined=$(grep -hsoE -m 1 -e '--(node-ip|advertise-address)=[0-9a-fA-F.:]+' /var/lib/kubelet/kubeadm-flags.env \
+    /etc/kubernetes/manifests/kube-apiserver.yaml | head -n 1 || true)
+  joined=${joined#*=}
+  if [[ -z $joined || $joined == @("$ADDRESS"|0.0.0.0|::) ]]; then return 0; fi
+  if own=$(ip -o address show to "$joined" 2>/dev/null) && [[ -z $own && -n $(ip -o address show to "$ADDRESS" 2>/dev/null) ]]; then
+    fact lostAddress "$joined"
+  fi
+}
+
 if ! is_node; then
   for path in /etc/cni/net.d/*.{conf,conflist,json}; do
     if [[ -e $path ]]; then fact configs "$path"; fi
@@ -90,4 +101,5 @@ if [[ $config == 10-@(flannel|canal).conflist ]]; then
   esac
   isolated_pods "$config"
 fi
+lost_address
 own_node

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public final class MovedNodes implements Guard {
     public static final String FIX =
-            "restore the host's address, or run kubeadm reset -f on the host and then kubeone-client apply to rejoin it";
+            "restore the address in the manifest, or remove the old address from the host and run kubeone-client apply to rejoin it";
 
     @Override
     public List<String> warnings(ClusterView view) {

@@ -34,6 +34,16 @@ public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
                         .planned();
     }
 
+    /** Plans the step for the Node of another host, or for one that could not be observed. */
+    public Optional<PlannedStep> planned(HostView on, String node, String reason) {
+        return Need.of(this, on, reason)
+                .title("remove node " + node)
+                .after(node)
+                .inputs(new Inputs(node))
+                .policy(60, 10, false)
+                .planned();
+    }
+
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
         try (var api = context.api()) {

@@ -9,12 +9,14 @@ import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.etcd.EtcdHealthy;
+import dev.kubeone.steps.etcd.EtcdQuorum;
 import dev.kubeone.steps.index.HostChecks;
 import dev.kubeone.steps.nodes.MovedNodes;
 import dev.kubeone.steps.nodes.NodesReady;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.repair.Repair;
 import dev.kubeone.steps.services.ServicesCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,15 +35,20 @@ public final class ClusterFindings {
 
     private final ClusterView view;
     private final LeavingHosts leaving;
+    private final Repair repair;
     private final List<Finding> findings = new ArrayList<>();
 
     private ClusterFindings(ClusterView view) {
         this.view = view;
         this.leaving = new LeavingHosts(view);
+        this.repair = new Repair(view);
     }
 
     public static List<Finding> of(ClusterView view) {
         var cluster = new ClusterFindings(view);
+        var quorum = EtcdQuorum.problem(view);
+        quorum.ifPresent(
+                problem -> cluster.found("quorum", DriftKind.etcd, PlannedStep.CLUSTER, problem.why(), problem.next()));
         view.hosts().forEach(cluster::host);
         if (view.facts().api().reachable()) {
             view.hosts().stream().filter(HostView::member).forEach(cluster::node);
@@ -49,7 +56,9 @@ public final class ClusterFindings {
             view.unlisted().nodes().forEach(cluster::unknown);
             view.facts().api().symptoms().forEach(cluster::symptom);
         } else {
-            var problem = view.facts().api().problem().split(" → ", 2);
+            var problem = quorum.isPresent()
+                    ? new String[] {"it depends on etcd", "repair etcd first"}
+                    : view.facts().api().problem().split(" → ", 2);
             cluster.found(
                     "api",
                     DriftKind.nodes,
@@ -87,6 +96,9 @@ public final class ClusterFindings {
                             .orElse("the host is in the manifest but is not a node of the cluster"),
                     "run kubeone-client apply to join it");
         }
+        if (host.member()) {
+            repair.problem(host).ifPresent(problem -> found("repair", DriftKind.hosts, host, problem));
+        }
         HostChecks.ALL.forEach(
                 check -> check.findings(view, host, (id, problem) -> found(id, check.drift(), host, problem)));
         facts.checks().stream()
@@ -96,7 +108,9 @@ public final class ClusterFindings {
                         DriftKind.system,
                         host,
                         Problem.unknown(fact.value(0), fact.value(1))));
-        if (host.ready() && ServicesCheck.SERVICES.of(host).dnsPacketsLost().isPresent()) {
+        if (host.ready()
+                && repair.problem(host).isEmpty()
+                && ServicesCheck.SERVICES.of(host).dnsPacketsLost().isPresent()) {
             host.previousAddresses()
                     .ifPresent(known -> found(
                             "address",
@@ -145,7 +159,7 @@ public final class ClusterFindings {
                     DriftKind.etcd,
                     host.name(),
                     "its etcd member is not running or not ready",
-                    EtcdHealthy.advice(host) + "; a cluster of " + whole + " members tolerates the loss of "
+                    EtcdHealthy.SEE_LOG + "; a cluster of " + whole + " members tolerates the loss of "
                             + (whole - 1) / 2);
         }
     }

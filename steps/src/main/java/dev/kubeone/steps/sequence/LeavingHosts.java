@@ -101,9 +101,10 @@ public final class LeavingHosts {
             return Problem.of(
                     " and is kept because " + host.config().publicAddress() + " is unreachable: "
                             + facts.silence().why(),
-                    facts.silence().next().replaceFirst("[.]$", "") + "; if it is permanently lost, run "
-                            + (host.controlPlane() ? "etcdctl member remove, then " : "") + "kubectl delete node "
-                            + host.nodeName());
+                    facts.silence().next().replaceFirst("[.]$", "") + "; if it is permanently lost, "
+                            + (host.controlPlane()
+                                    ? "power it off and run the command again"
+                                    : "run kubectl delete node " + host.nodeName()));
         }
         if (facts.cluster().any()
                 && !facts.cluster().owner().equals(view.manifest().name())) {

@@ -54,7 +54,7 @@ class TouchedClustersTest {
                 .singleElement()
                 .satisfies(blocker -> {
                     assertThat(blocker.where()).isEqualTo("cp-3");
-                    assertThat(blocker.next()).contains("exec etcd-cp-1 -- etcdctl", "kubectl delete node cp-3");
+                    assertThat(blocker.next()).contains("start its host", "apply --remove-hosts");
                 });
         assertThat(new LostMembers().blockers(cluster("", facts -> facts)))
                 .as("nobody joins")

@@ -145,7 +145,7 @@ class BrokenNetworksTest {
         assertThat(found(view.seeing(new ClusterFacts(hosts, view.facts().api()))))
                 .singleElement()
                 .asString()
-                .contains("the etcd member at https://198.51.100.7:2380 never started", "member remove ID");
+                .contains("the etcd member at https://198.51.100.7:2380 never started", "apply --remove-hosts");
     }
 
     @Test
@@ -172,7 +172,7 @@ class BrokenNetworksTest {
         assertThat(found(moved))
                 .singleElement()
                 .asString()
-                .contains("its node has the address 198.51.100.7", "kubeadm reset -f")
+                .contains("its node has the address 198.51.100.7", "apply to rejoin it")
                 .doesNotContain("8472");
     }
 

@@ -10,12 +10,18 @@ import dev.kubeone.steps.operation.install.InstallOperation;
 import dev.kubeone.steps.operation.upgrade.UpgradeOperation;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.repair.Repair;
 import java.util.List;
 
-/** Combines install, upgrade and reconcile as the cluster needs them. */
+/** Combines repair, install, upgrade and reconcile as the cluster needs them. */
 public final class ApplyOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
+        var repair = new Repair(view);
+        return repair.guards(guardsAfter(repair.after()));
+    }
+
+    private static List<Guard> guardsAfter(ClusterView view) {
         var needs = Needs.of(view);
         if (needs.upgrades()) {
             return UpgradeOperation.guards(needs.joins());
@@ -32,7 +38,7 @@ public final class ApplyOperation implements Operation {
 
     @Override
     public Sequence sequence() {
-        return new ApplySequence(Needs::of);
+        return ApplySequence.toApply();
     }
 
     @Override
@@ -43,11 +49,11 @@ public final class ApplyOperation implements Operation {
     @Override
     public Quarantine quarantine(ClusterView view) {
         var quarantine = Quarantine.of(view);
-        return Needs.of(quarantine.view()).upgrades() ? quarantine : Quarantine.none(view);
+        return Needs.of(new Repair(quarantine.view()).after()).upgrades() ? quarantine : Quarantine.none(view);
     }
 
     @Override
     public RunKind planKind(RunKind requested, ClusterView view) {
-        return Needs.of(view).kind();
+        return Needs.of(new Repair(view).after()).kind();
     }
 }

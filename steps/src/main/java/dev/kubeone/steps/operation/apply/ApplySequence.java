@@ -8,30 +8,39 @@ import dev.kubeone.steps.operation.adopt.AdoptSequence;
 import dev.kubeone.steps.operation.install.InstallSequence;
 import dev.kubeone.steps.operation.upgrade.UpgradeSequence;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.repair.Repair;
 import dev.kubeone.steps.sequence.ClusterFindings;
 import dev.kubeone.steps.sequence.LeavingHosts;
 import dev.kubeone.steps.step.Step;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Converges a cluster to its manifest in one plan. It upgrades nodes first, because a joining kubelet must not be newer
+ * Converges a cluster to its manifest in one plan. After any repair, it upgrades nodes, because a joining kubelet must not be newer
  * than an API server. It then joins hosts, repairs drift and removes hosts.
  */
 public final class ApplySequence implements Sequence {
     private final AdoptSequence adoption = new AdoptSequence();
     private final InstallSequence install = new InstallSequence();
     private final UpgradeSequence upgrade = new UpgradeSequence();
-    private final Function<ClusterView, Needs> needsOf;
+    private final boolean onlyDrift;
 
-    public ApplySequence(Function<ClusterView, Needs> needsOf) {
-        this.needsOf = needsOf;
+    private ApplySequence(boolean onlyDrift) {
+        this.onlyDrift = onlyDrift;
+    }
+
+    static ApplySequence toApply() {
+        return new ApplySequence(false);
+    }
+
+    /** Changes neither versions nor the membership. */
+    public static ApplySequence toReconcile() {
+        return new ApplySequence(true);
     }
 
     @Override
     public Stream<Step<?>> steps() {
-        return Stream.of(adoption.steps(), install.steps(), upgrade.steps(), LeavingHosts.steps())
+        return Stream.of(adoption.steps(), install.steps(), upgrade.steps(), LeavingHosts.steps(), Repair.steps())
                 .flatMap(steps -> steps);
     }
 
@@ -41,13 +50,22 @@ public final class ApplySequence implements Sequence {
 
     @Override
     public Outline outline(ClusterView view) {
-        var needs = needsOf.apply(view);
-        var upgrades = needs.upgrades();
-        var joins = needs.joins();
-        if (needs.creates() || InstallSequence.preparesOnly(view)) {
+        var outline = new OutlineBuilder(view);
+        if (onlyDrift) {
+            return converge(view, new Needs(false, false, false), outline);
+        }
+        if (Needs.of(view).creates() || InstallSequence.preparesOnly(view)) {
             return install.outline(view);
         }
-        var outline = new OutlineBuilder(view);
+        var repair = new Repair(view);
+        repair.outline(outline);
+        var after = repair.after();
+        return converge(after, Needs.of(after), outline.at(after, ""));
+    }
+
+    private Outline converge(ClusterView view, Needs needs, OutlineBuilder outline) {
+        var upgrades = needs.upgrades();
+        var joins = needs.joins();
         if (adopts(view)) {
             adoption.adopt(view, outline);
         } else if (Ownership.isForeign(view)) {

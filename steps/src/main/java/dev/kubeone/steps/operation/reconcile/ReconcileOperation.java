@@ -11,7 +11,6 @@ import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Sequence;
 import dev.kubeone.steps.operation.apply.ApplySequence;
-import dev.kubeone.steps.operation.apply.Needs;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.versions.ControlPlaneAtVersion;
@@ -37,7 +36,7 @@ public final class ReconcileOperation implements Operation {
 
     @Override
     public Sequence sequence() {
-        return new ApplySequence(view -> new Needs(false, false, false));
+        return ApplySequence.toReconcile();
     }
 
     @Override

@@ -1,0 +1,162 @@
+package dev.kubeone.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Damages the control plane of one cluster in every way that an apply repairs. Each test starts from the previous one's cluster. */
+@OnLabHosts
+@Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RepairE2E {
+    private static final int DRIFT = 25;
+    private static final String ETCD = "/etc/kubernetes/manifests/etcd.yaml";
+
+    private static LabCluster lab;
+    private static LabHosts hosts;
+    private static ChangingCluster cluster;
+
+    @BeforeAll
+    static void hosts() {
+        lab = new LabCluster(3, 1, Map.of());
+        hosts = lab.hosts();
+        cluster = new ChangingCluster(lab, "repair", hosts.manifest("repair"), "");
+        cluster.balance(6);
+        cluster.controlPlanes.add(hosts.controlPlane(1));
+        cluster.workers.add(hosts.worker(1));
+        cluster.apply().mustSucceed();
+        cluster.writeData();
+    }
+
+    @AfterAll
+    static void remove() {
+        if (lab != null) {
+            lab.close();
+        }
+    }
+
+    @Test
+    @Order(1)
+    void oneControlPlaneGrowsToThree() {
+        cluster.controlPlanes.addAll(List.of(hosts.controlPlane(2), hosts.controlPlane(3)));
+
+        cluster.repair("grown to three");
+    }
+
+    @Test
+    @Order(2)
+    void aLostControlPlaneIsReplacedOnlyOnRequestAndWithoutAFailedRequest() {
+        var lost = hosts.controlPlane(3);
+        hosts.lab("kill", lost);
+        hosts.lab("host", "up", hosts.controlPlane(4), cluster.address(5));
+
+        var unreachable = cluster.apply("--remove-hosts");
+        assertThat(unreachable.code()).as(unreachable.output()).isEqualTo(DRIFT);
+        cluster.controlPlanes.set(2, hosts.controlPlane(4));
+        assertThat(cluster.apply().output()).contains("[LostMembers]", "--remove-hosts");
+        assertThat(cluster.members(hosts.controlPlane(1))).contains(lost);
+
+        try (var probe = new ApiProbe(hosts, 10)) {
+            cluster.repair("replaced by a new host", "--remove-hosts");
+            var failed = probe.bad().stream()
+                    .filter(bad -> !bad.problem().equals("slow"))
+                    .toList();
+            System.out.println("replacement: " + failed.size() + " of " + probe.sent() + " requests failed, "
+                    + (probe.bad().size() - failed.size()) + " took over 3 s");
+            assertThat(failed).as("load balancer log:%n%s", hosts.balancerLog()).isEmpty();
+        }
+    }
+
+    @Test
+    @Order(3)
+    void theFirstControlPlaneIsReinstalled() {
+        cluster.reinstall(hosts.controlPlane(1));
+
+        assertThat(cluster.repair("reinstalled")).contains("remove etcd member " + hosts.controlPlane(1));
+    }
+
+    @Test
+    @Order(4)
+    void aMemberLosesItsData() {
+        hosts.onHost(hosts.controlPlane(2), "rm -rf /var/lib/etcd/member; pkill -KILL -x etcd");
+        awaitFinding("its etcd data is");
+
+        cluster.repair("missing data");
+    }
+
+    @Test
+    @Order(5)
+    void aMemberHasCorruptData() {
+        var host = hosts.controlPlane(2);
+        hosts.onHost(
+                host,
+                "pkill -STOP -x etcd; dd if=/dev/urandom of=/var/lib/etcd/member/snap/db bs=4096 count=64 conv=notrunc;"
+                        + " pkill -KILL -x etcd");
+        awaitFinding("its etcd data is unusable");
+
+        cluster.repair("corrupt data");
+
+        assertThat(hosts.onHost(host, "ls /var/lib/etcd-kept/*/member/snap/db")).isNotBlank();
+    }
+
+    /** The manifest of the first control plane, and of any after an upgrade, names only its own member. */
+    @Test
+    @Order(6)
+    void aMemberFoundsAnotherEtcdCluster() {
+        var host = hosts.controlPlane(1);
+        hosts.onHost(host, """
+                set -e
+                mv %1$s /root/etcd.yaml
+                while pgrep -x etcd; do sleep 1; done
+                rm -rf /var/lib/etcd/member
+                sed -i -E -e '/--initial-cluster-state/d' \\
+                  -e 's|--initial-cluster=.*|--initial-cluster=%2$s=https://%3$s:2380|' /root/etcd.yaml
+                mv /root/etcd.yaml %1$s
+                """.formatted(ETCD, host, cluster.addressOf(host)));
+        awaitFinding("belongs to a different etcd cluster");
+
+        cluster.repair("another etcd cluster");
+    }
+
+    @Test
+    @Order(7)
+    void aControlPlaneGetsANewAddress() {
+        cluster.move(hosts.controlPlane(4), cluster.address(6));
+
+        assertThat(cluster.repair("new address")).contains("its address changed");
+    }
+
+    @Test
+    @Order(8)
+    void aWorkerIsPromoted() {
+        cluster.controlPlanes.add(cluster.workers.remove(0));
+
+        assertThat(cluster.repair("promoted")).contains("drain the node");
+    }
+
+    @Test
+    @Order(9)
+    void theControlPlaneShrinksToOne() {
+        cluster.controlPlanes.retainAll(List.of(hosts.controlPlane(1)));
+
+        cluster.repair("shrunk to one", "--remove-hosts");
+    }
+
+    private static void awaitFinding(String text) {
+        var manifest = cluster.manifest().toString();
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(4))
+                .untilAsserted(() ->
+                        assertThat(lab.client("drift", "-m", manifest).output()).contains(text));
+    }
+}

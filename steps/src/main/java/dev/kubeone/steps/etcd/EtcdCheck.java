@@ -103,8 +103,7 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
                 "EtcdAlarm",
                 (view, host) -> of(host).alarm()
                         .map(alarm -> new Problem(
-                                "etcd has raised the alarm " + alarm + " and is read-only",
-                                disarm(host.nodeName(), alarm))));
+                                "etcd has raised the alarm " + alarm + " and is read-only", disarm(alarm))));
     }
 
     /**
@@ -142,17 +141,9 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
         return DriftKind.etcd;
     }
 
-    static String disarm(String node, String alarm) {
+    static String disarm(String alarm) {
         return alarm.contains("NOSPACE")
-                ? "delete unused objects, then run these etcdctl commands in order: endpoint status -w json (shows the revision), compact REVISION, defrag --cluster, alarm disarm. Prefix each with: "
-                        + etcdctl(node)
-                : "replace the corrupt member, then run " + etcdctl(node) + " alarm disarm";
-    }
-
-    /** The start of an etcdctl command. The binary exists only in the etcd pods. */
-    static String etcdctl(String node) {
-        var pki = "/etc/kubernetes/pki/etcd/";
-        return "kubectl -n kube-system exec etcd-" + node + " -- etcdctl --cacert " + pki + "ca.crt --cert " + pki
-                + "peer.crt --key " + pki + "peer.key";
+                ? "run kubeone-client apply, which compacts and defragments etcd"
+                : "run kubeone-client apply, which replaces the member that the alarm names; if it names none, run kubeone-client restore";
     }
 }

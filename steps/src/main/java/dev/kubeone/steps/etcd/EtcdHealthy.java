@@ -16,9 +16,6 @@ import java.util.stream.Stream;
 public final class EtcdHealthy implements Guard {
     public static final String SEE_LOG = "check its log under /var/log/pods on the host";
 
-    /** etcd becomes read-only when it exceeds its quota, which is 2 GiB by default. */
-    private static final long LARGE = 1_600_000_000L;
-
     @Override
     public List<Blocker> blockers(ClusterView view) {
         return members(view).stream()
@@ -30,15 +27,11 @@ public final class EtcdHealthy implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
         var members = members(view);
-        var large = members.stream()
-                .filter(member -> member.bytes() > LARGE)
-                .map(member -> "etcd on " + member.host() + " uses " + member.bytes() / 1_000_000
-                        + " MB of a default quota of 2147 MB; defragment it or delete unused objects");
         var spare = members.size() == 1 || members.size() == 2
                 ? Stream.of("etcd has " + members.size() + (members.size() == 1 ? " member" : " members")
                         + ", so the API is unavailable while a control plane is upgraded")
                 : Stream.<String>empty();
-        return Stream.concat(spare, large).toList();
+        return spare.toList();
     }
 
     private static List<EtcdFacts> members(ClusterView view) {
@@ -68,7 +61,7 @@ public final class EtcdHealthy implements Guard {
             return Stream.of(blocker(
                     member.host(),
                     "etcd has raised an alarm and is read-only: " + member.problem(),
-                    EtcdCheck.disarm(member.host(), member.problem())));
+                    EtcdCheck.disarm(member.problem())));
         }
         return Stream.of(blocker(
                 member.host(),
@@ -87,6 +80,6 @@ public final class EtcdHealthy implements Guard {
     }
 
     private Blocker raised(EtcdFacts member, String alarm) {
-        return blocker(member.host(), "etcd has raised the alarm " + alarm, EtcdCheck.disarm(member.host(), alarm));
+        return blocker(member.host(), "etcd has raised the alarm " + alarm, EtcdCheck.disarm(alarm));
     }
 }

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Predicts the facts after {@link Repair} has removed members and Nodes and reset hosts. */
-record FactsAfterRepair(ClusterView view, List<Defect> resets, List<Member> members, List<String> nodes) {
+record FactsAfterRepair(
+        ClusterView view, List<Defect> resets, List<Member> members, List<String> nodes, boolean freesSpace) {
     /** The checks whose facts describe the node and not its host. */
     private static final List<String> OF_NODE = List.of("etcd.", "kubelet.", "pki.", "services.", "dns.", "network.");
 
@@ -47,6 +48,7 @@ record FactsAfterRepair(ClusterView view, List<Defect> resets, List<Member> memb
             case "etcd.members", "etcd.peers", "etcd.corruptMembers" -> isRemoved(fact.value(0));
             case "etcd.unstartedMembers" ->
                 members.stream().anyMatch(member -> member.peerUrl().equals(fact.value(0)));
+            case "etcd.alarm" -> isDisarmed(fact.value(0));
             default -> false;
         };
     }
@@ -79,10 +81,12 @@ record FactsAfterRepair(ClusterView view, List<Defect> resets, List<Member> memb
                 .filter(member -> !isReset(member.host()))
                 .map(member -> new EtcdFacts(
                         member.host(),
-                        member.problem(),
+                        isDisarmed(member.problem()) ? "" : member.problem(),
                         member.members() - voters,
                         member.bytes(),
-                        member.alarms(),
+                        member.alarms().stream()
+                                .filter(alarm -> !isDisarmed(alarm))
+                                .toList(),
                         member.unlike(),
                         member.unknown()))
                 .toList();
@@ -95,6 +99,10 @@ record FactsAfterRepair(ClusterView view, List<Defect> resets, List<Member> memb
                         .toList())
                 .safety(now.safety().withEtcd(etcd))
                 .build();
+    }
+
+    private boolean isDisarmed(String alarm) {
+        return freesSpace && alarm.contains("NOSPACE");
     }
 
     private boolean isReset(String host) {

@@ -5,6 +5,7 @@ import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.drain.DrainNode;
 import dev.kubeone.steps.etcd.EtcdCheck.Member;
+import dev.kubeone.steps.etcd.space.FullEtcd;
 import dev.kubeone.steps.nodes.RemoveNode;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.plan.ClusterView;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The first part of an apply: removes etcd members that cannot continue, and resets the nodes that must join again. The rest
+ * The first part of an apply: removes etcd members that cannot continue, frees a full etcd, and resets the nodes that must join again. The rest
  * of the plan is computed from {@link #after()}, where they are ordinary new hosts.
  */
 public final class Repair {
@@ -27,6 +28,7 @@ public final class Repair {
     private static final DrainNode DRAIN = new DrainNode();
     private static final ResetNode RESET = new ResetNode();
     private static final RemoveNode REMOVE_NODE = new RemoveNode();
+    private static final FullEtcd FULL = new FullEtcd();
     private static final String UNLISTED = "it is down and belongs to no host in the manifest";
 
     private final ClusterView view;
@@ -35,6 +37,7 @@ public final class Repair {
     private final List<Defect> found;
     private final List<Defect> defects;
     private final List<Member> abandoned;
+    private final boolean full;
 
     public Repair(ClusterView view) {
         this.view = view;
@@ -44,17 +47,18 @@ public final class Repair {
         var possible = intact.isPresent() && !view.options(RunScope.class).prepareOnly() && !Ownership.isForeign(view);
         this.defects = possible ? found : List.of();
         this.abandoned = possible && view.removesHosts() ? diagnosis.abandoned() : List.of();
+        this.full = possible && FULL.applies(view);
     }
 
     public static Stream<Step<?>> steps() {
-        return Stream.of(REMOVE_MEMBER, RESET);
+        return Stream.concat(Stream.of(REMOVE_MEMBER, RESET), FULL.steps());
     }
 
     /** Returns the predicted view after the repair. */
     public ClusterView after() {
-        return defects.isEmpty() && abandoned.isEmpty()
+        return defects.isEmpty() && abandoned.isEmpty() && !full
                 ? view
-                : view.seeing(new FactsAfterRepair(view, resets(), members(), nodes().toList()).facts());
+                : view.seeing(new FactsAfterRepair(view, resets(), members(), nodes().toList(), full).facts());
     }
 
     public void outline(OutlineBuilder outline) {
@@ -71,6 +75,12 @@ public final class Repair {
                 .forEach(defect -> members.planned(
                         defect.member().flatMap(member -> REMOVE_MEMBER.planned(on, member, defect.why()))));
         members.end().end();
+
+        if (full) {
+            var space = outline.stage("Free space in etcd").lane("etcd");
+            FULL.planned(view).forEach(space::planned);
+            space.end().end();
+        }
 
         var hosts = outline.stage("Reset nodes that join again").lane("nodes, one by one");
         resets().forEach(defect -> {

@@ -10,6 +10,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.etcd.EtcdQuorum;
+import dev.kubeone.steps.etcd.space.EtcdQuota;
 import dev.kubeone.steps.index.HostChecks;
 import dev.kubeone.steps.nodes.MovedNodes;
 import dev.kubeone.steps.nodes.NodesReady;
@@ -49,6 +50,9 @@ public final class ClusterFindings {
         var quorum = EtcdQuorum.problem(view);
         quorum.ifPresent(
                 problem -> cluster.found("quorum", DriftKind.etcd, PlannedStep.CLUSTER, problem.why(), problem.next()));
+        EtcdQuota.nearlyFull(view)
+                .ifPresent(problem -> cluster.found(
+                        "etcd-quota", DriftKind.etcd, PlannedStep.CLUSTER, problem.why(), problem.next()));
         view.hosts().forEach(cluster::host);
         if (view.facts().api().reachable()) {
             view.hosts().stream().filter(HostView::member).forEach(cluster::node);

@@ -144,7 +144,7 @@ class TouchedClustersTest {
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.next())
                         .contains(
-                                "defrag --cluster, alarm disarm. Prefix each with: kubectl -n kube-system exec etcd-"));
+                                "kubeone-client apply"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.kubeone.steps.drain.WebhooksAnswer;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.etcd.ZombieMembers;
+import dev.kubeone.steps.etcd.space.EtcdQuota;
 import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.kubelet.FilesEditedByHand;
@@ -66,6 +67,7 @@ public final class UpgradeOperation implements Operation {
                 DiskCheck.DISK.upgradeSpace(),
                 new CertificatesHold(),
                 new EtcdHealthy(),
+                new EtcdQuota(),
                 new ZombieMembers(),
                 new BudgetsCanBeMet(),
                 new PodsMayLeave(),

@@ -15,6 +15,14 @@
       <artifactId>model</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.kubeone</groupId>
+      <artifactId>sealing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.temporal</groupId>
       <artifactId>temporal-sdk</artifactId>
     </dependency>

@@ -55,6 +55,7 @@ final class LabCluster implements AutoCloseable {
         environment.put("TEMPORAL_NAMESPACE", "default");
         environment.put("KUBEONE_STATE", folder.resolve("state").toString());
         environment.put("XDG_STATE_HOME", folder.resolve("person").toString());
+        environment.put("XDG_CONFIG_HOME", folder.resolve("person/config").toString());
         allowThisPerson();
         startServer();
         startWorker();
@@ -162,6 +163,16 @@ final class LabCluster implements AutoCloseable {
     /** Sends SIGKILL to the most recently started worker. Its jobs continue to run on the hosts. */
     void killWorker() {
         workers.get(workers.size() - 1).kill();
+    }
+
+    /** Returns the peak resident memory of the most recently started worker. */
+    long workerPeakBytes() throws IOException {
+        var status = Path.of("/proc/" + workers.get(workers.size() - 1).pid() + "/status");
+        return Files.readAllLines(status).stream()
+                .filter(line -> line.startsWith("VmHWM:"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns the output of all workers. */

@@ -59,6 +59,10 @@ final class Program implements AutoCloseable {
         return new Ended(process.exitValue(), text(), Duration.ofNanos(System.nanoTime() - began));
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     boolean alive() {
         return process.isAlive();
     }

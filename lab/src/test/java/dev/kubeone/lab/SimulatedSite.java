@@ -226,6 +226,8 @@ final class SimulatedSite implements AutoCloseable {
                 "simulated",
                 "HOSTNAME",
                 user,
+                "XDG_CONFIG_HOME",
+                folder.resolve(user + "/config").toString(),
                 "XDG_STATE_HOME",
                 folder.resolve(user).toString());
     }

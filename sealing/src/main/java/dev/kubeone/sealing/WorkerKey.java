@@ -84,10 +84,15 @@ public final class WorkerKey {
      * @throws SealingException if none of the keys can decrypt it
      */
     public String open(String sealed) {
+        return new String(open(sealed, PURPOSE), UTF_8);
+    }
+
+    /** Like {@link #open(String)}, for a value that was sealed with another context. */
+    public byte[] open(String sealed, String context) {
         SealingException first = null;
         for (var opener : openers) {
             try {
-                return new String(opener.open(sealed, PURPOSE), UTF_8);
+                return opener.open(sealed, context);
             } catch (SealingException other) {
                 first = first == null ? other : first;
             }
@@ -100,14 +105,21 @@ public final class WorkerKey {
      * files can compute them.
      */
     public List<String> codes(String text) {
-        return macs.stream().map(key -> code(key, text)).toList();
+        return macs.stream()
+                .map(key -> HexFormat.of().formatHex(code(key, "code\n" + text)))
+                .toList();
     }
 
-    private static String code(SecretKeySpec key, String text) {
+    /** Returns 32 secret bytes for a purpose, from the current key and then each previous key. No code reveals them. */
+    public List<byte[]> derived(String purpose) {
+        return macs.stream().map(key -> code(key, "derived\n" + purpose)).toList();
+    }
+
+    private static byte[] code(SecretKeySpec key, String text) {
         try {
             var mac = Mac.getInstance(MAC);
             mac.init(key);
-            return HexFormat.of().formatHex(mac.doFinal(("code\n" + text).getBytes(UTF_8)));
+            return mac.doFinal(text.getBytes(UTF_8));
         } catch (GeneralSecurityException cause) {
             throw new SealingException("could not compute the HMAC", cause);
         }

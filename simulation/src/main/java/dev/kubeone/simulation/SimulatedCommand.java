@@ -52,6 +52,13 @@ final class SimulatedCommand {
             case "control-plane-state" -> success(controlPlaneState());
             case "etcd-snapshot" -> success(SimulatedSnapshot.taken(revision()));
             case "read-snapshot" -> success(SimulatedSnapshot.content(revision()));
+            case "read-backup-files" ->
+                success(SimulatedBackup.files(
+                        command.environment(),
+                        SimulatedCa.fileDigest(),
+                        host.model().controlPlaneVersion()));
+            case "prepare-scratch", "receive-in-scratch", "remove-scratch" -> success("");
+            case "verify-in-scratch" -> success(SimulatedBackup.verified(command.environment()));
             case "remove-snapshot" -> success("");
             default -> throw new IllegalArgumentException("command " + command.name() + " is not simulated");
         };

@@ -1,9 +1,8 @@
 package dev.kubeone.worker;
 
-import dev.kubeone.hosts.Hosts;
 import dev.kubeone.hosts.ssh.LocalHosts;
 import dev.kubeone.hosts.ssh.SshHosts;
-import dev.kubeone.steps.snapshots.SnapshotStore;
+import dev.kubeone.steps.step.StepServices;
 import dev.kubeone.worker.metrics.ClusterMetrics;
 import dev.kubeone.worker.metrics.Endpoint;
 import dev.kubeone.worker.metrics.Metrics;
@@ -42,8 +41,8 @@ final class Monitoring implements AutoCloseable {
     }
 
     /** @throws IllegalArgumentException if the address cannot be bound */
-    void start(
-            TemporalConnection connection, WorkerFactory factory, String queue, Hosts hosts, SnapshotStore snapshots) {
+    void start(TemporalConnection connection, WorkerFactory factory, String queue, StepServices services) {
+        var hosts = services.hosts();
         if (hosts instanceof LocalHosts all && all.remote() instanceof SshHosts ssh) {
             metrics.sshConnections(ssh, SshHosts::connections);
         }
@@ -58,7 +57,8 @@ final class Monitoring implements AutoCloseable {
         }
         // The test server does not support listing runs.
         if (!connection.isTestServer()) {
-            clusters = new ClusterMetrics(metrics, connection.client(), queue, snapshots);
+            clusters =
+                    new ClusterMetrics(metrics, connection.client(), queue, services.snapshots(), services.backups());
             clusters.start();
         }
     }

@@ -1,8 +1,11 @@
 package dev.kubeone.worker;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
+import dev.kubeone.activities.snapshots.ArchiveDirectory;
 import dev.kubeone.activities.snapshots.S3Snapshots;
 import dev.kubeone.activities.snapshots.SerializedSnapshots;
 import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.workflows.stores.S3Options;
 import dev.kubeone.workflows.stores.StoreLocation;
@@ -22,6 +25,12 @@ record SnapshotConfig(Optional<Path> folder, Optional<S3Options> s3) {
         return StoreLocation.named("KUBEONE_SNAPSHOTS", environment)
                 .map(place -> new SnapshotConfig(place.folder(), place.s3()))
                 .orElseGet(() -> new SnapshotConfig(Optional.of(state.resolve("snapshots")), Optional.empty()));
+    }
+
+    EncryptedBackups backups(SnapshotStore snapshots, WorkerKey key) {
+        var files = s3.map(options -> new S3Snapshots(options).archives())
+                .orElseGet(() -> new ArchiveDirectory(folder.orElseThrow()));
+        return new EncryptedBackups(files, snapshots, key);
     }
 
     SnapshotStore store() {

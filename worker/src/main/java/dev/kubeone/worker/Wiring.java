@@ -1,6 +1,7 @@
 package dev.kubeone.worker;
 
 import dev.kubeone.activities.access.AccessActivitiesImpl;
+import dev.kubeone.activities.backup.BackupActivitiesImpl;
 import dev.kubeone.activities.etcd.EtcdActivitiesImpl;
 import dev.kubeone.activities.kubernetes.TunnelledApis;
 import dev.kubeone.activities.notices.Notices;
@@ -107,13 +108,10 @@ final class Wiring implements AutoCloseable {
                 .<Notices>map(url -> new Webhook(url, config.webhookSecret()))
                 .orElse(Notices.NONE);
         var components = new Components(new HelmTemplates());
+        var snapshots = config.snapshots().store();
+        var backups = config.snapshots().backups(snapshots, key);
         var services = new StepServices(
-                world.hosts(),
-                apis.apply(world.apis()),
-                config.snapshots().store(),
-                secrets,
-                new DirectWeb(),
-                components);
+                world.hosts(), apis.apply(world.apis()), snapshots, secrets, new DirectWeb(), components, backups);
         var look = new ObservationActivitiesImpl(
                 new WorkerFacts(
                         config.simulated(), Version.current(), key.publicKeyset(), notices.listened(), "", "", true),
@@ -148,7 +146,8 @@ final class Wiring implements AutoCloseable {
                         .<WorkerInterceptor>flatMap(Optional::stream)
                         .toList(),
                 look,
-                new AccessActivitiesImpl(services.hosts(), services.apis(), Clock.systemUTC()),
+                new AccessActivitiesImpl(services.hosts(), services.apis(), backups, Clock.systemUTC()),
+                new BackupActivitiesImpl(services.hosts(), backups, key),
                 new EtcdActivitiesImpl(services.hosts()),
                 new HostKeyActivitiesImpl(world.firstContact(), config.forbidNewHostKeys()),
                 rehearsals,
@@ -163,8 +162,7 @@ final class Wiring implements AutoCloseable {
         if (!connection.isTestServer()) {
             var unused = tending.scheduleWithFixedDelay(this::tend, 1, TimeUnit.DAYS.toMinutes(1), TimeUnit.MINUTES);
         }
-        monitoring.ifPresent(all -> all.start(
-                connection, factory, Names.taskQueue(config.simulated()), services.hosts(), services.snapshots()));
+        monitoring.ifPresent(all -> all.start(connection, factory, Names.taskQueue(config.simulated()), services));
         LOG.info(
                 "worker {} is polling task queue {} in namespace {} at {}{}",
                 Version.current(),

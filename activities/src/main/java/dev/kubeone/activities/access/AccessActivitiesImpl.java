@@ -5,6 +5,7 @@ import dev.kubeone.model.access.ClientCertificateAnswer;
 import dev.kubeone.model.access.ClientCertificateRequest;
 import dev.kubeone.model.access.PkiArchiveAnswer;
 import dev.kubeone.model.access.PkiArchiveRequest;
+import dev.kubeone.model.backup.BackupStatus;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -14,6 +15,7 @@ import dev.kubeone.sealing.Sealer;
 import dev.kubeone.steps.access.PkiFiles;
 import dev.kubeone.steps.health.HealthObserver;
 import dev.kubeone.steps.kubernetes.ClusterApis;
+import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.workflows.contract.AccessActivities;
 import dev.kubeone.workflows.contract.FailureCodec;
 import java.time.Clock;
@@ -23,9 +25,11 @@ import java.util.function.Supplier;
 public final class AccessActivitiesImpl implements AccessActivities {
     private final PkiFiles pki;
     private final HealthObserver health;
+    private final BackupStore backups;
     private final Clock clock;
 
-    public AccessActivitiesImpl(Hosts hosts, ClusterApis apis, Clock clock) {
+    public AccessActivitiesImpl(Hosts hosts, ClusterApis apis, BackupStore backups, Clock clock) {
+        this.backups = backups;
         this.pki = new PkiFiles(hosts);
         this.health = new HealthObserver(hosts, apis, clock);
         this.clock = clock;
@@ -47,11 +51,20 @@ public final class AccessActivitiesImpl implements AccessActivities {
     @Override
     public ClusterHealth observeHealth(HealthRequest request) {
         try {
-            return health.observe(request.manifest());
+            return health.observe(request.manifest())
+                    .withBackups(backupStatus(request.manifest().name()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw FailureCodec.encode(
                     new Failure(FailureKind.RUNTIME, "check the cluster", "", "the worker is stopping", "retry"), e);
+        }
+    }
+
+    private BackupStatus backupStatus(String cluster) {
+        try {
+            return BackupStatus.of(backups.list(cluster));
+        } catch (OperatorException e) {
+            return BackupStatus.unknown(e.failure().why());
         }
     }
 

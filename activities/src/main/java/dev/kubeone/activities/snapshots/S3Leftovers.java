@@ -1,6 +1,8 @@
 package dev.kubeone.activities.snapshots;
 
 import dev.kubeone.workflows.stores.S3Options;
+import java.time.Instant;
+import java.util.Objects;
 import java.util.Set;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
@@ -23,16 +25,18 @@ final class S3Leftovers {
     }
 
     /**
-     * Aborts a cluster's incomplete uploads. If the store does not support or permit listing them, they are left to the
+     * Aborts the incomplete uploads under a prefix. If the store does not support or permit listing them, they are left to the
      * bucket's lifecycle rules; no snapshot depends on them.
      */
-    void abandon(String cluster) {
+    void abandon(String prefix, Instant startedBefore) {
         try {
             client
-                    .listMultipartUploadsPaginator(request ->
-                            request.bucket(options.bucket()).prefix(options.under(SnapshotFiles.safe(cluster) + "/")))
+                    .listMultipartUploadsPaginator(
+                            request -> request.bucket(options.bucket()).prefix(prefix))
                     .uploads()
                     .stream()
+                    .filter(upload -> Objects.requireNonNullElse(upload.initiated(), Instant.now())
+                            .isBefore(startedBefore))
                     .forEach(this::abandon);
         } catch (S3Exception e) {
             if (!CANNOT.contains(e.statusCode())) {

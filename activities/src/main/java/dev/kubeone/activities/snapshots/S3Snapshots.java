@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -44,6 +45,11 @@ public final class S3Snapshots implements SnapshotStore {
         this.options = options;
         this.credentials = credentials;
         this.failures = new S3Failures(options, "KUBEONE_SNAPSHOTS");
+    }
+
+    /** Returns the files of backups in the same bucket. */
+    public ArchiveFiles archives() {
+        return new S3Archives(this, options);
     }
 
     @Override
@@ -92,7 +98,7 @@ public final class S3Snapshots implements SnapshotStore {
         });
     }
 
-    private void write(String key, Content content) throws IOException {
+    void write(String key, Content content) throws IOException {
         var parts = new S3Parts(client(), options, key);
         try {
             content.writeTo(parts);
@@ -128,7 +134,7 @@ public final class S3Snapshots implements SnapshotStore {
                 .filter(key -> key.endsWith(CONTENT)
                         && !keys.contains(key.substring(0, key.length() - CONTENT.length()) + RECORD))
                 .forEach(this::deleteKey);
-        new S3Leftovers(client(), options).abandon(cluster);
+        new S3Leftovers(client(), options).abandon(options.under(safe(cluster) + "/"), Instant.MAX);
     }
 
     private Set<String> keys(String cluster) {
@@ -152,14 +158,14 @@ public final class S3Snapshots implements SnapshotStore {
     }
 
     /** Created lazily, so that configuration errors are reported to the step that needs the store. */
-    private synchronized S3Client client() {
+    synchronized S3Client client() {
         if (client == null) {
             client = S3Clients.open(options, credentials);
         }
         return client;
     }
 
-    private <T> T using(String what, Work<T> work) {
+    <T> T using(String what, Work<T> work) {
         try {
             return work.run();
         } catch (AwsServiceException e) {
@@ -173,7 +179,7 @@ public final class S3Snapshots implements SnapshotStore {
         }
     }
 
-    private interface Work<T> {
+    interface Work<T> {
         T run() throws IOException;
     }
 }

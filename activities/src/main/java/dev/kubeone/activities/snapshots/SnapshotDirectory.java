@@ -83,7 +83,7 @@ public final class SnapshotDirectory implements SnapshotStore {
         });
     }
 
-    private static void write(Path file, Content content) throws IOException {
+    static void write(Path file, Content content) throws IOException {
         Files.deleteIfExists(file);
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try (var sink = Files.newOutputStream(file, StandardOpenOption.WRITE)) {
@@ -115,7 +115,7 @@ public final class SnapshotDirectory implements SnapshotStore {
         }
     }
 
-    private static void ownerOnly(Path folder) throws IOException {
+    static void ownerOnly(Path folder) throws IOException {
         Files.createDirectories(folder);
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
     }
@@ -132,7 +132,7 @@ public final class SnapshotDirectory implements SnapshotStore {
         return folder.resolve(safe(cluster)).resolve(safe(name) + ending);
     }
 
-    private static <T> T using(String what, Work<T> work) {
+    static <T> T using(String what, Work<T> work) {
         try {
             return work.run();
         } catch (IOException | UncheckedIOException e) {
@@ -147,7 +147,7 @@ public final class SnapshotDirectory implements SnapshotStore {
         }
     }
 
-    private interface Work<T> {
+    interface Work<T> {
         T run() throws IOException;
     }
 }

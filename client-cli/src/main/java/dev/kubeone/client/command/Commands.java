@@ -36,6 +36,7 @@ final class Commands {
         ALL.put("reconcile", ReconcileCommand::new);
         ALL.put("schedule", ScheduleCommand::new);
         ALL.put("etcd", EtcdCommand::new);
+        ALL.put("backup", BackupCommand::new);
         ALL.put("machines", MachinesCommand::new);
         ALL.put("machinedeployments", MachineDeploymentsCommand::new);
         ALL.put("proxy", ProxyCommand::new);

@@ -85,6 +85,11 @@ final class ManifestOption {
 
     /** Seals the manifest's inline secrets for the worker so that it can be sent to the server. */
     ManifestFile sealed(ManifestFile loaded, Server server, ConsoleContext around) {
+        return sealed(loaded, workerKey, server, around);
+    }
+
+    /** @param workerKey the file with the worker's public key, or "" */
+    static ManifestFile sealed(ManifestFile loaded, String workerKey, Server server, ConsoleContext around) {
         var named = workerKey.isEmpty() ? around.environment("KUBEONE_WORKER_KEY") : workerKey;
         return loaded.sealed(
                 server.local() ? around.environment() : Map.of(),

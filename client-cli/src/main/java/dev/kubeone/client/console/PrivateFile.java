@@ -4,6 +4,9 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -18,6 +21,11 @@ import java.util.Objects;
 public final class PrivateFile {
     private PrivateFile() {}
 
+    /** Writes the content of a file and returns a result. */
+    public interface Content<T> {
+        T writeTo(OutputStream sink) throws IOException;
+    }
+
     /**
      * Writes a temporary file with mode 0600 and renames it, so that the file is never incomplete or readable by other
      * users.
@@ -27,15 +35,25 @@ public final class PrivateFile {
      * @throws OperatorException of kind USAGE if the file cannot be written
      */
     public static void write(Path file, byte[] content, String what, String next) {
+        stream(file, what, next, sink -> {
+            sink.write(content);
+            return file;
+        });
+    }
+
+    /** Like {@link #write}, for content of any size. If the content throws, an existing file is unchanged. */
+    public static <T> T stream(Path file, String what, String next, Content<T> content) {
         try {
             var beside = Files.createTempFile(
                     Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file),
                     ".kubeone",
                     "",
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            try {
-                Files.write(beside, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            try (var channel = FileChannel.open(beside, StandardOpenOption.WRITE)) {
+                var result = content.writeTo(Channels.newOutputStream(channel));
+                channel.force(true);
                 Files.move(beside, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+                return result;
             } finally {
                 Files.deleteIfExists(beside);
             }

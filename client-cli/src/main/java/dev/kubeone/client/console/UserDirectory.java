@@ -22,6 +22,11 @@ public final class UserDirectory {
         return of(around, "XDG_STATE_HOME", ".local/state");
     }
 
+    /** The directory for files that the operator manages, which outlive the state directory. */
+    public static Path config(ConsoleContext around) {
+        return of(around, "XDG_CONFIG_HOME", ".config");
+    }
+
     /** The directory for data that can be downloaded again. */
     public static Path cache(ConsoleContext around) {
         return of(around, "XDG_CACHE_HOME", ".cache");

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
 public record WorkerRequest(Class<?> workflow, String prefix, String what, Duration limit) {
     /** @throws OperatorException if the workflow fails or no worker responds in time */
     public <R> R send(Server server, String cluster, Object request, Class<R> result) {
-        return send(server, cluster, prefix + "/" + cluster + "/" + UUID.randomUUID(), request, result);
+        return result(start(server, cluster, request), cluster, result);
     }
 
     /** Like {@link #send}, but refuses while an earlier request of this kind is open for the cluster. */
@@ -44,6 +44,15 @@ public record WorkerRequest(Class<?> workflow, String prefix, String what, Durat
     }
 
     private <R> R send(Server server, String cluster, String id, Object request, Class<R> result) {
+        return result(start(server, cluster, id, request), cluster, result);
+    }
+
+    /** Starts the request without waiting for its {@link #result}. */
+    WorkflowStub start(Server server, String cluster, Object request) {
+        return start(server, cluster, prefix + "/" + cluster + "/" + UUID.randomUUID(), request);
+    }
+
+    private WorkflowStub start(Server server, String cluster, String id, Object request) {
         var options = WorkflowOptions.newBuilder()
                 .setWorkflowId(id)
                 .setTaskQueue(server.taskQueue())
@@ -52,6 +61,10 @@ public record WorkerRequest(Class<?> workflow, String prefix, String what, Durat
                 .build();
         var stub = WorkflowStub.fromTyped(server.client().newWorkflowStub(workflow, options));
         stub.start(request);
+        return stub;
+    }
+
+    <R> R result(WorkflowStub stub, String cluster, Class<R> result) {
         try {
             return stub.getResult(limit.toSeconds(), TimeUnit.SECONDS, result);
         } catch (WorkflowFailedException cause) {

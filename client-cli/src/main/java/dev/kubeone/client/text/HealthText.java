@@ -35,6 +35,10 @@ public record HealthText(ClusterHealth health, long nowMs, boolean all) {
                 lines.addAll(table.lines());
             }
         }
+        var backups = health.backups();
+        if (backups != null) {
+            lines.addAll(List.of("", oneLine(BackupText.status(backups, nowMs))));
+        }
         var omitted = health.nodes().stream().filter(node -> !listed(node)).count();
         if (omitted > 0) {
             lines.addAll(List.of("", "Healthy workers not shown: " + omitted + ". To list them, use --all."));

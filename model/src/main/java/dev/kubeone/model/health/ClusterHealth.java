@@ -1,10 +1,12 @@
 package dev.kubeone.model.health;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.kubeone.model.backup.BackupStatus;
 import dev.kubeone.model.failure.Failure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The health of a cluster. Versions have no leading v, and are "" if unknown.
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
  * @param unreachable why hosts of the manifest could not be checked
  * @param controlPlane the API server, controller manager and scheduler of each control plane host
  * @param components the Deployments and DaemonSets in the system namespaces; empty if the API is unavailable
+ * @param backups does not affect {@link #health}; null from a worker of an earlier release
  */
 public record ClusterHealth(
         String cluster,
@@ -21,7 +24,8 @@ public record ClusterHealth(
         List<StaticPod> controlPlane,
         List<EtcdMember> etcd,
         List<Component> components,
-        List<Certificate> certificates) {
+        List<Certificate> certificates,
+        @Nullable BackupStatus backups) {
     public ClusterHealth {
         unreachable = List.copyOf(unreachable);
         nodes = List.copyOf(nodes);
@@ -29,6 +33,24 @@ public record ClusterHealth(
         etcd = List.copyOf(etcd);
         components = List.copyOf(components);
         certificates = List.copyOf(certificates);
+    }
+
+    /** Without the state of the backups. */
+    public ClusterHealth(
+            String cluster,
+            Api api,
+            List<Failure> unreachable,
+            List<Node> nodes,
+            List<StaticPod> controlPlane,
+            List<EtcdMember> etcd,
+            List<Component> components,
+            List<Certificate> certificates) {
+        this(cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, null);
+    }
+
+    public ClusterHealth withBackups(BackupStatus status) {
+        return new ClusterHealth(
+                cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, status);
     }
 
     /** Returns the worst result of all checks. */

@@ -26,11 +26,8 @@ public final class BackupTaker {
     private final BackupStore store;
     private final Consumer<String> progress;
 
-    /**
-     * @param origin the same for all attempts, so that a retry finds the backup of an attempt that succeeded
-     * @param recipients the operators' public keys; if empty, those of the previous backup
-     */
-    public record Order(String cluster, String origin, boolean scheduled, List<String> recipients) {}
+    /** @param origin the same for all attempts, so that a retry finds the backup of an attempt that succeeded */
+    public record Order(String cluster, String origin, boolean scheduled) {}
 
     public BackupTaker(Function<HostConfig, HostSession> sessions, BackupStore store, Consumer<String> progress) {
         this.sessions = sessions;
@@ -71,7 +68,6 @@ public final class BackupTaker {
                 .sha256(file.sha256())
                 .controlPlanes(source.controlPlanes())
                 .encryptionConfig(state.encryptionConfig())
-                .recipients(order.recipients())
                 .build();
         progress.accept("copying " + file.bytes() + " bytes to " + store.place(backup));
         return store.keep(new BackupContents(backup, source.manifest(), state.files()), snapshot::writeTo);

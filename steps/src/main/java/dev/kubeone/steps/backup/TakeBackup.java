@@ -6,7 +6,6 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -38,7 +37,7 @@ public final class TakeBackup implements ClusterStep<BackupSource> {
     public StepResult run(StepContext context, BackupSource source) {
         var input = context.input();
         var order = new BackupTaker.Order(
-                input.cluster(), input.runId() + "/" + input.step().id(), false, List.of());
+                input.cluster(), input.runId() + "/" + input.step().id(), false);
         var backup = new BackupTaker(context::session, context.backups(), context.progress()::line)
                 .take(order, source, input.controlPlanes());
         return new StepResult(

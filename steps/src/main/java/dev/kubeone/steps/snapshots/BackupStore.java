@@ -18,6 +18,11 @@ public interface BackupStore {
     /** The name that selects the newest backup. */
     String LATEST = "latest";
 
+    /** Returns the clusters that may have full backups. */
+    default List<String> clusters() {
+        return List.of();
+    }
+
     /** Returns the backups and bare snapshots of a cluster, newest first. */
     List<Backup> list(String cluster);
 
@@ -51,14 +56,14 @@ public interface BackupStore {
     void snapshot(Backup backup, OutputStream sink);
 
     /**
-     * Encrypts and stores a backup, and checks it by reading it back. It is listed only after that.
+     * Encrypts a backup for the worker and the {@link #recipients}, stores it, and checks it by reading it back. It is
+     * listed only after that.
      *
-     * @param contents without recipients, the archive is encrypted for {@link #recipients}
      * @return the metadata as stored
      */
     Backup keep(BackupContents contents, SnapshotStore.Content snapshot);
 
-    /** Returns the operators' public keys of the newest backup that this worker's key wrote. */
+    /** Returns the operators' public keys for which new backups are encrypted. */
     List<String> recipients(String cluster);
 
     /** Records {@link Backup#verifiedAtMs} of a full backup. */

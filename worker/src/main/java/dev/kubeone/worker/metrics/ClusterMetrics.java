@@ -3,6 +3,7 @@ package dev.kubeone.worker.metrics;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
+import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.workflows.contract.Names;
 import io.micrometer.core.instrument.MultiGauge;
@@ -24,11 +25,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the state of open runs and the age of snapshots. All workers report the same values. */
+/** Reports the state of open runs and the age of snapshots and backups. All workers report the same values. */
 public final class ClusterMetrics implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMetrics.class);
     private static final Duration RUNS = Duration.ofSeconds(10);
     private static final Duration SNAPSHOTS = Duration.ofMinutes(5);
+    private static final Duration BACKUPS = Duration.ofMinutes(1);
 
     /** The number of recent runs that are scanned for cluster names. */
     private static final int LATEST = 1000;
@@ -36,6 +38,7 @@ public final class ClusterMetrics implements AutoCloseable {
     private final WorkflowClient client;
     private final String queue;
     private final SnapshotStore snapshots;
+    private final BackupMetrics backups;
     private final MultiGauge steps;
     private final MultiGauge started;
     private final MultiGauge waiting;
@@ -47,7 +50,9 @@ public final class ClusterMetrics implements AutoCloseable {
     });
 
     /** @param queue the task queue whose runs are reported */
-    public ClusterMetrics(Metrics metrics, WorkflowClient client, String queue, SnapshotStore snapshots) {
+    public ClusterMetrics(
+            Metrics metrics, WorkflowClient client, String queue, SnapshotStore snapshots, BackupStore backups) {
+        this.backups = new BackupMetrics(metrics, backups);
         this.client = client;
         this.queue = queue;
         this.snapshots = snapshots;
@@ -70,6 +75,7 @@ public final class ClusterMetrics implements AutoCloseable {
     public void start() {
         every(RUNS, this::refreshRuns);
         every(SNAPSHOTS, this::refreshSnapshots);
+        every(BACKUPS, backups::refresh);
     }
 
     private void every(Duration pause, Runnable refresh) {

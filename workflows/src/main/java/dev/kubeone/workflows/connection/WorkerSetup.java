@@ -2,6 +2,7 @@ package dev.kubeone.workflows.connection;
 
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.orchestration.BackupWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ClientCertificateWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdDefragmentWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdDisarmWorkflowImpl;
@@ -13,6 +14,7 @@ import dev.kubeone.workflows.orchestration.MachinesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.NoticeWorkflowImpl;
 import dev.kubeone.workflows.orchestration.PkiArchiveWorkflowImpl;
 import dev.kubeone.workflows.orchestration.RehearseWorkflowImpl;
+import dev.kubeone.workflows.orchestration.ScheduledBackupWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ScheduledReconcileWorkflowImpl;
 import dev.kubeone.workflows.orchestration.WorkerKeyWorkflowImpl;
 import io.temporal.client.WorkflowClient;
@@ -83,6 +85,8 @@ public final class WorkerSetup {
                 .forEach(worker::registerWorkflowImplementationTypes);
         worker.registerWorkflowImplementationTypes(
                 ScheduledReconcileWorkflowImpl.class,
+                BackupWorkflowImpl.class,
+                ScheduledBackupWorkflowImpl.class,
                 NoticeWorkflowImpl.class,
                 HostKeysWorkflowImpl.class,
                 KubeconfigWorkflowImpl.class,

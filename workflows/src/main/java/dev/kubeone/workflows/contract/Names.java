@@ -60,6 +60,11 @@ public final class Names {
         return SCHEDULE + cluster;
     }
 
+    /** Returns the ID of a cluster's backup schedule. The IDs of its firings have the firing time appended. */
+    public static String backupSchedule(String cluster) {
+        return "backup-schedule/" + cluster;
+    }
+
     /** Returns the cluster of a schedule ID, or "" if it is not a KubeOne schedule. */
     public static String clusterOfSchedule(String id) {
         return id.startsWith(SCHEDULE) ? id.substring(SCHEDULE.length()) : "";

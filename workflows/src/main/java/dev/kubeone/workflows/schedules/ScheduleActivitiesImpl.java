@@ -24,9 +24,13 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Implements {@link ScheduleActivities}. */
 public final class ScheduleActivitiesImpl implements ScheduleActivities {
+    private static final Logger LOG = LoggerFactory.getLogger(ScheduleActivitiesImpl.class);
+
     private final WorkflowClient client;
     private final ScheduleStore store;
     private final ScheduleProofs proofs;
@@ -88,8 +92,26 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
 
     @Override
     public boolean updateSchedule(ScheduleUpdateRequest request) {
+        updateBackupSchedule();
         return withSchedule(schedule -> update(schedule, signedStart(), request.remainingDrift()))
                 .orElse(true);
+    }
+
+    /** A backup with the previous manifest is better than none, so the schedule continues if this fails. */
+    private void updateBackupSchedule() {
+        try {
+            new BackupScheduleStore(client)
+                    .follow(
+                            Names.clusterOfWorkflow(info().getWorkflowId()),
+                            info().getActivityTaskQueue(),
+                            () -> signedStart().input(RunRequest.class).manifest(),
+                            proofs.ofBackups());
+        } catch (NotProvenException | OperatorException | StatusRuntimeException failed) {
+            LOG.warn(
+                    "{}: the backup schedule keeps its previous manifest: {}",
+                    info().getWorkflowId(),
+                    failed.getMessage());
+        }
     }
 
     private boolean update(StoredSchedule schedule, RunStart start, List<DriftKind> remainingDrift) {

@@ -18,9 +18,16 @@ public final class ScheduleStore {
     private static final int ATTEMPTS = 5;
 
     private final WorkflowClient client;
+    private final UnaryOperator<String> ids;
 
     public ScheduleStore(WorkflowClient client) {
+        this(client, Names::schedule);
+    }
+
+    /** @param ids returns the ID of a cluster's schedule */
+    ScheduleStore(WorkflowClient client, UnaryOperator<String> ids) {
         this.client = client;
+        this.ids = ids;
     }
 
     /** @throws StatusRuntimeException with NOT_FOUND if the cluster has no schedule */
@@ -29,7 +36,7 @@ public final class ScheduleStore {
                 .blockingStub()
                 .describeSchedule(DescribeScheduleRequest.newBuilder()
                         .setNamespace(client.getOptions().getNamespace())
-                        .setScheduleId(Names.schedule(cluster))
+                        .setScheduleId(ids.apply(cluster))
                         .build());
         return new StoredSchedule(cluster, description, client.getOptions().getDataConverter());
     }
@@ -74,7 +81,7 @@ public final class ScheduleStore {
                 .blockingStub()
                 .createSchedule(CreateScheduleRequest.newBuilder()
                         .setNamespace(client.getOptions().getNamespace())
-                        .setScheduleId(Names.schedule(schedule.cluster()))
+                        .setScheduleId(ids.apply(schedule.cluster()))
                         .setSchedule(schedule.schedule())
                         .setIdentity(client.getOptions().getIdentity())
                         .setRequestId(UUID.randomUUID().toString())
@@ -119,7 +126,7 @@ public final class ScheduleStore {
                 .blockingStub()
                 .updateSchedule(UpdateScheduleRequest.newBuilder()
                         .setNamespace(client.getOptions().getNamespace())
-                        .setScheduleId(Names.schedule(wanted.cluster()))
+                        .setScheduleId(ids.apply(wanted.cluster()))
                         .setSchedule(wanted.schedule())
                         .setConflictToken(wanted.description().getConflictToken())
                         .setIdentity(client.getOptions().getIdentity())

@@ -1,11 +1,14 @@
 package dev.kubeone.workflows.trust;
 
+import dev.kubeone.model.backup.BackupRequest;
+import dev.kubeone.model.backup.ScheduledBackup;
 import dev.kubeone.model.etcd.DefragmentRequest;
 import dev.kubeone.model.etcd.DisarmRequest;
 import dev.kubeone.model.messages.HostKeysRequest;
 import dev.kubeone.model.messages.MachinesRequest;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
+import dev.kubeone.workflows.contract.BackupWorkflow;
 import dev.kubeone.workflows.contract.Names;
 import io.temporal.client.WorkflowClient;
 import java.time.Duration;
@@ -112,6 +115,12 @@ final class ProvenRuns {
         if (start.event().hasParentWorkflowExecution()) {
             return ofParent(workflow, start);
         }
+        if (start.type().equals(BackupScheduleProofs.TYPE)) {
+            var cluster = start.input(ScheduledBackup.class).manifest().name();
+            return schedules
+                    .ofBackups()
+                    .principal(cluster, start.event().getHeader(), start.event().getInput(), signatures);
+        }
         return start.type().equals(RunTypes.SCHEDULED) ? ofSchedule(workflow, start) : signed(workflow, run, start);
     }
 
@@ -178,6 +187,9 @@ final class ProvenRuns {
     }
 
     private static @Nullable Object decoded(RunStart start) {
+        if (start.type().equals(BackupWorkflow.class.getSimpleName())) {
+            return start.input(BackupRequest.class);
+        }
         if (start.type().equals(HOST_KEYS)) {
             return start.input(HostKeysRequest.class);
         }

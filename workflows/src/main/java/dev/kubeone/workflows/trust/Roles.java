@@ -1,5 +1,6 @@
 package dev.kubeone.workflows.trust;
 
+import dev.kubeone.model.backup.BackupRequest;
 import dev.kubeone.model.etcd.DefragmentRequest;
 import dev.kubeone.model.etcd.DisarmRequest;
 import dev.kubeone.model.messages.HostKeysRequest;
@@ -31,6 +32,13 @@ final class Roles {
         }
         if (input instanceof RunRequest run && run.planOnly()) {
             return Role.VIEW;
+        }
+        if (input instanceof BackupRequest backup) {
+            return switch (backup.action()) {
+                case LIST -> Role.VIEW;
+                case CREATE, VERIFY -> Role.OPERATE;
+                case SET_RECIPIENTS, DELETE, DOWNLOAD, IMPORT, SNAPSHOT -> Role.ADMIN;
+            };
         }
         if (input instanceof HostKeysRequest keys) {
             return keys.confirmed().isEmpty() ? Role.VIEW : Role.OPERATE;

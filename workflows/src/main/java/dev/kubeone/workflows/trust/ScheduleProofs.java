@@ -37,6 +37,11 @@ public final class ScheduleProofs {
         }
     }
 
+    /** Returns the proofs of backup schedules, which use the same keys. */
+    public BackupScheduleProofs ofBackups() {
+        return new BackupScheduleProofs(signatures, vouchers);
+    }
+
     /** Who claims to have signed a request, as {@code user@machine}; empty if it is unsigned. Verifies nothing. */
     public static Optional<String> claimedSigner(Header header) {
         return Proof.in(header.getFieldsMap())

@@ -1,6 +1,7 @@
 package dev.kubeone.workflows.trust;
 
 import dev.kubeone.model.messages.ScheduledRequest;
+import dev.kubeone.workflows.contract.Names;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.client.WorkflowUpdateHandle;
 import io.temporal.common.converter.DataConverter;
@@ -42,6 +43,21 @@ public final class SigningClient extends WorkflowClientInterceptorBase {
         var proof = Proof.of(statement, Roles.toStart(RunTypes.SCHEDULED, request), signer);
         return io.temporal.api.common.v1.Header.newBuilder()
                 .putAllFields(proof.into(Map.of()))
+                .build();
+    }
+
+    /** Like {@link #schedule}, for a cluster's backup schedule. */
+    public io.temporal.api.common.v1.Header backupSchedule(String cluster, Payloads input) {
+        var statement = statement(
+                Statement.SCHEDULE,
+                Names.backupSchedule(cluster),
+                BackupScheduleProofs.TYPE,
+                "",
+                InputDigest.of(input),
+                UUID.randomUUID().toString());
+        return io.temporal.api.common.v1.Header.newBuilder()
+                .putAllFields(
+                        Proof.of(statement, BackupScheduleProofs.ROLE, signer).into(Map.of()))
                 .build();
     }
 

@@ -1,0 +1,175 @@
+package dev.kubeone.activities.backup;
+
+import dev.kubeone.activities.run.Heartbeats;
+import dev.kubeone.hosts.HostException;
+import dev.kubeone.hosts.HostSession;
+import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.backup.BackupAnswer;
+import dev.kubeone.model.backup.BackupRequest;
+import dev.kubeone.model.backup.ScheduledBackup;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.sealing.WorkerKey;
+import dev.kubeone.sealing.age.AgeKey;
+import dev.kubeone.steps.backup.BackupSource;
+import dev.kubeone.steps.backup.BackupTaker;
+import dev.kubeone.steps.backup.BackupVerifier;
+import dev.kubeone.steps.backup.MemberSnapshots;
+import dev.kubeone.steps.hosts.HostAddresses;
+import dev.kubeone.steps.hosts.HostFailures;
+import dev.kubeone.steps.step.StepTime;
+import dev.kubeone.workflows.backup.Mailbox;
+import dev.kubeone.workflows.contract.BackupActivities;
+import dev.kubeone.workflows.contract.FailureCodec;
+import io.temporal.activity.Activity;
+import io.temporal.api.common.v1.WorkflowExecution;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Implements {@link BackupActivities}. */
+public final class BackupActivitiesImpl implements BackupActivities {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackupActivitiesImpl.class);
+    private static final int MOST_RECIPIENTS = 100;
+
+    private final Hosts hosts;
+    private final EncryptedBackups store;
+    private final WorkerKey key;
+
+    public BackupActivitiesImpl(Hosts hosts, EncryptedBackups store, WorkerKey key) {
+        this.hosts = hosts;
+        this.store = store;
+        this.key = key;
+    }
+
+    @Override
+    public BackupAnswer handleBackupRequest(BackupRequest request) {
+        var what = request.action().what();
+        return request.action().transfer()
+                ? encoded(what, () -> handle(request))
+                : withHeartbeats(what, () -> handle(request));
+    }
+
+    private BackupAnswer handle(BackupRequest request) {
+        var cluster = request.cluster();
+        requireValid(request);
+        return switch (request.action()) {
+            case LIST -> new BackupAnswer(store.list(cluster), store.recipients(cluster), "", "");
+            case SET_RECIPIENTS -> {
+                store.setRecipients(cluster, recipients(request));
+                yield new BackupAnswer(List.of(), request.recipients(), "", "");
+            }
+            case CREATE -> located(take(manifest(request), false));
+            case VERIFY -> verify(store.find(cluster, request.name()), manifest(request));
+            case DELETE -> {
+                var backup = store.find(cluster, request.name());
+                store.delete(backup);
+                yield located(backup);
+            }
+            case DOWNLOAD -> transfers().download(store.find(cluster, request.name()), recipients(request));
+            case IMPORT -> located(transfers().receive(request, recipients(request), key));
+            case SNAPSHOT ->
+                transfers()
+                        .snapshot(
+                                new MemberSnapshots(this::session, LOG::info),
+                                manifest(request).controlPlane().hosts(),
+                                recipients(request));
+        };
+    }
+
+    @Override
+    public Backup takeScheduledBackup(ScheduledBackup request) {
+        return withHeartbeats("create a backup", () -> take(request.manifest(), true));
+    }
+
+    @Override
+    public List<String> deleteExpiredBackups(ScheduledBackup request, Backup taken) {
+        return withHeartbeats("delete expired backups", () -> {
+            var expired = request.expired(store.list(taken.cluster()), taken);
+            expired.forEach(store::delete);
+            return expired.stream().map(Backup::name).toList();
+        });
+    }
+
+    private Backup take(KubeOneCluster manifest, boolean scheduled) {
+        var origin = Activity.getExecutionContext().getInfo().getWorkflowRunId();
+        return new BackupTaker(this::session, store, LOG::info)
+                .take(
+                        new BackupTaker.Order(manifest.name(), origin, scheduled),
+                        BackupSource.of(manifest),
+                        manifest.controlPlane().hosts());
+    }
+
+    private BackupAnswer verify(Backup backup, KubeOneCluster manifest) {
+        var found = new BackupVerifier(this::session, store)
+                .verify(backup, manifest.controlPlane().hosts());
+        return BackupAnswer.of(store.find(backup.cluster(), backup.name()), found);
+    }
+
+    private BackupAnswer located(Backup backup) {
+        return BackupAnswer.of(backup, store.place(backup));
+    }
+
+    private Transfers transfers() {
+        var context = Activity.getExecutionContext();
+        var execution = WorkflowExecution.newBuilder()
+                .setWorkflowId(context.getInfo().getWorkflowId())
+                .setRunId(context.getInfo().getWorkflowRunId())
+                .build();
+        return new Transfers(
+                store, new Mailbox(context.getWorkflowClient(), execution, "the client", StepTime.REAL::pause));
+    }
+
+    private HostSession session(HostConfig host) {
+        return hosts.session(HostAddresses.of(host));
+    }
+
+    private static void requireValid(BackupRequest request) {
+        if (request.recipients().size() > MOST_RECIPIENTS
+                || !request.recipients().stream().allMatch(AgeKey::isRecipient)) {
+            throw invalid(request, "the recipients must be at most " + MOST_RECIPIENTS + " age public keys");
+        }
+    }
+
+    private static List<String> recipients(BackupRequest request) {
+        if (request.recipients().isEmpty()) {
+            throw invalid(request, "the request has no recipient");
+        }
+        return request.recipients();
+    }
+
+    private static KubeOneCluster manifest(BackupRequest request) {
+        var manifest = request.manifest();
+        if (manifest == null || !manifest.name().equals(request.cluster())) {
+            throw invalid(request, "the request has no manifest of this cluster");
+        }
+        return manifest;
+    }
+
+    private static OperatorException invalid(BackupRequest request, String why) {
+        return new OperatorException(
+                FailureKind.USAGE, request.action().what(), request.cluster(), why, "see kubeone-client backup --help");
+    }
+
+    @SuppressWarnings("try") // heartbeats are held, not used
+    private static <R> R withHeartbeats(String what, Supplier<R> work) {
+        try (var alive = Heartbeats.of(Activity.getExecutionContext(), () -> what)) {
+            return encoded(what, work);
+        }
+    }
+
+    private static <R> R encoded(String what, Supplier<R> work) {
+        try {
+            return work.get();
+        } catch (OperatorException e) {
+            throw FailureCodec.encode(e.failure(), e);
+        } catch (HostException e) {
+            throw FailureCodec.encode(HostFailures.of(what, e), e);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.backup.ArchiveFile;
+import dev.kubeone.client.backup.BackupKeyFile;
+import dev.kubeone.client.console.ConsoleContext;
+import picocli.CommandLine.Option;
+
+/** The flag that selects the operator's backup key. */
+final class BackupKeyOption {
+
+    @Option(
+            names = "--key",
+            defaultValue = "",
+            paramLabel = "FILE",
+            description = "Backup key, as written by age-keygen. Default: KUBEONE_BACKUP_KEY, or "
+                    + "~/.config/kubeone/backup.key.")
+    private String file;
+
+    BackupKeyFile key(ConsoleContext around) {
+        return BackupKeyFile.of(around, file);
+    }
+
+    ArchiveFile archive(String archive, ConsoleContext around) {
+        return new ArchiveFile(around.directory().resolve(archive), key(around));
+    }
+}

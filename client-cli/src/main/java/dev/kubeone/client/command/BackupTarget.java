@@ -1,0 +1,50 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.run.Kubeconfigs;
+import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import java.util.function.ToIntBiFunction;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Flags that select the cluster of a backup command, by its name or by its manifest. */
+final class BackupTarget {
+
+    @Option(
+            names = "--cluster",
+            defaultValue = "",
+            paramLabel = "NAME",
+            description = "Cluster name, instead of a manifest. Hosts are taken from its latest run.")
+    private String cluster;
+
+    @Mixin
+    private ClusterOption manifest;
+
+    /** @param named the positional cluster name, or "" */
+    int withName(RootCommand root, String named, ToIntBiFunction<String, Server> action) {
+        var given = name(named);
+        var name = given.isEmpty() ? manifest.read(root.around()).manifest().name() : given;
+        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+            return action.applyAsInt(name, server);
+        }
+    }
+
+    /** For commands that connect to the hosts. */
+    int withManifest(
+            RootCommand root, String named, HostKeysOption hostKeys, ToIntBiFunction<KubeOneCluster, Server> action) {
+        var name = name(named);
+        var loaded = name.isEmpty() ? manifest.read(root.around()) : null;
+        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+            var found = loaded == null
+                    ? new Kubeconfigs(server).manifestOf(name)
+                    : ManifestOption.sealed(loaded, "", server, root.around()).manifest();
+            hostKeys.confirm(found, server, root.around());
+            return action.applyAsInt(found, server);
+        }
+    }
+
+    private String name(String named) {
+        return manifest.name(named.isEmpty() ? cluster : named);
+    }
+}

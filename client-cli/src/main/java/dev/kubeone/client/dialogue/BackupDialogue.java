@@ -1,0 +1,182 @@
+package dev.kubeone.client.dialogue;
+
+import dev.kubeone.client.backup.ArchiveFile;
+import dev.kubeone.client.backup.BackupDownload;
+import dev.kubeone.client.backup.BackupImport;
+import dev.kubeone.client.backup.BackupKeyFile;
+import dev.kubeone.client.console.Question;
+import dev.kubeone.client.run.BackupRequests;
+import dev.kubeone.client.run.WorkerKeys;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.client.text.BackupText;
+import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.backup.BackupAnswer;
+import dev.kubeone.model.backup.BackupRequest;
+import dev.kubeone.model.backup.BackupRequest.Action;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.sealing.age.AgeKey;
+import dev.kubeone.workflows.backup.BackupArchive;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Creates, lists, verifies, transfers and deletes backups. Each method returns the exit code. */
+public final class BackupDialogue {
+
+    private static final String LATEST = "latest";
+
+    private final Screen screen;
+    private final Server server;
+    private final BackupRequests requests;
+
+    public BackupDialogue(Screen screen, Server server) {
+        this.screen = screen;
+        this.server = server;
+        this.requests = new BackupRequests(server);
+    }
+
+    /**
+     * Ensures that an operator's key can decrypt the cluster's next backups.
+     *
+     * @param given public keys that replace the current ones; if empty and there are none, {@code key} is used
+     */
+    public void ensureRecipients(String cluster, List<String> given, BackupKeyFile key) {
+        var current = requests.list(cluster).recipients();
+        if (given.isEmpty() && key.named() && !current.isEmpty()) {
+            if (key.keys().stream().map(AgeKey::recipient).noneMatch(current::contains)) {
+                throw new OperatorException(
+                        FailureKind.CREDENTIALS,
+                        "check the backup key",
+                        cluster,
+                        key.path() + " cannot decrypt this cluster's backups",
+                        "use the cluster's key, or replace it: --recipient "
+                                + key.keys().get(0).recipient());
+            }
+        } else if (given.isEmpty() && current.isEmpty()) {
+            var generated = key.generateIfMissing();
+            setRecipients(cluster, key.keys().stream().map(AgeKey::recipient).toList());
+            notice((generated ? "Generated the backup key " : "Using the backup key ") + key.path() + ".");
+            notice("Keep a copy away from this machine. If the worker is lost, only this key can decrypt the backups.");
+        } else if (!given.isEmpty() && !given.equals(current)) {
+            setRecipients(cluster, given);
+            notice("New backups are encrypted for " + String.join(", ", given) + ".");
+        }
+    }
+
+    private void setRecipients(String cluster, List<String> recipients) {
+        requests.send(BackupRequest.of(Action.SET_RECIPIENTS, cluster, "", recipients));
+    }
+
+    public int create(KubeOneCluster manifest, boolean verify) {
+        screen.say("Backing up " + manifest.name() + "…");
+        var created = requests.send(BackupRequest.of(Action.CREATE, manifest, "", List.of()));
+        var backup = created.backup();
+        screen.say("Created backup " + backup.name() + " (revision " + backup.revision() + ", "
+                + BackupText.size(backup.bytes()) + "): " + created.detail());
+        return verify ? verified(manifest, backup) : answer(created, "location", List.of());
+    }
+
+    public int list(String cluster) {
+        var found = requests.list(cluster);
+        var lines = new ArrayList<>(
+                found.backups().isEmpty()
+                        ? List.of(cluster + " has no backups. To take one: kubeone-client backup create")
+                        : BackupText.table(found.backups(), screen.nowMs()));
+        if (!found.recipients().isEmpty()) {
+            lines.addAll(List.of("", "New backups are encrypted for " + String.join(", ", found.recipients()) + "."));
+        }
+        found.backups().stream()
+                .filter(backup -> backup.full() && backup.recipients().isEmpty())
+                .forEach(backup -> notice("warning: only the worker's key can decrypt " + backup.name()));
+        screen.answer(new TreeMap<>(Map.of("backups", found.backups(), "recipients", found.recipients())), lines);
+        return 0;
+    }
+
+    public int verify(KubeOneCluster manifest, String name) {
+        return verified(manifest, find(manifest.name(), name));
+    }
+
+    private int verified(KubeOneCluster manifest, Backup backup) {
+        screen.say("Verifying " + backup.name() + "…");
+        var verified = requests.send(BackupRequest.of(Action.VERIFY, manifest, backup.name(), List.of()));
+        return answer(verified, "verification", List.of("Verified " + backup.name() + ": " + verified.detail()));
+    }
+
+    /** @param file "" for a name in the working directory */
+    public int download(String cluster, String name, String file) {
+        var backup = find(cluster, name);
+        var named = file.isEmpty()
+                ? cluster + "-" + backup.name() + (backup.full() ? BackupArchive.EXTENSION : ".db")
+                : file;
+        var target = new BackupDownload.Target(screen.around(), named);
+        new BackupDownload(requests).backup(backup, target);
+        if (target.standardOutput()) {
+            return 0;
+        }
+        var hint = backup.full()
+                ? "To check it with your key: kubeone-client backup inspect " + named
+                : "The file is not encrypted, and contains all Secrets.";
+        return answer(BackupAnswer.of(backup, named), "file", List.of("Saved " + named + ". " + hint));
+    }
+
+    public int snapshot(KubeOneCluster manifest, String file) {
+        // Fails quickly if there is no worker, whereas a snapshot may take minutes.
+        WorkerKeys.ask(server);
+        var saved = new BackupDownload(requests).snapshot(manifest, new BackupDownload.Target(screen.around(), file));
+        notice("Saved a snapshot with " + saved.detail() + ". It is not encrypted, and contains all Secrets.");
+        return 0;
+    }
+
+    public int importFile(ArchiveFile archive) {
+        var imported = new BackupImport(server, screen.around()).run(archive);
+        var backup = imported.backup();
+        return answer(
+                imported,
+                "location",
+                List.of("Imported backup " + backup.name() + " of " + backup.cluster() + ": " + imported.detail()));
+    }
+
+    public int delete(String cluster, String name, boolean confirmed) {
+        var backup = find(cluster, name);
+        if (!confirmed && !screen.around().inputIsTerminal()) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "delete the backup",
+                    cluster,
+                    "standard input is not a terminal, so the deletion cannot be confirmed",
+                    "add --auto-approve");
+        }
+        var question = "Delete backup " + backup.name() + " of " + cluster + "? Type yes: ";
+        if (!confirmed && !Question.confirmed(screen.around(), question, "yes")) {
+            screen.say("Nothing was deleted.");
+            return FailureKind.CANCELLED.exitCode();
+        }
+        var deleted = requests.send(BackupRequest.of(Action.DELETE, cluster, backup.name(), List.of()));
+        return answer(deleted, "location", List.of("Deleted backup " + backup.name() + " of " + cluster + "."));
+    }
+
+    private Backup find(String cluster, String name) {
+        return requests.list(cluster).backups().stream()
+                .filter(backup -> name.equals(LATEST) || backup.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new OperatorException(
+                        FailureKind.USAGE,
+                        "find the backup",
+                        cluster,
+                        name.equals(LATEST) ? "the cluster has no backups" : "there is no backup named " + name,
+                        "list the backups: kubeone-client backup list " + cluster));
+    }
+
+    /** @param detail the field name of the answer's detail in JSON and YAML */
+    private int answer(BackupAnswer answer, String detail, List<String> lines) {
+        screen.answer(new TreeMap<>(Map.of("backup", answer.backup(), detail, answer.detail())), lines);
+        return 0;
+    }
+
+    private void notice(String line) {
+        screen.around().err().println(line);
+    }
+}

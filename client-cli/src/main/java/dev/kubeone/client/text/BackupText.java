@@ -1,0 +1,69 @@
+package dev.kubeone.client.text;
+
+import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.backup.BackupStatus;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Formats backups. */
+public final class BackupText {
+
+    private static final double MIB = 1024 * 1024;
+
+    private BackupText() {}
+
+    public static List<String> table(List<Backup> backups, long nowMs) {
+        var table = new Table("NAME", "TYPE", "AGE", "KUBERNETES", "REVISION", "SIZE", "VERIFIED");
+        backups.forEach(backup -> table.row(
+                backup.name(),
+                type(backup),
+                Durations.whole(nowMs - backup.takenAtMs()),
+                backup.kubernetesVersion(),
+                Long.toString(backup.revision()),
+                size(backup.bytes()),
+                UtcTime.text(backup.verifiedAtMs())));
+        return table.lines();
+    }
+
+    public static List<String> details(Backup backup) {
+        return new Table("Backup:", backup.name())
+                .row("Cluster:", backup.cluster() + " at " + backup.endpoint())
+                .row("Taken:", UtcTime.text(backup.takenAtMs()) + " from " + backup.member())
+                .row("Versions:", "Kubernetes " + backup.kubernetesVersion() + ", etcd " + backup.etcdVersion())
+                .row("Snapshot:", "revision " + backup.revision() + ", " + size(backup.bytes()))
+                .row(
+                        "Control planes:",
+                        backup.controlPlanes().stream()
+                                .map(host -> host.name() + " (" + host.address() + ")")
+                                .collect(Collectors.joining(", ")))
+                .lines();
+    }
+
+    /** Returns the line for the status of a cluster. */
+    public static String status(BackupStatus status, long nowMs) {
+        if (!status.error().isEmpty()) {
+            return "Could not check the backups: " + status.error();
+        }
+        if (status.latestTakenAtMs() == 0) {
+            return "Backups: none. To take one: kubeone-client backup create";
+        }
+        return "Backups: the latest is " + Durations.whole(nowMs - status.latestTakenAtMs()) + " old; "
+                + (status.verifiedTakenAtMs() == 0
+                        ? "none is verified. To verify it: kubeone-client backup verify"
+                        : "the last verified one is " + Durations.whole(nowMs - status.verifiedTakenAtMs()) + " old.");
+    }
+
+    public static String size(long bytes) {
+        return bytes < 1024 * MIB
+                ? String.format(Locale.ROOT, "%.1f MiB", bytes / MIB)
+                : String.format(Locale.ROOT, "%.1f GiB", bytes / MIB / 1024);
+    }
+
+    private static String type(Backup backup) {
+        if (!backup.full()) {
+            return "snapshot";
+        }
+        return backup.scheduled() ? "scheduled" : "manual";
+    }
+}

@@ -1,0 +1,132 @@
+package dev.kubeone.lab;
+
+import static dev.kubeone.lab.SimulatedSite.CLUSTER;
+import static dev.kubeone.lab.SimulatedSite.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.model.backup.ScheduledBackup;
+import dev.kubeone.workflows.schedules.BackupScheduleStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** The roles, signatures and errors of the backup commands, with a real server and worker and a simulated cluster. */
+@EnabledIfEnvironmentVariable(
+        named = "KUBEONE_LAB",
+        matches = "1",
+        disabledReason = "SKIPPED: only the lab provides the Temporal server")
+@ResourceLock(LabHosts.USUAL)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
+class BackupCommandsIT {
+
+    private SimulatedSite site;
+    private Path folder;
+
+    @BeforeAll
+    void aClusterHasABackup(@TempDir Path directory) {
+        folder = directory;
+        site = new SimulatedSite(directory);
+        site.startWorker("signatures");
+        site.client("apply", "-y").mustSucceed();
+        assertThat(site.client("backup", "create").mustSucceed().output())
+                .contains("Generated the backup key", "Keep a copy", "Created backup");
+        site.client("backup", "download", "latest", "saved.age").mustSucceed();
+    }
+
+    @AfterAll
+    void stop() {
+        site.close();
+    }
+
+    @Test
+    void onlyAnAdministratorReadsDeletesOrRedirectsBackups() {
+        site.allow("ana", "kubeone:view,kubeone:operate,kubeone:approve");
+        var key = folder.resolve("owner/config/kubeone/backup.key").toString();
+
+        assertThat(site.as("ana", "backup", "create", "--verify").mustSucceed().output())
+                .contains("Verified")
+                .doesNotContain("backup key");
+        for (var command : List.of(
+                "backup download",
+                "backup delete latest -y",
+                "backup import saved.age --key " + key,
+                "backup create --recipient age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwj",
+                "etcd snapshot etcd.db")) {
+            assertFails(site.as("ana", command.split(" ")), 15, "kubeone:admin");
+        }
+        assertThat(folder.resolve("etcd.db")).doesNotExist();
+    }
+
+    @Test
+    void badInputGetsOneErrorAndItsExitCode() throws IOException {
+        var archive = Files.readAllBytes(folder.resolve("saved.age"));
+        Files.write(folder.resolve("short.age"), Arrays.copyOf(archive, archive.length - 100));
+
+        assertFails(site.client("backup", "import", "short.age"), 21, "is truncated");
+        assertFails(site.client("backup", "inspect", "kubeone.yaml"), 21, "is not encrypted with age");
+        assertFails(site.client("backup", "inspect", "saved.age", "--key", "kubeone.yaml"), 15, "no valid line");
+        assertFails(site.client("backup", "verify", "missing"), 2, "there is no backup named missing");
+        assertFails(site.client("backup", "delete", "latest"), 2, "--auto-approve");
+        assertFails(site.client("backup", "download", "latest", "no/such/file"), 2, "directory does not exist");
+        assertFails(site.client("backup", "create", "--recipient", "age1x"), 2, "not a valid age public key");
+    }
+
+    @Test
+    void aScheduleFollowsTheManifestAndIsRefusedAfterAnUnsignedChange() throws IOException {
+        site.client("backup", "schedule", "create", "--every", "300d", "--keep", "1")
+                .mustSucceed();
+        site.setVersion("1.34.3");
+        site.client("apply", "-y").mustSucceed();
+
+        assertThat(fire().at("/lastOutcome").asText()).isEqualTo("DONE");
+        site.client("backup", "download", "latest", "scheduled.age").mustSucceed();
+        assertThat(site.client("backup", "inspect", "scheduled.age", "--print-manifest")
+                        .mustSucceed()
+                        .output())
+                .contains("1.34.3");
+        assertThat(site.client("backup", "list").output()).contains(" snapshot ", " scheduled ", " manual ");
+
+        var schedules = new BackupScheduleStore(site.temporal());
+        var stored = schedules.store().read(CLUSTER);
+        var edited = new ScheduledBackup(schedules.request(stored).orElseThrow().manifest(), 1, 0, false);
+        var input = schedules.of(edited, stored.taskQueue()).input();
+        schedules
+                .store()
+                .change(
+                        stored,
+                        current -> current.with(schedule -> schedule.getActionBuilder()
+                                .getStartWorkflowBuilder()
+                                .setInput(input)));
+
+        assertThat(fire().at("/lastMessage").asText()).contains("the backup schedule was modified");
+        site.client("backup", "schedule", "delete").mustSucceed();
+        assertFails(site.client("backup", "schedule", "describe"), 2, "the cluster has none");
+    }
+
+    private JsonNode fire() throws IOException {
+        var before = site.json("backup", "schedule", "describe").at("/lastAtMs").asLong();
+        site.client("backup", "schedule", "trigger").mustSucceed();
+        return patiently("the firing")
+                .until(
+                        () -> site.json("backup", "schedule", "describe"),
+                        view -> view.at("/lastAtMs").asLong() > before
+                                && !view.at("/lastOutcome").asText().equals("RUNNING"));
+    }
+
+    private static void assertFails(Program.Ended ended, int code, String text) {
+        assertThat(ended.output()).contains(text).doesNotContain("Exception");
+        assertThat(ended.code()).as(ended.output()).isEqualTo(code);
+    }
+}

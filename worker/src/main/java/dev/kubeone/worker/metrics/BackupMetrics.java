@@ -1,0 +1,61 @@
+package dev.kubeone.worker.metrics;
+
+import dev.kubeone.model.backup.BackupStatus;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.steps.snapshots.BackupStore;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.MultiGauge.Row;
+import io.micrometer.core.instrument.Tags;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports when the newest backups of each cluster in the store were taken. */
+final class BackupMetrics {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackupMetrics.class);
+
+    private final BackupStore store;
+    private final MultiGauge latest;
+    private final MultiGauge verified;
+
+    BackupMetrics(Metrics metrics, BackupStore store) {
+        this.store = store;
+        this.latest = gauge(metrics, "kubeone.backup.taken.timestamp", "Time of the cluster's most recent backup");
+        this.verified = gauge(
+                metrics,
+                "kubeone.backup.verified.timestamp",
+                "Time at which the cluster's most recent verified backup was taken");
+    }
+
+    /** If the store is unavailable, the previous values remain, so that they age and raise an alert. */
+    void refresh() {
+        var clusters = new TreeMap<String, BackupStatus>();
+        try {
+            store.clusters().forEach(cluster -> clusters.put(cluster, BackupStatus.of(store.list(cluster))));
+        } catch (OperatorException cause) {
+            LOG.warn("could not check the age of backups: {}", cause.getMessage());
+            return;
+        }
+        latest.register(rows(clusters, BackupStatus::latestTakenAtMs), true);
+        verified.register(rows(clusters, BackupStatus::verifiedTakenAtMs), true);
+    }
+
+    private static List<Row<?>> rows(Map<String, BackupStatus> clusters, ToLongFunction<BackupStatus> millis) {
+        return clusters.entrySet().stream()
+                .filter(cluster -> millis.applyAsLong(cluster.getValue()) > 0)
+                .<Row<?>>map(cluster ->
+                        Row.of(Tags.of("cluster", cluster.getKey()), millis.applyAsLong(cluster.getValue()) / 1000.0))
+                .toList();
+    }
+
+    private static MultiGauge gauge(Metrics metrics, String name, String description) {
+        return MultiGauge.builder(name)
+                .description(description)
+                .baseUnit("seconds")
+                .register(metrics.registry());
+    }
+}

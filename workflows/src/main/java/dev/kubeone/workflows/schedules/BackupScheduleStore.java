@@ -1,0 +1,103 @@
+package dev.kubeone.workflows.schedules;
+
+import com.google.protobuf.Duration;
+import dev.kubeone.model.backup.ScheduledBackup;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
+import dev.kubeone.workflows.payloads.LargePayloads;
+import dev.kubeone.workflows.trust.BackupScheduleProofs;
+import io.temporal.api.common.v1.Payloads;
+import io.temporal.api.common.v1.WorkflowType;
+import io.temporal.api.enums.v1.ScheduleOverlapPolicy;
+import io.temporal.api.taskqueue.v1.TaskQueue;
+import io.temporal.api.workflowservice.v1.DescribeScheduleResponse;
+import io.temporal.client.WorkflowClient;
+import io.temporal.common.converter.DataConverter;
+import io.temporal.common.converter.DataConverterException;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The backup schedules on the Temporal server. They are separate from the schedules that reconcile. */
+public final class BackupScheduleStore {
+
+    private static final String TYPE = ScheduledBackupWorkflow.class.getSimpleName();
+
+    /** Ends a firing that no worker takes, which would otherwise cause all later ones to be skipped. */
+    private static final long LONGEST_FIRING_SECONDS = 6 * 3600;
+
+    private final ScheduleStore store;
+    private final DataConverter converter;
+
+    public BackupScheduleStore(WorkflowClient client) {
+        this.store = new ScheduleStore(client, Names::backupSchedule);
+        this.converter = client.getOptions().getDataConverter();
+    }
+
+    public ScheduleStore store() {
+        return store;
+    }
+
+    /** Returns a new schedule, unsigned and without times. */
+    public StoredSchedule of(ScheduledBackup request, String taskQueue) {
+        var cluster = request.manifest().name();
+        return new StoredSchedule(cluster, DescribeScheduleResponse.getDefaultInstance(), converter).with(schedule -> {
+            schedule.getPoliciesBuilder().setOverlapPolicy(ScheduleOverlapPolicy.SCHEDULE_OVERLAP_POLICY_SKIP);
+            schedule.getActionBuilder()
+                    .getStartWorkflowBuilder()
+                    .setWorkflowId(Names.backupSchedule(cluster))
+                    .setWorkflowType(WorkflowType.newBuilder().setName(TYPE))
+                    .setTaskQueue(TaskQueue.newBuilder().setName(taskQueue))
+                    .setWorkflowExecutionTimeout(Duration.newBuilder().setSeconds(LONGEST_FIRING_SECONDS))
+                    .setInput(encoded(request));
+        });
+    }
+
+    /** Returns empty if another tool has changed the schedule to start something else. */
+    public Optional<ScheduledBackup> request(StoredSchedule schedule) {
+        var start = schedule.schedule().getAction().getStartWorkflow();
+        if (!start.getWorkflowType().getName().equals(TYPE) || schedule.input().getPayloadsCount() != 1) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.ofNullable(converter.fromPayload(
+                    schedule.input().getPayloads(0), ScheduledBackup.class, ScheduledBackup.class));
+        } catch (DataConverterException notOurs) {
+            return Optional.empty();
+        }
+    }
+
+    /** Gives the cluster's schedule, if it has one, the manifest that a run has applied. */
+    void follow(String cluster, String taskQueue, Supplier<KubeOneCluster> manifest, BackupScheduleProofs proofs) {
+        store.find(cluster, taskQueue)
+                .ifPresent(found -> store.change(found, current -> following(current, manifest.get(), proofs)));
+    }
+
+    private StoredSchedule following(StoredSchedule schedule, KubeOneCluster manifest, BackupScheduleProofs proofs) {
+        var input = request(schedule)
+                .filter(request -> !request.manifest().equals(manifest))
+                .map(request -> encoded(request.with(manifest)));
+        return input.map(next -> schedule.withHeader(
+                                proofs.countersigned(schedule.cluster(), schedule.header(), schedule.input(), next))
+                        .with(changed -> changed.getActionBuilder()
+                                .getStartWorkflowBuilder()
+                                .setInput(next)))
+                .orElse(schedule);
+    }
+
+    private Payloads encoded(ScheduledBackup request) {
+        var input = converter.toPayloads(request).orElseThrow();
+        if (input.getSerializedSize() > LargePayloads.MOST_INLINE) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "schedule backups",
+                    request.manifest().name(),
+                    "the manifest is " + input.getSerializedSize() / 1_000 + " KB, and the limit of a schedule is "
+                            + LargePayloads.MOST_INLINE / 1_000 + " KB",
+                    "run kubeone-client backup create from an external timer instead");
+        }
+        return input;
+    }
+}

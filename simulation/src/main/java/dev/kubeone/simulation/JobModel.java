@@ -255,6 +255,15 @@ record JobModel(
                         JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed node " + environment.get("NODE") + " reset"),
                         HostModel::resetNode));
+        BY_NAME.put("PrepareRestore", onEtcdData(2, "snapshot restored"));
+        BY_NAME.put("PrepareSurvivor", onEtcdData(3, "single-member cluster prepared"));
+        BY_NAME.put("RemoveLostNodes", onEtcdData(2, "Nodes deleted"));
+        BY_NAME.put("RemoveLostPods", onEtcdData(2, "pods deleted"));
+        BY_NAME.put("ReplaceEtcdData", onEtcdData(1, "etcd data replaced"));
+        BY_NAME.put("RestartNodeAgents", onEtcdData(5, "kubelet and network agents restarted"));
+        BY_NAME.put("RetireMember", onEtcdData(3, "former member stopped"));
+        BY_NAME.put("StartControlPlane", onEtcdData(15, "kubelet started"));
+        BY_NAME.put("StopControlPlane", onEtcdData(3, "control plane stopped"));
         BY_NAME.put("KubeadmUpgradeApply", kubeadmUpgrade(Duration.ofSeconds(75)));
         BY_NAME.put("KubeadmUpgradeNode", kubeadmUpgrade(Duration.ofSeconds(60)));
         BY_NAME.put(
@@ -264,6 +273,15 @@ record JobModel(
                         JobPreconditions::kubeletTooNew,
                         environment -> List.of("Unpacking kubelet, kubectl ...", "kubeone: changed kubelet restarted"),
                         HostModel::upgradeKubelet));
+    }
+
+    /** The data in etcd is not simulated. */
+    private static JobModel onEtcdData(int seconds, String change) {
+        return new JobModel(
+                Duration.ofSeconds(seconds),
+                JobPreconditions::noObstacle,
+                environment -> List.of("kubeone: changed " + change),
+                NOTHING);
     }
 
     private static JobModel kubeadmUpgrade(Duration duration) {

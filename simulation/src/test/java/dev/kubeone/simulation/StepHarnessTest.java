@@ -33,6 +33,8 @@ class StepHarnessTest {
             "DisarmEtcd",
             "EncryptSecrets",
             "InheritSettings",
+            "PrepareRestore",
+            "PrepareSurvivor",
             "PublishCertificates",
             "PublishCredentials",
             "PublishMachineCredentials",
@@ -40,6 +42,8 @@ class StepHarnessTest {
             "RegisterNode",
             "RemoveComponents",
             "RemoveEtcdMember",
+            "RemoveLostNodes",
+            "RemoveLostPods",
             "RemoveMachines",
             "RemoveNode",
             "RemoveProviderResources",
@@ -47,14 +51,21 @@ class StepHarnessTest {
             "RenewExpiredCertificates",
             "RenewKubeletCertificate",
             "RenewPodRange",
+            "ReplaceEtcdData",
             "ResetNode",
+            "RestartNodeAgents",
             "RestoreAddons",
             "RestoreFiles",
             "RestorePackages",
+            "RetireMember",
             "RollOutMachines",
+            "StartControlPlane",
+            "StopControlPlane",
+            "TakeBackup",
             "TrustCertificates",
             "UninstallHelmReleases",
-            "UpgradeMachineDeployment");
+            "UpgradeMachineDeployment",
+            "UploadSnapshot");
 
     @TempDir
     Path folder;

@@ -37,6 +37,7 @@ final class Commands {
         ALL.put("schedule", ScheduleCommand::new);
         ALL.put("etcd", EtcdCommand::new);
         ALL.put("backup", BackupCommand::new);
+        ALL.put("restore", RestoreCommand::new);
         ALL.put("machines", MachinesCommand::new);
         ALL.put("machinedeployments", MachineDeploymentsCommand::new);
         ALL.put("proxy", ProxyCommand::new);

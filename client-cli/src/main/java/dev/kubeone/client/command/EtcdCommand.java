@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
             EtcdSnapshotCommand.class,
             EtcdDefragmentCommand.class,
             EtcdDisarmCommand.class,
+            EtcdRecoverCommand.class,
         },
         footer = {"", "Example:", "  kubeone-client etcd status -m kubeone.yaml"})
 final class EtcdCommand implements Runnable {

@@ -2,6 +2,31 @@
 rule_files: [alerts.yml]
 evaluation_interval: 1m
 tests:
+  - name: an old backup, a recent one, and one that is not verified
+    interval: 1m
+    input_series:
+      - {series: 'kubeone_backup_taken_timestamp_seconds{cluster="old", instance="a"}', values: '60x1700'}
+      - {series: 'kubeone_backup_verified_timestamp_seconds{cluster="old", instance="a"}', values: '60x1700'}
+      - {series: 'kubeone_backup_taken_timestamp_seconds{cluster="recent", instance="a"}', values: '60+60x1700'}
+      - {series: 'kubeone_backup_verified_timestamp_seconds{cluster="recent", instance="a"}', values: '60+60x1700'}
+      - {series: 'kubeone_backup_taken_timestamp_seconds{cluster="new", instance="a"}', values: '60x1700'}
+    alert_rule_test:
+      - {eval_time: 25h, alertname: KubeOneBackupOld, exp_alerts: []}
+      - eval_time: 27h1m
+        alertname: KubeOneBackupOld
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: old}
+            exp_annotations:
+              summary: "old: the last verified backup is 1d 3h 0m 0s old."
+              next: kubeone-client backup schedule describe old
+      - eval_time: 2h
+        alertname: KubeOneBackupNotVerified
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: new}
+            exp_annotations:
+              summary: new has backups, but none is verified.
+              next: kubeone-client backup verify --cluster new
+
   - name: a stopped step, a long wait, a failed run
     interval: 1m
     input_series:

@@ -55,6 +55,23 @@ groups:
           summary: "{{ $labels.cluster }}: {{ $value }} differences from the manifest were found."
           next: "kubeone-client drift, then reconcile"
 
+      - alert: KubeOneBackupOld
+        expr: time() - max by (cluster) (kubeone_backup_verified_timestamp_seconds) > 26 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.cluster }}: the last verified backup is {{ $value | humanizeDuration }} old."
+          next: "kubeone-client backup schedule describe {{ $labels.cluster }}"
+
+      - alert: KubeOneBackupNotVerified
+        expr: >
+          max by (cluster) (kubeone_backup_taken_timestamp_seconds)
+          unless max by (cluster) (kubeone_backup_verified_timestamp_seconds)
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.cluster }} has backups, but none is verified."
+          next: "kubeone-client backup verify --cluster {{ $labels.cluster }}"
+
       - alert: KubeOneCertificateEndsSoon
         expr: max by (cluster, host) (kubeone_certificate_end_timestamp_seconds) - time() < 21 * 86400
         labels: {severity: warning}

@@ -126,9 +126,10 @@ final class MaintenanceRules {
                     full.get(0).label(),
                     "live data fills the database: after compaction and defragmentation it is "
                             + full.get(0).space().usage(),
-                    "delete objects that are not needed, which etcd still accepts, then retry. To count them, run:"
-                            + " kubectl get --raw /metrics | grep ^apiserver_storage_objects. To keep all data, raise"
-                            + " --quota-backend-bytes in /etc/kubernetes/manifests/etcd.yaml on one host at a time, and"
+                    "delete unused objects such as Events, ConfigMaps or Secrets, then retry; pods and namespaces cannot"
+                            + " be deleted meanwhile. To count objects, run: kubectl get --raw /metrics | grep"
+                            + " ^apiserver_storage_objects. To keep all data, raise --quota-backend-bytes in"
+                            + " /etc/kubernetes/manifests/etcd.yaml on one host at a time, and"
                             + " controlPlaneComponents.etcd.quotaBackendBytes in the manifest");
         }
     }

@@ -8,6 +8,12 @@ import dev.kubeone.model.access.ClientCertificateAnswer;
 import dev.kubeone.model.access.ClientCertificateRequest;
 import dev.kubeone.model.access.PkiArchiveAnswer;
 import dev.kubeone.model.access.PkiArchiveRequest;
+import dev.kubeone.model.etcd.DefragmentRequest;
+import dev.kubeone.model.etcd.Defragmented;
+import dev.kubeone.model.etcd.DisarmRequest;
+import dev.kubeone.model.etcd.Disarmed;
+import dev.kubeone.model.etcd.EtcdStatus;
+import dev.kubeone.model.etcd.EtcdStatusRequest;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.health.ClusterHealth;
 import dev.kubeone.model.health.Health;
@@ -73,7 +79,27 @@ class AccessIT {
 
             onlyAdminsGetTheArchive(site, limited.client());
             onlyAdminsGetACertificate(site, limited.client());
+            onlyAdminsForceEtcdMaintenance(site, limited.client());
         }
+    }
+
+    private static void onlyAdminsForceEtcdMaintenance(Site site, WorkflowClient limited) {
+        var status = start(limited, "EtcdStatusWorkflow", new EtcdStatusRequest(MANIFEST))
+                .getResult(EtcdStatus.class);
+        assertThat(status.health()).isEqualTo(Health.HEALTHY);
+        assertThat(status.voters()).hasSameSizeAs(MANIFEST.controlPlane().hosts());
+        var member = status.voters().get(0).name();
+
+        assertThat(start(limited, "EtcdDefragmentWorkflow", new DefragmentRequest(MANIFEST, member, true, false))
+                        .getResult(Defragmented.class)
+                        .member())
+                .isEqualTo(member);
+        assertRefused(start(limited, "EtcdDefragmentWorkflow", new DefragmentRequest(MANIFEST, member, false, true)));
+        assertRefused(start(limited, "EtcdDisarmWorkflow", new DisarmRequest(MANIFEST, "", true)));
+        assertThat(start(site.client(), "EtcdDisarmWorkflow", new DisarmRequest(MANIFEST, "", true))
+                        .getResult(Disarmed.class)
+                        .alarms())
+                .isEmpty();
     }
 
     private static void onlyAdminsGetTheArchive(Site site, WorkflowClient limited) throws Exception {

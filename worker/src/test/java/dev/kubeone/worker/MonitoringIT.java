@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.model.backup.ScheduledBackup;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
+import io.temporal.client.WorkflowOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +46,7 @@ class MonitoringIT {
             var upgrade = site.startUpgrade(ExampleCluster.named("demo", "1.34.4", 1));
             assertThat(site.result(upgrade, 120).state()).isEqualTo(RunState.DONE);
             assertThat(traces.received()).contains("kubeadm init", "cp-1", "ObserveHost");
+            takeVerifiedBackup(site, ExampleCluster.named("demo", "1.34.4", 1));
             site.replaceWorker(Map.of("KUBEONE_MONITORING", address));
             site.awaitWorker();
             var schedule = Firings.schedule(site, ExampleCluster.named("demo", "1.34.4", 1));
@@ -63,6 +69,15 @@ class MonitoringIT {
             assertThat(panels()).isNotEmpty().allSatisfy(prometheus::query);
             assertHealth(site, address);
         }
+    }
+
+    private static void takeVerifiedBackup(Site site, KubeOneCluster manifest) {
+        var options = WorkflowOptions.newBuilder()
+                .setTaskQueue(Names.SIMULATED_TASK_QUEUE)
+                .setWorkflowExecutionTimeout(Duration.ofMinutes(2))
+                .build();
+        var firing = site.client().newWorkflowStub(ScheduledBackupWorkflow.class, options);
+        assertThat(firing.fire(new ScheduledBackup(manifest, 1, 0, true))).contains("verified");
     }
 
     private static void awaitFreeCluster(Site site) {

@@ -5,7 +5,6 @@ import dev.kubeone.model.access.ClientCertificateAnswer;
 import dev.kubeone.model.access.ClientCertificateRequest;
 import dev.kubeone.model.access.PkiArchiveAnswer;
 import dev.kubeone.model.access.PkiArchiveRequest;
-import dev.kubeone.model.backup.BackupStatus;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -19,10 +18,13 @@ import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.workflows.contract.AccessActivities;
 import dev.kubeone.workflows.contract.FailureCodec;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Implements {@link AccessActivities}. */
 public final class AccessActivitiesImpl implements AccessActivities {
+    private static final Duration BACKUPS_WITHIN = Duration.ofSeconds(10);
+
     private final PkiFiles pki;
     private final HealthObserver health;
     private final BackupStore backups;
@@ -50,21 +52,12 @@ public final class AccessActivitiesImpl implements AccessActivities {
 
     @Override
     public ClusterHealth observeHealth(HealthRequest request) {
-        try {
-            return health.observe(request.manifest())
-                    .withBackups(backupStatus(request.manifest().name()));
+        try (var check = new BackupCheck(backups, request.manifest().name())) {
+            return health.observe(request.manifest()).withBackups(check.result(BACKUPS_WITHIN));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw FailureCodec.encode(
                     new Failure(FailureKind.RUNTIME, "check the cluster", "", "the worker is stopping", "retry"), e);
-        }
-    }
-
-    private BackupStatus backupStatus(String cluster) {
-        try {
-            return BackupStatus.of(backups.list(cluster));
-        } catch (OperatorException e) {
-            return BackupStatus.unknown(e.failure().why());
         }
     }
 

@@ -138,6 +138,12 @@ class RepairE2E {
 
     @Test
     @Order(8)
+    void aFullEtcdIsRepaired() {
+        maintenance().applyRepairsAFullEtcd();
+    }
+
+    @Test
+    @Order(9)
     void aWorkerIsPromoted() {
         cluster.controlPlanes.add(cluster.workers.remove(0));
 
@@ -145,11 +151,21 @@ class RepairE2E {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void theControlPlaneShrinksToOne() {
         cluster.controlPlanes.retainAll(List.of(hosts.controlPlane(1)));
 
         cluster.repair("shrunk to one", "--remove-hosts");
+    }
+
+    @Test
+    @Order(11)
+    void theEtcdCommandsWorkWithoutTheApi() {
+        maintenance().commandsWorkWithAndWithoutTheApi();
+    }
+
+    private static EtcdMaintenance maintenance() {
+        return new EtcdMaintenance(lab, cluster.manifest(), cluster.controlPlanes);
     }
 
     private static void awaitFinding(String text) {

@@ -98,6 +98,11 @@ public record EtcdCluster(List<HostView> hosts) {
         return ETCD.of(hosts.get(0)).members();
     }
 
+    /** kubeadm names each member after its node. */
+    public boolean lists(String node) {
+        return members().stream().anyMatch(member -> member.name().equals(node));
+    }
+
     /** Returns the host's entry in the member list. */
     public Optional<Member> member(HostView host) {
         if (contains(host)) {

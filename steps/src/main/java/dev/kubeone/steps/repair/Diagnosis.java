@@ -3,6 +3,7 @@ package dev.kubeone.steps.repair;
 import static dev.kubeone.steps.etcd.EtcdCheck.ETCD;
 import static dev.kubeone.steps.network.NetworkCheck.NETWORK;
 
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.steps.etcd.EtcdCheck.Member;
 import dev.kubeone.steps.etcd.EtcdCluster;
 import dev.kubeone.steps.nodes.SameRole;
@@ -87,6 +88,27 @@ final class Diagnosis {
         return cluster.members().stream()
                 .filter(member -> !listed.contains(member) && !cluster.isUp(member))
                 .toList();
+    }
+
+    /** Returns the control plane Nodes that have neither an etcd member nor a host, as after a recovery. */
+    List<String> lostNodes() {
+        if (etcd.isEmpty() || view.unlisted().unknownHost().isPresent()) {
+            return List.of();
+        }
+        return view.facts().api().nodes().stream()
+                .filter(node -> node.controlPlane() && !etcd.get().lists(node.name()))
+                .filter(node -> view.unlisted().listed(node) ? hasNewHost(node) : view.removesHosts())
+                .map(NodeFacts::name)
+                .toList();
+    }
+
+    /** The new host would inherit the addresses of the Node. */
+    private boolean hasNewHost(NodeFacts node) {
+        return view.hosts().stream()
+                .anyMatch(host -> host.observed()
+                        && !host.member()
+                        && host.nodeName().equals(node.name())
+                        && (view.removesHosts() || !node.ready()));
     }
 
     /** Returns a host of the manifest whose member has no defect, to change the membership from. */

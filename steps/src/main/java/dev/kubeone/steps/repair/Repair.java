@@ -37,6 +37,7 @@ public final class Repair {
     private final List<Defect> found;
     private final List<Defect> defects;
     private final List<Member> abandoned;
+    private final List<String> lostNodes;
     private final boolean full;
 
     public Repair(ClusterView view) {
@@ -47,6 +48,7 @@ public final class Repair {
         var possible = intact.isPresent() && !view.options(RunScope.class).prepareOnly() && !Ownership.isForeign(view);
         this.defects = possible ? found : List.of();
         this.abandoned = possible && view.removesHosts() ? diagnosis.abandoned() : List.of();
+        this.lostNodes = possible ? diagnosis.lostNodes() : List.of();
         this.full = possible && FULL.applies(view);
     }
 
@@ -56,7 +58,7 @@ public final class Repair {
 
     /** Returns the predicted view after the repair. */
     public ClusterView after() {
-        return defects.isEmpty() && abandoned.isEmpty() && !full
+        return defects.isEmpty() && abandoned.isEmpty() && lostNodes.isEmpty() && !full
                 ? view
                 : view.seeing(new FactsAfterRepair(view, resets(), members(), nodes().toList(), full).facts());
     }
@@ -115,8 +117,11 @@ public final class Repair {
                         && defects.stream().noneMatch(defect -> defect.host().equals(host)))
                 .map(HostView::nodeName)
                 .toList();
-        return Stream.concat(
-                        abandoned.stream().map(Member::name), defects.stream().flatMap(Defect::nodes))
+        return Stream.of(
+                        abandoned.stream().map(Member::name),
+                        defects.stream().flatMap(Defect::nodes),
+                        lostNodes.stream())
+                .flatMap(names -> names)
                 .filter(name -> !name.isEmpty() && !kept.contains(name))
                 .distinct();
     }

@@ -3,6 +3,7 @@ package dev.kubeone.steps.sequence;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.drain.DrainNode;
+import dev.kubeone.steps.etcd.EtcdCluster;
 import dev.kubeone.steps.nodes.RemoveNode;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.reset.ResetHost;
@@ -36,17 +37,25 @@ public final class LeavingHosts {
 
     /** Returns the number of etcd members, including those on control plane nodes that are not in the manifest. */
     static int members(ClusterView view) {
-        var gone = view.leaving().stream().filter(LeavingHosts::hasLeftEtcd).count();
-        var unlisted =
-                view.unlisted().nodes().stream().filter(NodeFacts::controlPlane).count();
-        return view.controlPlanes().size() + (int) (unlisted - gone);
+        var gone = view.leaving().stream()
+                .filter(host -> hasLeftEtcd(view, host))
+                .map(HostView::nodeName)
+                .toList();
+        var unlisted = view.unlisted().nodes().stream()
+                .filter(node -> node.controlPlane() && !gone.contains(node.name()) && mayBeMember(view, node.name()))
+                .count();
+        return view.controlPlanes().size() + (int) unlisted;
     }
 
-    /** Whether an earlier run reset this control plane host without deleting its Node. */
-    private static boolean hasLeftEtcd(HostView host) {
+    /** An earlier run may have reset this control plane host or removed its member without deleting its Node. */
+    private static boolean hasLeftEtcd(ClusterView view, HostView host) {
         return host.controlPlane()
-                && host.facts().reachable()
-                && !host.facts().cluster().etcdData();
+                && ((host.facts().reachable() && !host.facts().cluster().etcdData())
+                        || !mayBeMember(view, host.nodeName()));
+    }
+
+    private static boolean mayBeMember(ClusterView view, String node) {
+        return EtcdCluster.current(view).map(cluster -> cluster.lists(node)).orElse(true);
     }
 
     public void outline(OutlineBuilder outline) {
@@ -61,7 +70,7 @@ public final class LeavingHosts {
         var members = members(view);
         var witness = view.controlPlanesLeaderFirst().get(0);
         for (var host : leaving.stream().filter(HostView::controlPlane).toList()) {
-            members -= hasLeftEtcd(host) ? 0 : 1;
+            members -= hasLeftEtcd(view, host) ? 0 : 1;
             var stage = outline.stage("Remove control plane " + host.name() + ", which is not in the manifest");
             leave(stage.lane(host.name()), host)
                     .planned(GATE.planned(view, witness, members, host))
@@ -123,7 +132,7 @@ public final class LeavingHosts {
                     " and is kept because the API endpoint uses its address " + address,
                     "set apiEndpoint.host to a stable address, such as a load balancer");
         }
-        var leaving = view.leaving().stream().filter(HostView::controlPlane).filter(other -> !hasLeftEtcd(other));
+        var leaving = view.leaving().stream().filter(HostView::controlPlane).filter(other -> !hasLeftEtcd(view, other));
         var ill = Stream.concat(view.controlPlanes().stream(), leaving)
                 .filter(other -> !view.facts().api().etcdMembers().contains(other.nodeName()))
                 .findFirst();

@@ -175,6 +175,28 @@ class RepairTest {
     }
 
     @Test
+    void theNodesOfMembersThatARecoveryDroppedNeedRemoveHosts() {
+        follows("cp-1", "c1", List.of("cp-1"), List.of());
+        manifest = manifest.toBuilder()
+                .controlPlane(ControlPlane.of(List.of(manifest.leader())))
+                .build();
+        hosts.keySet().removeAll(List.of("cp-2", "cp-3"));
+
+        assertThat(repairs(false)).isEmpty();
+        assertThat(repairs(true)).containsExactly("cp-1/RemoveNode/cp-2", "cp-1/RemoveNode/cp-3");
+    }
+
+    @Test
+    void aFullEtcdIsFreedBeforeAnyOtherStep() {
+        ALL.forEach(host -> add(host, CheckFact.of("etcd.alarm", "NOSPACE")));
+
+        assertThat(plan(RunKind.APPLY, false).steps().map(PlannedStep::name))
+                .startsWith("CompactEtcd", "DefragmentEtcd", "DisarmEtcd", "CheckEtcdWrites");
+        assertThat(plan(RunKind.RECONCILE, false).blockers())
+                .anyMatch(blocker -> blocker.guard().equals("EtcdAlarm"));
+    }
+
+    @Test
     void aWorkingMemberIsNotRemovedWhileAnotherIsDown() {
         without("cp-3");
         checks("cp-3");

@@ -1,8 +1,18 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.backup.BackupImport;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.dialogue.RunDialogue;
+import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.manifest.ManifestFile;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -13,18 +23,72 @@ import picocli.CommandLine.Parameters;
                     + "the current state is backed up first and the etcd data directories are kept. If no control "
                     + "plane of the manifest is a node, the cluster is rebuilt on the manifest's hosts."
         },
-        footer = {"", "Example:", "  kubeone-client restore latest -m kubeone.yaml"})
+        footer = {
+            "",
+            "Examples:",
+            "  kubeone-client restore latest -m kubeone.yaml",
+            "  kubeone-client restore --file prod.tar.age --key backup.key -m new-hosts.yaml"
+        })
 final class RestoreCommand extends ReplaceDataCommand {
 
     @Parameters(arity = "0..1", defaultValue = "", paramLabel = "BACKUP", description = "Backup name, or latest.")
     private String backup;
+
+    @Option(
+            names = "--file",
+            defaultValue = "",
+            paramLabel = "ARCHIVE",
+            description = "Archive to restore instead of BACKUP. It is copied into the worker's store first.")
+    private String file;
+
+    @Mixin
+    private BackupKeyOption key;
 
     RestoreCommand() {
         super(RunKind.RESTORE);
     }
 
     @Override
+    void check() {
+        if (backup.isEmpty() == file.isEmpty()) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "choose the backup",
+                    "",
+                    "exactly one of BACKUP and --file is required",
+                    "pass latest, a name from kubeone-client backup list, or --file ARCHIVE");
+        }
+    }
+
+    @Override
+    ManifestFile load(ManifestOption option, ConsoleContext around) {
+        var loaded = super.load(option, around);
+        if (!file.isEmpty()) {
+            var archived = key.archive(file, around).backup();
+            if (!archived.cluster().equals(loaded.manifest().name())) {
+                throw new OperatorException(
+                        FailureKind.REFUSED_BY_GUARD,
+                        "restore the archive",
+                        file,
+                        "it belongs to cluster " + archived.cluster() + ", but the manifest names " + loaded.manifest().name(),
+                        "choose an archive of that cluster, or set the manifest's name to " + archived.cluster());
+            }
+        }
+        return loaded;
+    }
+
+    @Override
+    int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
+        if (!file.isEmpty()) {
+            root().around().err().println("Importing " + file);
+            new BackupImport(server, root().around()).run(key.archive(file, root().around()));
+        }
+        return super.carryOut(dialogue, screen, sealed, server);
+    }
+
+    @Override
     RunOptions options() {
-        return RunOptions.of(new RunKind.RestoreOptions(backup, now()));
+        var name = file.isEmpty() ? backup : key.archive(file, root().around()).backup().name();
+        return RunOptions.of(new RunKind.RestoreOptions(name, now()));
     }
 }

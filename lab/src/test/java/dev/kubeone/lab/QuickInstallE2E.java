@@ -302,10 +302,23 @@ class QuickInstallE2E {
         cluster.client("schedule", "delete", "quick").mustSucceed();
     }
 
+    @Test
+    @Order(8)
+    void aBackupIsRestoredInPlace() {
+        var data = new RestoredCluster(cluster, manifest);
+        data.writeData();
+        data.client("backup", "create").mustSucceed();
+        data.diverge();
+
+        data.client("restore", "-y", "latest").mustSucceed();
+
+        data.assertRestored();
+    }
+
     /** Covers a certificate that expires in two hours, and a new alternative name for the API endpoint. */
     @Test
     @Tag("slow")
-    @Order(8)
+    @Order(9)
     void certificatesAreRenewedBeforeExpiryAndGetNewNames() {
         var hosts = cluster.hosts();
         hosts.onHost(hosts.controlPlane(2), OLD_CERTIFICATE);
@@ -336,7 +349,7 @@ class QuickInstallE2E {
     /** The whole cluster is down: kubelets do not start, etcd members reject each other, and admin.conf is rejected. */
     @Test
     @Tag("slow")
-    @Order(9)
+    @Order(10)
     void recoversAClusterThatWasOffUntilAllCertificatesExpired() {
         new ExpiredCertificates(cluster.hosts()).everywhere(3, 1);
 

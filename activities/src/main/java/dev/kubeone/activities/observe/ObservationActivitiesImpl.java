@@ -110,7 +110,10 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
                         .map(HostFacts::cluster)
                         .anyMatch(cluster -> cluster.adminConf() && (cluster.complete() || foreign)))
                 .toList();
-        if (holders.isEmpty()) {
+        // These runs expect the API to be down and do not need it, so they do not wait for its timeouts.
+        var expectedDown = (request.kind().needs(Facts.BACKUP) || request.kind().needs(Facts.ETCD_DATA))
+                && request.hosts().stream().noneMatch(host -> host.cluster().apiHealthy());
+        if (holders.isEmpty() || expectedDown) {
             return ApiFacts.NONE;
         }
         try (var api = apis.connect(healthyFirst(holders, request))) {

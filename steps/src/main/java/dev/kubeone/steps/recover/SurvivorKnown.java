@@ -52,6 +52,9 @@ public final class SurvivorKnown implements Guard {
                 .forEach(host -> warnings.add(host.name()
                         + " is unreachable and may have newer data; if it returns, its"
                         + " etcd exits as soon as it reaches " + survivor.host() + ", and apply joins it again"));
+        if (view.controlPlanes().size() > 1) {
+            warnings.add("afterward, run kubeone-client apply to join the other control planes");
+        }
         return warnings;
     }
 }

@@ -8,7 +8,7 @@ write_file "$KUBEONE_STATE/etcd-generation" 0644 "$GENERATION"$'\n' as-it-is || 
 if [[ -e $WORK/lost-nodes ]]; then
   while read -r node; do
     kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout 120s delete pods --all-namespaces --force --wait=false \
-      --field-selector "spec.nodeName=$node" --selector 'tier!=control-plane' </dev/null 2>&1 | grep -v '^Warning'
+      --field-selector "spec.nodeName=$node" --selector 'tier!=control-plane' </dev/null
     changed "pods of $node deleted"
   done < <(sort -u "$WORK/lost-nodes")
 fi

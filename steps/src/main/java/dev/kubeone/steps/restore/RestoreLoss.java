@@ -33,6 +33,9 @@ public final class RestoreLoss implements Guard {
             warnings.add(
                     "machines created after the backup become unknown to the cluster; delete them at the provider");
         }
+        if (backup.full() && point.manifest().isEmpty()) {
+            warnings.add("could not read the manifest in the backup, so its subnets were not compared");
+        }
         if (RestorePoint.inPlace(view).isEmpty()) {
             warnings.add("the old control planes must stay off, because they have the same CA");
             if (!backup.endpoint().equals(BackupSource.of(view.manifest()).endpoint()) && backup.full()) {
@@ -45,6 +48,15 @@ public final class RestoreLoss implements Guard {
             warnings.add(
                     "no etcd member responds, so the current state is not backed up; its data directories are kept");
         }
+        var names = point.members().stream().map(MemberData::name).toList();
+        point.members().stream()
+                .flatMap(member -> member.state().stream())
+                .flatMap(state -> state.voters().values().stream())
+                .filter(name -> !name.isEmpty() && !names.contains(name))
+                .distinct()
+                .sorted()
+                .forEach(name -> warnings.add("the etcd member " + name
+                        + " is not restored or stopped; keep its host off until it is reset"));
         if (point.otherEncryption()) {
             warnings.add("the encryption configuration is replaced by the backup's; if the manifest has a custom one,"
                     + " add the backup's keys to it before the next apply");

@@ -15,6 +15,7 @@ renewed() {
 before=
 wait_until 480 "the API endpoint" read_renewal ||
   fail "the kubelet's API endpoint does not respond: $(renewal 2>&1 | tail -1)" "check the load balancer and its backends, then retry"
+trap 'systemctl start kubelet' EXIT # the step can be skipped after a failure
 systemctl stop kubelet
 signal_containers KILL 'kube-proxy|coredns|kube-flannel|calico-node|cilium-agent'
 wait_until 60 "the API endpoint" read_renewal || true

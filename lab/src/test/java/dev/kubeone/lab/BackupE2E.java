@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Backups of a real cluster. The last test fills etcd to its quota. */
+/** Backups of a real cluster. The last test fills etcd to its quota and ends its quorum. */
 @OnLabHosts
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -156,6 +156,13 @@ class BackupE2E {
                   if [[ $answer == *"space exceeded"* ]]; then exit 0; fi
                 done
                 exit 1
+                """);
+
+        // Adding a member that never starts ends the quorum.
+        onHost("""
+                pki=/etc/kubernetes/pki/etcd
+                curl -fsS --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key \
+                  -d '{"peerURLs":["https://127.0.0.1:2390"]}' https://127.0.0.1:2379/v3/cluster/member/add
                 """);
 
         timed("create", "backup", "create", "-m", manifest);

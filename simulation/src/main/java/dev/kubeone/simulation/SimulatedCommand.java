@@ -52,6 +52,10 @@ final class SimulatedCommand {
             case "control-plane-state" -> success(controlPlaneState());
             case "etcd-snapshot" -> success(SimulatedSnapshot.taken(revision()));
             case "read-snapshot" -> success(SimulatedSnapshot.content(revision()));
+            case "member-revision" ->
+                host.model().controlPlane()
+                        ? success(revision() + "\n")
+                        : failed("curl: (7) Failed to connect to 127.0.0.1 port 2379");
             case "read-backup-files" ->
                 success(SimulatedBackup.files(
                         command.environment(),

@@ -1,23 +1,38 @@
 package dev.kubeone.steps.backup;
 
+import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.HostSession;
+import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.steps.etcd.EtcdMember;
+import dev.kubeone.steps.hosts.HostFailures;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Parallel;
+import dev.kubeone.steps.step.ScriptReport;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Provides a temporary snapshot file on a control plane. Members with quorum are preferred, as they are up to date. */
+/**
+ * Provides a temporary snapshot file from the member with the highest revision. Health is no guide: without quorum no
+ * member is healthy, and one whose data was wiped may be a healthy, empty cluster of its own.
+ */
 public final class MemberSnapshots {
+
+    private static final String WHAT = "take a snapshot of etcd";
+    private static final Duration QUERY = Duration.ofSeconds(20);
+    private static final int MOST_AT_ONCE = 10;
 
     private final Function<HostConfig, HostSession> sessions;
     private final Consumer<String> progress;
@@ -30,6 +45,9 @@ public final class MemberSnapshots {
         }
     }
 
+    /** @param problem why the member's revision is unknown, or "" */
+    private record Candidate(HostConfig host, long revision, String problem) {}
+
     public MemberSnapshots(Function<HostConfig, HostSession> sessions, Consumer<String> progress) {
         this.sessions = sessions;
         this.progress = progress;
@@ -37,41 +55,68 @@ public final class MemberSnapshots {
 
     /** Passes a snapshot to {@code work}. If that fails because of the host, the next member is tried. */
     public <R> R use(List<HostConfig> controlPlanes, Function<OnHost, R> work) {
-        var problems = new LinkedHashMap<String, String>();
-        var responding = new ArrayList<>(controlPlanes);
-        for (var required : List.of(EtcdMember.State.QUORUM, EtcdMember.State.RESPONDING)) {
-            for (var host : List.copyOf(responding)) {
+        var problems = new ArrayList<String>();
+        for (var member : newestFirst(controlPlanes)) {
+            var why = member.problem();
+            if (why.isEmpty()) {
                 try {
-                    return use(host, required, work);
+                    return use(member.host(), work);
                 } catch (RuntimeException e) {
                     if (!EtcdMember.hostsFault(e)) {
                         throw e;
                     }
-                    if (e instanceof HostException) {
-                        responding.remove(host);
-                    }
-                    var why = e instanceof OperatorException known ? known.failure().why() : e.getMessage();
-                    problems.put(host.displayName(), host.displayName() + " (" + why + ")");
-                    progress.accept("could not take a snapshot on " + problems.get(host.displayName()));
+                    why = e instanceof OperatorException known ? known.failure().why() : String.valueOf(e.getMessage());
                 }
             }
+            problems.add(member.host().displayName() + " (" + why + ")");
+            progress.accept("could not take a snapshot on " + member.host().displayName() + ": " + why);
         }
         throw new OperatorException(
                 FailureKind.ETCD,
-                "take a snapshot of etcd",
+                WHAT,
                 "",
-                "it failed on " + String.join(", ", problems.values()),
+                "it failed on " + String.join(", ", problems),
                 "check the members: kubeone-client etcd status");
     }
 
-    private <R> R use(HostConfig host, EtcdMember.State required, Function<OnHost, R> work) {
+    private List<Candidate> newestFirst(List<HostConfig> controlPlanes) {
+        try {
+            return Parallel.map(MOST_AT_ONCE, controlPlanes, this::candidate).stream()
+                    .sorted(Comparator.comparingLong(Candidate::revision).reversed())
+                    .toList();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new OperatorException(
+                    new Failure(FailureKind.RUNTIME, WHAT, "", "the worker is stopping", "retry"), e);
+        }
+    }
+
+    private Candidate candidate(HostConfig host) {
+        var script = Script.file("backup/member-revision.sh").with("etcd/etcd.sh");
+        try {
+            var result = sessions.apply(host).run(new Command("member-revision", script.text(), Map.of(), QUERY));
+            if (!result.succeeded()) {
+                return new Candidate(
+                        host,
+                        0,
+                        ScriptReport.failure(WHAT, host.displayName(), result).why());
+            }
+            var revision = result.stdout().strip();
+            return revision.matches("[0-9]{1,18}")
+                    ? new Candidate(host, Long.parseLong(revision), "")
+                    : new Candidate(host, 0, "etcd reports no revision");
+        } catch (HostException e) {
+            return new Candidate(host, 0, HostFailures.of(WHAT, e).why());
+        }
+    }
+
+    private <R> R use(HostConfig host, Function<OnHost, R> work) {
         var session = sessions.apply(host);
         var member = new EtcdMember(session);
         var name = "backup-" + UUID.randomUUID();
         var now = Instant.now();
-        progress.accept("taking a snapshot on " + host.displayName()
-                + (required == EtcdMember.State.QUORUM ? "" : " without quorum; it may lack recent writes"));
-        var file = member.take(name, required);
+        progress.accept("taking a snapshot on " + host.displayName());
+        var file = member.takeWithoutQuorum(name);
         try {
             if (file.revision() <= 0 || file.keys() <= 0) {
                 throw new OperatorException(

@@ -12,7 +12,9 @@ import java.util.Optional;
  * Takes a backup before an operation that may lose data or keys. It requires an etcd member that responds, but neither
  * quorum nor the API.
  */
-public final class TakeBackup implements ClusterStep<BackupSource> {
+public final class TakeBackup implements ClusterStep<TakeBackup.Inputs> {
+
+    public record Inputs(BackupSource source) {}
 
     @Override
     public String title() {
@@ -28,18 +30,18 @@ public final class TakeBackup implements ClusterStep<BackupSource> {
     /** Returns the step, which an operator can skip if it fails. */
     public Optional<PlannedStep> planned(ClusterView view, String reason) {
         return Need.of(this, reason)
-                .inputs(BackupSource.of(view.manifest()))
+                .inputs(new Inputs(BackupSource.of(view.manifest())))
                 .policy(3600, 3, true)
                 .planned();
     }
 
     @Override
-    public StepResult run(StepContext context, BackupSource source) {
+    public StepResult run(StepContext context, Inputs inputs) {
         var input = context.input();
         var order = new BackupTaker.Order(
                 input.cluster(), input.runId() + "/" + input.step().id(), false);
         var backup = new BackupTaker(context::session, context.backups(), context.progress()::line)
-                .take(order, source, input.controlPlanes());
+                .take(order, inputs.source(), input.controlPlanes());
         return new StepResult(
                 true,
                 backup.name() + ": " + backup.keys() + " keys at revision " + backup.revision() + "; "

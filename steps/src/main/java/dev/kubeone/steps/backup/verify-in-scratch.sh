@@ -30,10 +30,14 @@ ask_scratch() { # PATH [CURL ARGUMENTS…]
 started_or_exited() {
   kill -0 "$runner" || return 0
   pid=$(ctr -n k8s.io tasks list 2>/dev/null | awk -v name="$NAME-etcd" '$1 == name && $3 == "RUNNING" { print $2 }')
-  [[ -n $pid && $(ask_scratch /health 2>/dev/null) == *'"health":"true"'* ]]
+  # A snapshot includes the cluster's alarms.
+  [[ -n $pid ]] && health=$(ask_scratch '/health?exclude=NOSPACE') && [[ $health == *'"health":"true"'* || $health == *CORRUPT* ]]
 }
 if ! wait_until 600 "the scratch etcd to start" started_or_exited || ! kill -0 "$runner" 2>/dev/null; then
   fail "the scratch etcd did not start: $(last_line "$scratch/log")" "check the memory and the disk on the host"
+fi
+if [[ $health == *CORRUPT* ]]; then
+  fail "the snapshot was taken during a CORRUPT alarm, so etcd refuses to read it" "verify an earlier backup"
 fi
 
 # All keys, and those under /registry/namespaces/.

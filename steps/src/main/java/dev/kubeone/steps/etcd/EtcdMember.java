@@ -31,12 +31,6 @@ public final class EtcdMember {
         this.session = session;
     }
 
-    /** The state that a member must be in to provide a snapshot. */
-    public enum State {
-        QUORUM,
-        RESPONDING
-    }
-
     /** A snapshot file on the host, as reported by etcdutl on that host. */
     public record Taken(long bytes, String sha256, String hash, long revision, long keys) {}
 
@@ -49,10 +43,9 @@ public final class EtcdMember {
         return take(Map.of("NAME", name));
     }
 
-    /** Like {@link #take(String)}, but accepts a member whose database is full. */
-    public Taken take(String name, State required) {
-        return take(Map.of(
-                "NAME", name, "HEALTH", "?exclude=NOSPACE" + (required == State.QUORUM ? "" : "&serializable=true")));
+    /** Like {@link #take(String)}, but accepts a member that has no quorum. */
+    public Taken takeWithoutQuorum(String name) {
+        return take(Map.of("NAME", name, "WITHOUT_QUORUM", "true"));
     }
 
     private Taken take(Map<String, String> inputs) {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Purpose: take a snapshot of this host's etcd member and inspect it with etcdutl.
-# Inputs:  NAME    file name without extension
-#          HEALTH  optional query for /health, which relaxes the check
+# Inputs:  NAME            file name without extension
+#          WITHOUT_QUORUM  optional; true to accept a member that has no quorum
 # Effect:  /var/lib/kubeone/snapshots/NAME.db, readable only by root; prints bytes=, sha256=, status={json}
 
 umask 077
@@ -11,7 +11,7 @@ image=$(sed -n 's/^ *image: *"\{0,1\}\([^" ]*\).*/\1/p' /etc/kubernetes/manifest
 mkdir -p "$folder"
 find "$folder" -type f -mmin +60 -delete
 
-if [[ $(ask_etcd "/health${HEALTH:-}" || true) != *'"health":"true"'* ]]; then
+if [[ $(ask_etcd "/health?exclude=NOSPACE&serializable=${WITHOUT_QUORUM:-false}" || true) != *'"health":"true"'* ]]; then
   echo "etcd on this host is not healthy" >&2
   exit 1
 fi

@@ -5,6 +5,8 @@
 # Effect:  an empty directory that only root can read
 
 umask 077
+scratch=$(scratch_directory)
+scratch_root=${scratch%/*}
 if [[ ! -s /etc/kubernetes/manifests/etcd.yaml ]]; then
   fail "the host has no etcd manifest, so its etcd image is unknown" "repair the control plane: kubeone-client apply"
 fi

@@ -5,6 +5,7 @@
 # Effect:  snapshot.db in the directory
 
 umask 077
+scratch=$(scratch_directory)
 cat >"$scratch/snapshot.db"
 digest=$(sha256sum "$scratch/snapshot.db" | cut -d ' ' -f 1)
 if [[ $digest != "$SHA256" ]]; then

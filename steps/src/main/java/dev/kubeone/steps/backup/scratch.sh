@@ -4,7 +4,8 @@
 # Effect:  none by itself
 
 scratch_root=/var/lib/kubeone/scratch-etcd
-scratch=$scratch_root/$NAME
+
+scratch_directory() { echo "$scratch_root/$NAME"; }
 
 # remove_scratch <name>: stops a scratch etcd and deletes its data.
 remove_scratch() {

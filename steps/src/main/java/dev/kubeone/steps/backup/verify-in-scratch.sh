@@ -4,6 +4,7 @@
 #          REVISION  the revision of the snapshot
 # Effect:  deletes the snapshot; prints rejected=, or revision=, keys=, namespaces=, liveKeys= and caHash=
 
+scratch=$(scratch_directory)
 image=$(etcd_image)
 tool() { # SUFFIX COMMAND…
   timeout 1500 ctr -n k8s.io run --rm --mount "type=bind,src=$scratch,dst=/scratch,options=rbind:rw" "$image" \

@@ -26,8 +26,10 @@ import dev.kubeone.workflows.orchestration.KubeconfigWorkflowImpl;
 import dev.kubeone.workflows.orchestration.MachinesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.PkiArchiveWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ReconcileWorkflowImpl;
+import dev.kubeone.workflows.orchestration.RecoverWorkflowImpl;
 import dev.kubeone.workflows.orchestration.RehearseWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ResetWorkflowImpl;
+import dev.kubeone.workflows.orchestration.RestoreWorkflowImpl;
 import dev.kubeone.workflows.orchestration.UpgradeWorkflowImpl;
 import dev.kubeone.workflows.orchestration.WorkerKeyWorkflowImpl;
 import io.temporal.client.WorkflowClient;
@@ -111,6 +113,8 @@ abstract class CommandCase {
                 ApplyWorkflowImpl.class,
                 InstallWorkflowImpl.class,
                 ResetWorkflowImpl.class,
+                RestoreWorkflowImpl.class,
+                RecoverWorkflowImpl.class,
                 ReconcileWorkflowImpl.class,
                 UpgradeWorkflowImpl.class,
                 HostKeysWorkflowImpl.class,

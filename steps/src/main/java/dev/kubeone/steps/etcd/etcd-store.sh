@@ -62,8 +62,8 @@ print_if_members() {
   if ((n == 0)); then visit $(($1 + $2 + 16)) 0 print_value; else visit_page "$n" 0 print_value; fi
 }
 
-# members_once [function]: calls the function, by default print_if_members, for each bucket
-members_once() {
+# each_bucket <function>: calls it as visit does
+each_bucket() {
   local -a bytes
   local n page_size first meta=0
   load 0 32 && number 24 4 && page_size=$n || return 1
@@ -73,14 +73,14 @@ members_once() {
   number $((page_size + 64)) 8
   if ((n > first)); then meta=$page_size; fi
   number $((meta + 32)) 8
-  visit_page "$n" 0 "${1:-print_if_members}"
+  visit_page "$n" 0 "$1"
 }
 
 # stored_members [seconds]: a line of JSON for each, once two reads agree. Fails if they do not in time.
 stored_members() {
   local deadline=$((SECONDS + ${1:-10})) found before=
   while ((SECONDS < deadline)); do
-    if found=$(members_once) && [[ -n $found ]]; then
+    if found=$(each_bucket print_if_members) && [[ -n $found ]]; then
       if [[ $found == "$before" ]]; then
         echo "$found"
         return 0

@@ -3,6 +3,7 @@
 # Inputs:  none
 # Effect:  none; prints NAME=VALUE lines
 
+# shellcheck disable=SC2154 # bytes is set by etcd/etcd-store.sh
 print_index() {
   local at
   if [[ $(text "$1" "$2") != consistent_index ]]; then return 0; fi
@@ -17,11 +18,12 @@ print_if_meta() {
   if ((n == 0)); then visit $(($1 + $2 + 16)) 0 print_index; else visit_page "$n" 0 print_index; fi
 }
 
+# shellcheck disable=SC2034 # deadline is read by etcd/etcd-store.sh
 from_files() {
   local deadline=$((SECONDS + 20)) index logs=(/var/lib/etcd/member/wal/*.wal)
   if [[ ! -s ${logs[-1]} ]]; then
     echo "problem=etcd does not respond and has no write-ahead log"
-  elif index=$(members_once print_if_meta) && [[ -n $index ]] && members=$(stored_members 5); then
+  elif index=$(each_bucket print_if_meta) && [[ -n $index ]] && members=$(stored_members 5); then
     echo "index=$index"
     echo "stored=[$(paste -sd , <<<"$members")]"
     echo "wal=$(od -An -v -t x1 -N 96 "${logs[-1]}" | tr -d ' \n')"

@@ -69,11 +69,19 @@ public final class BackupCompatible implements Guard {
         var inPlace = !RestorePoint.inPlace(view).isEmpty();
         var encrypted = !point.backup().encryptionConfig().isEmpty();
         var wanted = Encryption.wanted(view.manifest());
-        if (encrypted && !(inPlace ? point.encrypts() : wanted)) {
+        if (encrypted && !(inPlace ? point.encryption().enabled() : wanted)) {
             return Problem.of(
                     "the backup's Secrets are encrypted, but encryption is disabled",
                     "set features.encryptionProviders.enable to true"
                             + (inPlace ? " and run kubeone-client apply first" : ""));
+        }
+        if (inPlace
+                && point.backup().full()
+                && !encrypted
+                && !point.encryption().readsPlain()) {
+            return Problem.of(
+                    "the backup's Secrets are not encrypted, and the encryption configuration has no identity provider to read them",
+                    "add identity as its last provider and run kubeone-client apply first");
         }
         return !inPlace && point.backup().full() && !encrypted && wanted
                 ? Problem.of(

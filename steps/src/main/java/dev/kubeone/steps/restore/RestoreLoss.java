@@ -57,7 +57,7 @@ public final class RestoreLoss implements Guard {
                 .sorted()
                 .forEach(name -> warnings.add("the etcd member " + name
                         + " is not restored or stopped; keep its host off until it is reset"));
-        if (point.otherEncryption()) {
+        if (point.encryption().replaced()) {
             warnings.add("the encryption configuration is replaced by the backup's; if the manifest has a custom one,"
                     + " add the backup's keys to it before the next apply");
         }

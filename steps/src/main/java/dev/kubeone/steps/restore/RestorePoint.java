@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param manifest the manifest in the backup; empty for a bare snapshot, or if this release cannot read it
  * @param members the etcd members on the reachable control planes
  * @param lacksCa whether a bare snapshot is known not to contain the cluster's CA
- * @param encrypts whether the API server on the hosts has an encryption configuration
- * @param otherEncryption whether the backup has an encryption configuration that differs from it
+ * @param encryption how the API server on the hosts reads Secrets
  * @param changes what was written since the backup; empty if etcd could not be queried
  */
 public record RestorePoint(
@@ -25,8 +24,7 @@ public record RestorePoint(
         Optional<KubeOneCluster> manifest,
         List<MemberData> members,
         boolean lacksCa,
-        boolean encrypts,
-        boolean otherEncryption,
+        HostEncryption encryption,
         Optional<Changes> changes) {
 
     /** The end of the step ID, and so of the origin, of the backup that a restore takes first. */
@@ -50,6 +48,13 @@ public record RestorePoint(
      * @param more whether the lists are incomplete
      */
     public record Changes(List<String> created, int modified, boolean more) {}
+
+    /**
+     * @param enabled whether the API server has an encryption configuration
+     * @param readsPlain whether it can read unencrypted Secrets
+     * @param replaced whether the backup has another configuration
+     */
+    public record HostEncryption(boolean enabled, boolean readsPlain, boolean replaced) {}
 
     public static Optional<RestorePoint> of(ClusterView view) {
         return view.inspected(RestorePoint.class);

@@ -71,10 +71,12 @@ public final class RestorePointReader {
                 manifest(contents.manifest()),
                 members,
                 !backup.full() && lacks(backup, state.getOrDefault("ca", "")),
-                !encryption.isEmpty(),
-                contents.file(backup.encryptionConfig())
-                        .filter(file -> !sha256(file).equals(encryption))
-                        .isPresent(),
+                new RestorePoint.HostEncryption(
+                        !encryption.isEmpty(),
+                        state.containsKey("readsPlain"),
+                        contents.file(backup.encryptionConfig())
+                                .filter(file -> !sha256(file).equals(encryption))
+                                .isPresent()),
                 Optional.ofNullable(state.get("changes")).map(json -> changes(json, backup.revision())));
     }
 

@@ -5,6 +5,7 @@
 
 encryption=$(api_server_file encryption-provider-config)
 if [[ -n $encryption ]]; then echo "encryption=$(sha256sum "$encryption" 2>/dev/null | cut -d' ' -f1 | grep . || echo missing)"; fi
+if [[ -z $encryption ]] || grep -qs identity "$encryption"; then echo "readsPlain=true"; fi
 
 # Every namespace has a ConfigMap with the CA, so a snapshot of this cluster contains the end of its signature in plain text.
 if [[ -z $encryption ]] || ! grep -qsE 'configmaps|\*\.' "$encryption"; then

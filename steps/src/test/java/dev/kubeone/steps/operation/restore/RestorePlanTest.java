@@ -57,7 +57,14 @@ class RestorePlanTest {
                         List.of()))
                 .toList();
         var changes = new RestorePoint.Changes(List.of(created), 2, false);
-        return new RestorePoint(backup, NOW, Optional.empty(), members, false, false, false, Optional.of(changes));
+        return new RestorePoint(
+                backup,
+                NOW,
+                Optional.empty(),
+                members,
+                false,
+                new RestorePoint.HostEncryption(false, true, false),
+                Optional.of(changes));
     }
 
     private static Plan inPlace(RestorePoint point, String... unreachable) {
@@ -150,6 +157,15 @@ class RestorePlanTest {
                         .get(0)
                         .why())
                 .contains("only an etcd snapshot");
+    }
+
+    @Test
+    void refusesPlainSecretsThatTheApiServerCouldNotRead() {
+        var strict = new RestorePoint.HostEncryption(true, false, false);
+        var point = new RestorePoint(
+                BACKUP, NOW, Optional.empty(), point(BACKUP, 900).members(), false, strict, Optional.empty());
+
+        assertThat(inPlace(point).blockers().get(0).why()).contains("no identity provider");
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.workflows.connection.Uncompressed;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.Payload;
@@ -74,6 +75,7 @@ public final class Mailbox {
         try {
             client.getWorkflowServiceStubs()
                     .blockingStub()
+                    .withOption(Uncompressed.OPTION, true)
                     .recordActivityTaskHeartbeatById(RecordActivityTaskHeartbeatByIdRequest.newBuilder()
                             .setNamespace(client.getOptions().getNamespace())
                             .setWorkflowId(execution.getWorkflowId())
@@ -117,6 +119,7 @@ public final class Mailbox {
         try {
             var workflow = client.getWorkflowServiceStubs()
                     .blockingStub()
+                    .withOption(Uncompressed.OPTION, true)
                     .describeWorkflowExecution(DescribeWorkflowExecutionRequest.newBuilder()
                             .setNamespace(client.getOptions().getNamespace())
                             .setExecution(execution)

@@ -62,7 +62,10 @@ public final class TemporalConnection implements AutoCloseable {
         ServerAddress.require(address);
         var stripper = new StickyQueueStripper();
         var inFlight = new InFlightActivities();
-        var options = profile.stubs().addGrpcClientInterceptor(stripper).addGrpcClientInterceptor(inFlight);
+        var options = profile.stubs()
+                .addGrpcClientInterceptor(stripper)
+                .addGrpcClientInterceptor(inFlight)
+                .addGrpcClientInterceptor(new Uncompressed());
         deadlines.bound(options);
         var network = new NetworkThread();
         var stubs = WorkflowServiceStubs.newServiceStubs(

@@ -8,11 +8,16 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestWatcher;
 
 /** Damages the control plane of one cluster in every way that an apply repairs. Each test starts from the previous one's cluster. */
 @OnLabHosts
@@ -22,6 +27,15 @@ class RepairE2E {
     private static final int DRIFT = 25;
     private static final String ETCD = "/etc/kubernetes/manifests/etcd.yaml";
 
+    @RegisterExtension
+    static final TestWatcher WATCHER = new TestWatcher() {
+        @Override
+        public void testSuccessful(ExtensionContext context) {
+            unfinished = "";
+        }
+    };
+
+    private static String unfinished = "";
     private static LabCluster lab;
     private static LabHosts hosts;
     private static ChangingCluster cluster;
@@ -36,6 +50,13 @@ class RepairE2E {
         cluster.workers.add(hosts.worker(1));
         cluster.apply().mustSucceed();
         cluster.writeData();
+    }
+
+    /** More damage to a cluster that is not repaired would only hide the first failure. */
+    @BeforeEach
+    void requireTheEarlierRepairs(TestInfo test) {
+        assertThat(unfinished).as("the test that failed").isEmpty();
+        unfinished = test.getDisplayName();
     }
 
     @AfterAll
@@ -100,7 +121,7 @@ class RepairE2E {
         var host = hosts.controlPlane(2);
         hosts.onHost(
                 host,
-                "pkill -STOP -x etcd; dd if=/dev/urandom of=/var/lib/etcd/member/snap/db bs=4096 count=64 conv=notrunc;"
+                "set -e; pkill -STOP -x etcd; dd if=/dev/urandom of=/var/lib/etcd/member/snap/db bs=4096 count=64 conv=notrunc;"
                         + " pkill -KILL -x etcd");
         awaitFinding("its etcd data is unusable");
 
@@ -171,7 +192,7 @@ class RepairE2E {
     private static void awaitFinding(String text) {
         var manifest = cluster.manifest().toString();
         Awaitility.await()
-                .atMost(Duration.ofMinutes(4))
+                .atMost(Duration.ofMinutes(2))
                 .untilAsserted(() ->
                         assertThat(lab.client("drift", "-m", manifest).output()).contains(text));
     }

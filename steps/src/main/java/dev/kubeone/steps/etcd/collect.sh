@@ -29,6 +29,10 @@ damage() {
   errors+='|failed to recover v3 backend|failed to find database snapshot file|wal: (file|snapshot) not found|found data inconsistency'
   line=$(find /var/log/pods/kube-system_etcd-*/etcd -name '*.log' -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -n 2 |
     cut -d' ' -f2- | xargs -r tail -qn 200 | grep -oE "$errors" | tail -n 1 | sed -E 's/\([0-9]+\)//' || true)
+  # etcd recreates its directory and an empty database before it fails, with an error that depends on its flags.
+  if [[ -z $line ]] && ! compgen -G '/var/lib/etcd/member/wal/*.wal' >/dev/null && ! grep -q -e --wal-dir "$manifest"; then
+    line="no write-ahead log"
+  fi
   if [[ -n $line ]]; then fact damage "$line"; fi
 }
 

@@ -67,6 +67,7 @@ each_bucket() {
   local -a bytes
   local n page_size first meta=0
   load 0 32 && number 24 4 && page_size=$n || return 1
+  if ((page_size < 4096 || page_size > 65536)); then return 1; fi
   # Use the meta page with the newer transaction.
   load 0 $((page_size + 80)) || return 1
   number 64 8 && first=$n

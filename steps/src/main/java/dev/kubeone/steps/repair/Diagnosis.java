@@ -73,7 +73,7 @@ final class Diagnosis {
             return Optional.of(new Defect(host, "its etcd member was removed from the cluster", member, false));
         }
         return facts.damage()
-                .map(error -> new Defect(host, "its etcd data is unusable (\"" + error + "\")", member, host.ready()));
+                .map(error -> new Defect(host, "its etcd data is unusable (" + error + ")", member, host.ready()));
     }
 
     /** Returns the members that are down and belong to no host of the manifest. */

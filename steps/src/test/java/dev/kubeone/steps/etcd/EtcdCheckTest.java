@@ -43,6 +43,19 @@ class EtcdCheckTest {
         assertThat(host.messages()).contains("could not check etcd: timed out");
     }
 
+    @Test
+    void aStoppedMemberIsDamagedOnlyWithoutItsLogOrWithAnErrorAboutItsData() {
+        member("return 7");
+        assertThat(host.observe(ETCD).damage()).contains("no write-ahead log");
+
+        var log = "/var/log/pods/kube-system_etcd-cp-1_1/etcd/0.log";
+        host.file("/var/lib/etcd/member/wal/0-0.wal", "").file(log, "fatal: bind: address already in use");
+        assertThat(host.observe(ETCD).damage()).isEmpty();
+
+        host.file(log, "panic: tocommit(4711) is out of range [lastIndex(0)]");
+        assertThat(host.observe(ETCD).damage()).contains("tocommit is out of range");
+    }
+
     private void member(String curl) {
         host.node().file("/etc/kubernetes/manifests/etcd.yaml", "").command("curl", curl);
     }

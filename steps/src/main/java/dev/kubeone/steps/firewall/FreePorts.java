@@ -20,7 +20,9 @@ public final class FreePorts extends HostGuard {
 
     @Override
     protected Optional<Problem> check(ClusterView view, HostView host) {
-        if (host.facts().cluster().any()) {
+        var cluster = host.facts().cluster();
+        // A member that a recovery retired still runs its other pods, until its join removes them.
+        if (cluster.any() || (!cluster.owner().isEmpty() && !cluster.caHash().isEmpty())) {
             return Optional.empty();
         }
         var needed = new ArrayList<>(host.controlPlane() ? CONTROL_PLANE : WORKER);

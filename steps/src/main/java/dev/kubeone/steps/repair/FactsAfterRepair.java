@@ -90,7 +90,9 @@ record FactsAfterRepair(
                         member.unlike(),
                         member.unknown()))
                 .toList();
+        // Symptoms may be effects of what is repaired. The run checks for them again when it finishes.
         return now.toBuilder()
+                .symptoms(List.of())
                 .nodes(now.nodes().stream()
                         .filter(node -> !nodes.contains(node.name()))
                         .toList())

@@ -92,9 +92,15 @@ public final class Repair {
             }
             hosts.planned(RESET.planned(defect.host(), defect.why()));
         });
-        nodes().forEach(node -> hosts.planned(
-                REMOVE_NODE.planned(on, node, "its labels and annotations are lost unless the manifest has them")));
+        nodes().forEach(node -> hosts.planned(REMOVE_NODE.planned(
+                hostOf(node).orElse(on), node, "its labels and annotations are lost unless the manifest has them")));
         hosts.end().end();
+    }
+
+    private Optional<HostView> hostOf(String node) {
+        return view.hosts().stream()
+                .filter(host -> host.nodeName().equals(node))
+                .findFirst();
     }
 
     /** Nodes that cannot be drained come first, because they can disturb the API. */

@@ -61,7 +61,7 @@ class RepairTest {
         hosts.put("cp-1", Example.bare(manifest.leader(), Example.DEBIAN));
 
         assertThat(repairs(false))
-                .containsExactly("cp-2/RemoveEtcdMember/a1", "cp-2/RemoveNode/cp-1", "cp-1/JoinControlPlane");
+                .containsExactly("cp-2/RemoveEtcdMember/a1", "cp-1/RemoveNode/cp-1", "cp-1/JoinControlPlane");
         assertThat(plan(RunKind.INSTALL, false).blockers())
                 .anyMatch(blocker -> blocker.guard().equals("RepairFirst"));
     }
@@ -89,7 +89,7 @@ class RepairTest {
 
         assertThat(repairs(false))
                 .containsExactly(
-                        "cp-1/RemoveEtcdMember/a3", "cp-3/ResetNode", "cp-1/RemoveNode/cp-3", "cp-3/JoinControlPlane");
+                        "cp-1/RemoveEtcdMember/a3", "cp-3/ResetNode", "cp-3/RemoveNode/cp-3", "cp-3/JoinControlPlane");
     }
 
     @Test
@@ -110,7 +110,7 @@ class RepairTest {
 
         assertThat(repairs(false))
                 .containsExactly(
-                        "cp-1/RemoveEtcdMember/a2", "cp-2/ResetNode", "cp-1/RemoveNode/cp-2", "cp-2/JoinControlPlane");
+                        "cp-1/RemoveEtcdMember/a2", "cp-2/ResetNode", "cp-2/RemoveNode/cp-2", "cp-2/JoinControlPlane");
     }
 
     @Test
@@ -171,7 +171,7 @@ class RepairTest {
                 .anyMatch(blocker ->
                         blocker.guard().equals("LostMembers") && blocker.next().contains("--remove-hosts"));
         assertThat(repairs(true))
-                .containsExactly("cp-1/RemoveEtcdMember/a3", "cp-1/RemoveNode/cp-3", "cp-3/JoinControlPlane");
+                .containsExactly("cp-1/RemoveEtcdMember/a3", "cp-3/RemoveNode/cp-3", "cp-3/JoinControlPlane");
     }
 
     @Test
@@ -210,7 +210,7 @@ class RepairTest {
     void aMovedWorkerJoinsAgain() {
         checks("w-1", CheckFact.of("network.lostAddress", "192.0.2.99"));
 
-        assertThat(repairs(false)).containsExactly("w-1/ResetNode", "cp-1/RemoveNode/w-1", "w-1/JoinWorker");
+        assertThat(repairs(false)).containsExactly("w-1/ResetNode", "w-1/RemoveNode/w-1", "w-1/JoinWorker");
     }
 
     @Test

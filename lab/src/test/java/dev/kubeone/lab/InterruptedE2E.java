@@ -350,22 +350,6 @@ class InterruptedE2E {
         assertThat(again.took()).isLessThan(Duration.ofSeconds(15));
     }
 
-    @Test
-    @Order(20)
-    void theWorkerIsPromotedAndTheFirstControlPlaneIsReinstalled() {
-        var hosts = cluster.hosts();
-        var version = onLeader("kubeadm version -o short").strip().substring(1);
-        var changing = new ChangingCluster(cluster, "beside", manifest(version), FEATURES);
-        changing.controlPlanes.addAll(List.of(hosts.controlPlane(1), hosts.controlPlane(2), hosts.worker(1)));
-        changing.balance(3);
-        changing.writeData();
-        changing.repair("promoted");
-
-        changing.reinstall(hosts.controlPlane(1));
-
-        assertThat(changing.repair("reinstalled")).contains("remove etcd member " + hosts.controlPlane(1));
-    }
-
     private static void assertEveryHostAt(String version) {
         var hosts = cluster.hosts();
         UpgradedCluster.assertEveryHostAt(

@@ -144,9 +144,13 @@ class RepairE2E {
                   -e 's|--initial-cluster=.*|--initial-cluster=%2$s=https://%3$s:2380|' /root/etcd.yaml
                 mv /root/etcd.yaml %1$s
                 """.formatted(ETCD, host, cluster.addressOf(host)));
-        awaitFinding("belongs to a different etcd cluster");
+        Awaitility.await("the new etcd cluster")
+                .atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(cluster.members(host)).containsExactly(host));
 
-        cluster.repair("another etcd cluster");
+        assertThat(cluster.repair("another etcd cluster"))
+                .contains("belongs to a different etcd cluster")
+                .doesNotContain("restore objects");
     }
 
     @Test

@@ -40,8 +40,8 @@ public final class Repair {
     private final List<String> lostNodes;
     private final boolean full;
 
-    public Repair(ClusterView view) {
-        this.view = view;
+    public Repair(ClusterView observed) {
+        this.view = MixedEtcd.reliable(observed);
         this.diagnosis = new Diagnosis(view);
         this.found = diagnosis.defects();
         this.intact = diagnosis.intact(found);

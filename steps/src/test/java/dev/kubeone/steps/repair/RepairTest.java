@@ -119,6 +119,11 @@ class RepairTest {
         follows("cp-1", "c1", List.of("cp-1"), List.of());
 
         assertThat(repairs(false)).startsWith("cp-2/RemoveEtcdMember/a1", "cp-1/ResetNode");
+        assertThat(plan(RunKind.APPLY, false).steps().map(PlannedStep::name))
+                .contains("JoinControlPlane")
+                .doesNotContain("ApplyComponent");
+        assertThat(plan(RunKind.RECONCILE, false).findings())
+                .anyMatch(finding -> finding.what().contains("read from different etcd clusters"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.kubeone.steps.operation.adopt.AdoptSequence;
 import dev.kubeone.steps.operation.install.InstallSequence;
 import dev.kubeone.steps.operation.upgrade.UpgradeSequence;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.repair.MixedEtcd;
 import dev.kubeone.steps.repair.Repair;
 import dev.kubeone.steps.sequence.ClusterFindings;
 import dev.kubeone.steps.sequence.LeavingHosts;
@@ -52,7 +53,8 @@ public final class ApplySequence implements Sequence {
     public Outline outline(ClusterView view) {
         var outline = new OutlineBuilder(view);
         if (onlyDrift) {
-            return converge(view, new Needs(false, false, false), outline);
+            var reliable = MixedEtcd.reliable(view);
+            return converge(reliable, new Needs(false, false, false), outline.at(reliable, ""));
         }
         if (Needs.of(view).creates() || InstallSequence.preparesOnly(view)) {
             return install.outline(view);

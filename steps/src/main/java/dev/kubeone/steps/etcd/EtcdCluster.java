@@ -66,8 +66,11 @@ public record EtcdCluster(List<HostView> hosts) {
         }
         var several = members().stream().filter(Member::votes).count() > 1;
         if (facts.generationNumber() != generation()) {
+            // A restored or recovered member lists only those that joined it later.
+            var joinedIt =
+                    facts.members().stream().anyMatch(member -> hosts.stream().anyMatch(own -> isOn(member, own)));
             return facts.generationNumber() < generation()
-                    || (several && facts.damage().isPresent());
+                    || (several && (joinedIt || facts.damage().isPresent()));
         }
         // A single member may be an empty new cluster, which must not replace members that have the data.
         return several

@@ -3,6 +3,8 @@
 # Inputs:  none
 # Effect:  none; prints a base64 tar of the shared keys and certificates, the encryption configuration and etcd's generation
 
+# A former member may still have outdated files.
+if [[ ! -e /etc/kubernetes/kubelet.conf ]]; then exit 1; fi
 cd /etc/kubernetes/pki || exit 1
 more=()
 if [[ -s kubeone/encryption.yaml ]]; then more+=(kubeone/encryption.yaml); fi

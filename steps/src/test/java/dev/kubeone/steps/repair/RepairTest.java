@@ -150,9 +150,21 @@ class RepairTest {
     @Test
     void aReturningMajorityNeverReplacesAStoppedRecoveredMember() {
         without("cp-1");
-        checks("cp-1", CheckFact.of("etcd.generation", "1798000000"));
+        checks("cp-1", CheckFact.of("etcd.generation", "1798000000"), member("cp-1"));
 
         assertThat(repairs(true)).isEmpty();
+    }
+
+    @Test
+    void membersThatJoinedTheRecoveredOneContinueWithoutIt() {
+        without("cp-1");
+        checks(
+                "cp-1",
+                CheckFact.of("etcd.generation", "1798000000"),
+                CheckFact.of("network.lostAddress", "192.0.2.99"));
+        ALL.forEach(name -> add("cp-1", member(name)));
+
+        assertThat(repairs(false)).startsWith("cp-2/RemoveEtcdMember/a1", "cp-1/ResetNode");
     }
 
     @Test

@@ -31,6 +31,9 @@ class RestoreE2E {
 
     private static final String STATUS = "/v3/maintenance/status";
 
+    /** The tests of a restore also run with one control plane. */
+    private static final int CONTROL_PLANES = Integer.getInteger("restore.controlPlanes", 3);
+
     private static LabCluster cluster;
     private static LabHosts hosts;
     private static RestoredCluster data;
@@ -38,7 +41,7 @@ class RestoreE2E {
 
     @BeforeAll
     static void hosts() {
-        cluster = new LabCluster(3, 1, Map.of());
+        cluster = new LabCluster(CONTROL_PLANES, 1, Map.of());
         hosts = cluster.hosts();
     }
 
@@ -65,7 +68,7 @@ class RestoreE2E {
     }
 
     private static List<String> processes() {
-        return IntStream.rangeClosed(1, 3)
+        return IntStream.rangeClosed(1, CONTROL_PLANES)
                 .mapToObj(number -> hosts.onHost(cp(number), "pgrep -x 'etcd|kube-apiserver|kubelet'"))
                 .toList();
     }
@@ -103,7 +106,7 @@ class RestoreE2E {
             Files.write(stored, bytes);
             var ended = data.client("restore", "-y", "latest");
             Files.copy(file, stored, StandardCopyOption.REPLACE_EXISTING);
-            assertRefused(ended, 21, "corrupt");
+            assertRefused(ended, 21, "damaged");
         }
         assertThat(processes()).isEqualTo(before);
     }
@@ -126,10 +129,15 @@ class RestoreE2E {
         assertThat(data.client("backup", "list").mustSucceed().output().lines().filter(line -> line.contains("Z-")))
                 .as("the backup of the state before the restore")
                 .hasSize(2);
-        hosts.onHost(cp(2), "test -s /var/lib/etcd-kept/*/member/snap/db");
+        hosts.onHost(cp(CONTROL_PLANES), "test -s /var/lib/etcd-kept/*/member/snap/db");
         assertThat(cluster.history("kept") + cluster.workerOutput())
                 .doesNotContain(RestoredCluster.SECRET, "PRIVATE KEY");
         assertThat(ratio).isLessThanOrEqualTo(1.0);
+    }
+
+    private static void alarm(String action) {
+        var body = "{\"action\":\"" + action + "\",\"memberID\":\"1\",\"alarm\":\"NOSPACE\"}";
+        data.etcd(cp(1), "/v3/maintenance/alarm", body).mustSucceed();
     }
 
     private static long revision() {
@@ -139,14 +147,16 @@ class RestoreE2E {
 
     @Test
     @Order(3)
-    void restoresABareSnapshotWithTheWorkerKilledAtEveryStep() {
+    void restoresABareSnapshotWithAnAlarmAndTheWorkerKilledAtEveryStep() {
         // The step of an upgrade, with an earlier version, so that the restore also updates kubeadm's objects.
         var snapshot = Need.of(new SnapshotEtcd(), "test")
                 .inputs(new SnapshotEtcd.Inputs(5, "1.34.0"))
                 .planned();
+        alarm("ACTIVATE");
         try (var process = new InProcess("kept", cluster.folder().resolve("state"))) {
             process.run(process.manifest(hosts.manifest("kept")), snapshot.orElseThrow(), "upgrade", 0);
         }
+        alarm("DEACTIVATE");
         data.diverge();
         var revision = revision();
 
@@ -162,6 +172,7 @@ class RestoreE2E {
                         "StartControlPlane",
                         "RestartNodeAgents",
                         "RestoreAddons",
+                        "ApplyComponent",
                         "CheckComponents",
                         "CheckPodNetwork",
                         "RecordCompletion");

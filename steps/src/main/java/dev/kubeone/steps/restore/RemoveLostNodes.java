@@ -44,7 +44,7 @@ public final class RemoveLostNodes implements HostStep<RemoveLostNodes.Inputs>, 
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("etcd/data/scratch.sh");
+        return Script.of(getClass()).with("etcd/data/scratch.sh", "etcd/data/alarms.sh");
     }
 
     @Override

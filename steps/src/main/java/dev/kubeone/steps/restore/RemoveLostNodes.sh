@@ -19,6 +19,7 @@ is_machine() {
 }
 
 start_scratch "$NAME" || fail "etcd does not start on the restored data: $(scratch_error)" "retry, or cancel and restore another backup"
+clear_alarms ask_scratch $((1 << 31))
 touch "$WORK/lost-nodes"
 nodes=$(ask_scratch /v3/kv/range "{$(below /registry/minions/),\"keys_only\":true}")
 while IFS='"' read -r _ _ _ key _; do

@@ -36,7 +36,8 @@ public final class StartControlPlane implements HostStep<StartControlPlane.Input
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("etcd/etcd.sh", "controlplane/health.sh", "kubelet/static-pods.sh");
+        return Script.of(getClass())
+                .with("etcd/etcd.sh", "etcd/data/alarms.sh", "controlplane/health.sh", "kubelet/static-pods.sh");
     }
 
     @Override

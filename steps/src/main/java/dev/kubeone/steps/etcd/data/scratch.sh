@@ -39,12 +39,12 @@ scratch_error() {
 scratch_pid() { ctr -n k8s.io tasks list | awk -v name="$scratch" '$1 == name && $3 == "RUNNING" {print $2}'; }
 
 # ask_scratch <path> <JSON>
-ask_scratch() { nsenter --net="/proc/$scratch_process/ns/net" curl -fsS --noproxy '*' --max-time 60 -d "$2" "http://127.0.0.1:2379$1"; }
+ask_scratch() { nsenter --net="/proc/$scratch_process/ns/net" curl -fsS --noproxy '*' --max-time 300 -d "$2" "http://127.0.0.1:2379$1"; }
 
-scratch_serves() { scratch_process=$(scratch_pid) && [[ -n $scratch_process ]] && ask_scratch /v3/kv/range '{"key":"AA=="}'; }
+scratch_serves() { scratch_process=$(scratch_pid) && [[ -n $scratch_process ]] && ask_scratch /v3/maintenance/alarm '{}'; }
 scratch_settled() { ! kill -0 "$scratch_client" || scratch_serves; }
 
-# start_scratch <name> [flag…]: fails if etcd does not serve a linearizable read. The quota must not raise an alarm.
+# start_scratch <name> [flag…]: fails if etcd does not commit a request. The quota must not raise an alarm.
 start_scratch() {
   remove_scratch
   trap remove_scratch EXIT

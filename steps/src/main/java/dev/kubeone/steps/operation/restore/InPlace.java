@@ -1,8 +1,11 @@
 package dev.kubeone.steps.operation.restore;
 
 import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.facts.ApiFacts;
+import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.backup.TakeBackup;
 import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.dns.RestoreAddons;
@@ -13,6 +16,7 @@ import dev.kubeone.steps.etcd.data.RestartNodeAgents;
 import dev.kubeone.steps.etcd.data.RetireMember;
 import dev.kubeone.steps.etcd.data.StartControlPlane;
 import dev.kubeone.steps.etcd.data.StopControlPlane;
+import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.network.CheckPodNetwork;
 import dev.kubeone.steps.nodes.NotInAnotherCluster;
@@ -95,11 +99,11 @@ final class InPlace {
                 restarting.lane(host.name()).planned(restart.planned(host)).end());
         restarting.end();
 
-        outline.stage("Update kubeadm's objects")
-                .lane(hosts.get(0).name())
-                .planned(addons(view, hosts.get(0), point.backup()))
-                .end()
-                .end();
+        addons(view, hosts.get(0), point.backup()).ifPresent(step -> {
+            var lane = outline.stage("Update kubeadm's objects").lane("cluster").planned(step);
+            coreDns(view).forEach(lane::planned);
+            lane.end().end();
+        });
         // With hosts missing, CoreDNS may have no node until the next apply.
         if (nodes.size() == view.hosts().size()) {
             outline.stage("Check the cluster")
@@ -133,6 +137,14 @@ final class InPlace {
                 .planned(prepare.planned(view, point, member, members))
                 .end());
         stage.end();
+    }
+
+    /** kubeadm overwrites the manifest's settings for CoreDNS, so they are applied as in a new cluster. */
+    private static Stream<PlannedStep> coreDns(ClusterView view) {
+        var unapplied = view.seeing(new ClusterFacts(view.facts().hosts(), ApiFacts.NONE));
+        return Features.onCluster().stream()
+                .flatMap(step -> step.all(unapplied).stream())
+                .filter(step -> step.subject().equals(Subject.component("coredns")));
     }
 
     /** A backup from before an upgrade has the previous version's kubeadm configuration, kube-proxy and CoreDNS. */

@@ -138,7 +138,7 @@ class RestorePlanTest {
     void updatesKubeadmsObjectsAfterABackupFromBeforeAnUpgrade() {
         var plan = inPlace(point(BACKUP.toBuilder().kubernetesVersion("1.33.1").build(), 900));
 
-        assertThat(plan.steps().map(PlannedStep::name)).contains("RestoreAddons");
+        assertThat(plan.steps().map(PlannedStep::name)).containsSequence("RestoreAddons", "ApplyComponent");
     }
 
     @Test

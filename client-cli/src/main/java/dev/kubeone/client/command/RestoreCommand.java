@@ -70,7 +70,8 @@ final class RestoreCommand extends ReplaceDataCommand {
                         FailureKind.REFUSED_BY_GUARD,
                         "restore the archive",
                         file,
-                        "it belongs to cluster " + archived.cluster() + ", but the manifest names " + loaded.manifest().name(),
+                        "it belongs to cluster " + archived.cluster() + ", but the manifest names "
+                                + loaded.manifest().name(),
                         "choose an archive of that cluster, or set the manifest's name to " + archived.cluster());
             }
         }
@@ -88,7 +89,9 @@ final class RestoreCommand extends ReplaceDataCommand {
 
     @Override
     RunOptions options() {
-        var name = file.isEmpty() ? backup : key.archive(file, root().around()).backup().name();
+        var name = file.isEmpty()
+                ? backup
+                : key.archive(file, root().around()).backup().name();
         return RunOptions.of(new RunKind.RestoreOptions(name, now()));
     }
 }

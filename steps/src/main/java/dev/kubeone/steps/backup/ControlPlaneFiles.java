@@ -18,7 +18,11 @@ import java.util.TreeMap;
  * @param files contents by absolute host path
  */
 record ControlPlaneFiles(
-        Map<String, byte[]> files, String encryptionConfig, String caHash, String kubernetesVersion, String etcdVersion) {
+        Map<String, byte[]> files,
+        String encryptionConfig,
+        String caHash,
+        String kubernetesVersion,
+        String etcdVersion) {
 
     private static final String WHAT = "read the cluster's CAs and keys";
     private static final String PKI = "/etc/kubernetes/pki/";

@@ -142,9 +142,7 @@ class TouchedClustersTest {
                                 "cp-1",
                                 facts -> facts.toBuilder().checks(List.of(full)).build())))
                 .singleElement()
-                .satisfies(blocker -> assertThat(blocker.next())
-                        .contains(
-                                "kubeone-client apply"));
+                .satisfies(blocker -> assertThat(blocker.next()).contains("kubeone-client apply"));
     }
 
     @Test

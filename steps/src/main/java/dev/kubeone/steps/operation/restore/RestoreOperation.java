@@ -26,7 +26,8 @@ public final class RestoreOperation implements Operation, Sequence {
 
     @Override
     public List<Guard> guards(ClusterView view) {
-        var backup = List.of(new BackupOfThisCluster(), new BackupCompatible(), new RestoreLoss(), new ControlPlanesKnown());
+        var backup =
+                List.of(new BackupOfThisCluster(), new BackupCompatible(), new RestoreLoss(), new ControlPlanesKnown());
         var hosts = RestorePoint.inPlace(view).isEmpty()
                 ? InstallOperation.guards(new SameVersion())
                 : InPlace.guards(view);

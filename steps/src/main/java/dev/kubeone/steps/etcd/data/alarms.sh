@@ -10,7 +10,7 @@ clear_alarms() {
   status=$("$ask" /v3/maintenance/status '{}')
   if [[ $status =~ \"revision\":\ *\"([0-9]+) ]]; then revision=${BASH_REMATCH[1]}; fi
   if [[ $status =~ \"dbSize\":\ *\"([0-9]+) ]]; then size=${BASH_REMATCH[1]}; fi
-  if [[ $status == *NOSPACE* ]] || ((size > $2 / 10 * 8)); then
+  if [[ $status == *NOSPACE* ]] || ((size > $2 * 8 / 10)); then
     # Rejected if this revision is already compacted, but only after that compaction has finished.
     "$ask" /v3/kv/compaction "{\"revision\":\"$revision\",\"physical\":true}" >/dev/null 2>&1 || true
     "$ask" /v3/maintenance/defragment '{}' >/dev/null

@@ -16,6 +16,7 @@ cp -a /var/lib/etcd/member "$WORK/data/" ||
 # The cluster ID stays, and the other members are recorded as removed: one that returns is told so, and exits.
 # Some releases of etcd leave members behind if the database was ahead of the log. A second pass removes them.
 for _ in 1 2 3; do
+  # shellcheck disable=SC2153 # an input
   start_scratch "$NAME" --force-new-cluster || fail --decision "etcd does not start on a copy of this member's data: $(scratch_error)" "$other_survivor"
   count=$(member_count)
   stop_scratch

@@ -24,6 +24,7 @@ if [[ -n ${KUBEADM_CONFIG:-} ]]; then printf '%s' "$KUBEADM_CONFIG" >"$WORK/kube
 
 remove_scratch
 # Marking the old revisions as compacted ends every watch, so all clients list again.
+# shellcheck disable=SC2153 # an input
 in_scratch etcdutl snapshot restore /work/snapshot.db --data-dir /work/data --name "$NAME" --initial-cluster "$INITIAL_CLUSTER" \
   --initial-advertise-peer-urls "$PEER_URL" --initial-cluster-token "$TOKEN" --bump-revision "$BUMP" --mark-compacted ||
   fail "etcdutl could not restore the snapshot: $(scratch_error)" "fix the cause and retry, or cancel and restore another backup; nothing was stopped"

@@ -18,6 +18,7 @@ is_machine() {
   grep -qaE 'machine-controller/owned-by|cluster\.x-k8s\.io/machine' < <(sed -E 's/.*"value":"([^"]*)".*/\1/' <<<"$node" | base64 -d)
 }
 
+# shellcheck disable=SC2153 # an input
 start_scratch "$NAME" || fail "etcd does not start on the restored data: $(scratch_error)" "retry, or cancel and restore another backup"
 clear_alarms ask_scratch $((1 << 31))
 touch "$WORK/lost-nodes"

@@ -23,6 +23,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
 
 /**
  * Reports which parts of each run kind a build contains. {@code AddingAnOperationTest} applies it to the product and to
@@ -57,7 +59,9 @@ public final class OperationParts implements Function<Path, Map<String, String>>
                     Class.forName("dev.kubeone.client.command.StartRunCommand").getDeclaredMethod("kind");
             all.setAccessible(true);
             starts.setAccessible(true);
-            for (var command : (List<?>) all.invoke(null)) {
+            var commands = ((List<?>) all.invoke(null))
+                    .stream().flatMap(OperationParts::withSubcommands).toList();
+            for (var command : commands) {
                 if (starts.getDeclaringClass().isInstance(command)
                         && kinds(command, starts).contains(kind)) {
                     return;
@@ -67,6 +71,11 @@ public final class OperationParts implements Function<Path, Map<String, String>>
             throw new LinkageError("cannot list the commands", e);
         }
         throw new IllegalStateException(kind + " needs a StartRunCommand that is registered in Commands");
+    }
+
+    private static Stream<Object> withSubcommands(Object command) {
+        var subcommands = new CommandLine(command).getSubcommands().values().stream();
+        return Stream.concat(Stream.of(command), subcommands.map(CommandLine::<Object>getCommand));
     }
 
     /** The kinds that a command starts without flags, and with each of its switches. */

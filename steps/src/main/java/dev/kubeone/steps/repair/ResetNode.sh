@@ -61,5 +61,4 @@ for name in manifests pki; do
     rm -rf "${others:?}/$name"
   fi
 done
-cd "$KUBEONE_STATE"
-rm -rf initialized joined record upgraded upgrade-started etcd-generation secrets-to-rewrite api-server-before
+rm -rf "$KUBEONE_STATE"/{initialized,joined,record,upgraded,upgrade-started,etcd-generation,secrets-to-rewrite,api-server-before}

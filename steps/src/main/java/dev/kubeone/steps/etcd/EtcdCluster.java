@@ -137,12 +137,4 @@ public record EtcdCluster(List<HostView> hosts) {
         return hosts.stream()
                 .anyMatch(host -> isOn(member, host) || ETCD.of(host).peers().contains(member.id()));
     }
-
-    public boolean isLeader(HostView host) {
-        return contains(host)
-                && ETCD.of(host)
-                        .status()
-                        .filter(status -> status.memberId().equals(status.leader()))
-                        .isPresent();
-    }
 }

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The first part of an apply: removes etcd members that cannot continue, frees a full etcd, and resets the nodes that must join again. The rest
- * of the plan is computed from {@link #after()}, where they are ordinary new hosts.
+ * The first part of an apply: removes etcd members that cannot continue, frees a full etcd, and resets the nodes that
+ * must join again. The rest of the plan is computed from {@link #after()}, where they are ordinary new hosts.
  */
 public final class Repair {
     private static final RemoveEtcdMember REMOVE_MEMBER = new RemoveEtcdMember();
@@ -153,11 +153,6 @@ public final class Repair {
                 .map(defect -> new Problem(
                         defect.why() + ", but it cannot join again because the API endpoint is its own address",
                         "run kubeone-client backup create, then restore that backup on all control planes"));
-    }
-
-    /** For runs that join hosts, but do not repair. */
-    public static Guard notNeeded() {
-        return HostGuard.of("RepairFirst", (view, host) -> new Repair(view).problem(host));
     }
 
     /** Returns what a repair would do about the host. */

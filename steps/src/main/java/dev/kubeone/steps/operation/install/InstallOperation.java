@@ -10,7 +10,7 @@ import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Sequence;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
-import dev.kubeone.steps.repair.Repair;
+import dev.kubeone.steps.repair.RepairFirst;
 import dev.kubeone.steps.versions.SameVersion;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class InstallOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
-        return guards(new SameVersion(), Repair.notNeeded());
+        return guards(new SameVersion(), new RepairFirst());
     }
 
     @Override

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Provides a temporary snapshot file from the member with the highest revision. Health is no guide: without quorum no
+ * Provides a temporary snapshot file from the member with the highest revision. Health is ignored: without quorum no
  * member is healthy, and one whose data was wiped may be a healthy, empty cluster of its own.
  */
 public final class MemberSnapshots {

@@ -73,6 +73,9 @@ fi
 if [[ $leader == 0 ]]; then
   damage
   # An election takes about a second.
-  sleep 2
+  deadline=$((SECONDS + 3))
+  until ((SECONDS >= deadline)) || [[ $(ask_etcd /v3/maintenance/status -d '{}' 2>/dev/null || true) == *'"leader":"'* ]]; do
+    read -rt 0.3 <> <(:) || true
+  done
   retry
 fi

@@ -115,6 +115,7 @@ class ReplayTest {
                     ResetWorkflowImpl.class,
                     ReconcileWorkflowImpl.class,
                     ApplyWorkflowImpl.class,
+                    RecoverWorkflowImpl.class,
                     ScheduledReconcileWorkflowImpl.class,
                     NoticeWorkflowImpl.class,
                     KubeconfigWorkflowImpl.class,

@@ -105,6 +105,19 @@ containerd_debs() {
   index_repository "$mirror/deb/containerd"
 }
 
+# What the built-in API endpoint installs from the distribution, with all dependencies.
+distribution_debs() {
+  local folder=$mirror/deb/distribution file
+  if [[ -s $folder/InRelease ]]; then return; fi
+  mkdir -p "$folder/amd64/partial"
+  apt-get -qq -y -o Dir::State::status=/dev/null -o Dir::Cache::archives="$folder/amd64" -o Dir::Cache::pkgcache= \
+    -o APT::Sandbox::User=root --no-install-recommends --download-only install haproxy keepalived >/dev/null
+  rm -rf "$folder"/amd64/{partial,lock}
+  # The file server would decode the escaped colon of an epoch.
+  for file in "$folder"/amd64/*%3a*; do mv "$file" "${file//%3a/.}"; done
+  index_repository "$folder"
+}
+
 # The same packages in the layout of the vendor's repository (with dists/ and pool/).
 vendor_layout() { # <distribution> <suite>
   local suite=$2

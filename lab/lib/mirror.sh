@@ -84,6 +84,7 @@ build() {
   for version in "${versions[@]}"; do part "apt repository of $version" kubernetes_debs "$version"; done
   part "apt repository of containerd.io" containerd_debs
   part "containerd.io in the vendor's layout" vendor_layout debian "$suite"
+  part "keepalived and haproxy" distribution_debs
   part "files at well-known URLs" well_known_files
   part "registry binary" registry_program
   part "Debian base image" base_image
@@ -164,7 +165,7 @@ check() {
     "registry.k8s.io/dns/k8s-dns-node-cache:$node_cache_version" "ghcr.io/flannel-io/flannel:$flannel_version" "ghcr.io/flannel-io/flannel-cni-plugin:$flannel_plugin_version"; do
     if [[ ! -s $(archive_of "$reference") ]]; then missing+=("$reference"); fi
   done
-  for file in deb/docker.com/linux/debian/dists/$suite/InRelease build/registry/docker-registry build/base.tar "cni-plugins-linux-amd64-$cni_version.tgz.sha256"; do
+  for file in deb/distribution/InRelease deb/docker.com/linux/debian/dists/$suite/InRelease build/registry/docker-registry build/base.tar "cni-plugins-linux-amd64-$cni_version.tgz.sha256"; do
     if [[ ! -s $mirror/$file ]]; then missing+=("$file"); fi
   done
   if [[ ${#missing[@]} != 0 ]]; then

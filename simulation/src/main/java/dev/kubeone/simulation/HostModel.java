@@ -2,6 +2,7 @@ package dev.kubeone.simulation;
 
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.simulation.SimulatedHost.Identity;
+import dev.kubeone.steps.balancer.BalancerFiles;
 import dev.kubeone.steps.kubeadm.KubeletSettings;
 import dev.kubeone.steps.os.HostFiles;
 import dev.kubeone.steps.pki.TrustedCertificates;
@@ -37,6 +38,7 @@ final class HostModel {
     private String unfinished = "";
     private String owner = "";
     private String recorded = "";
+    private String movedTo = "";
     private @Nullable Membership membership;
     private boolean awaitsCloud;
     private boolean halfMade;
@@ -140,6 +142,22 @@ final class HostModel {
         file(TrustedCertificates.PATH, entry.variable("CA_BUNDLE"));
     }
 
+    void configureBalancer(LedgerEntry entry) {
+        file(BalancerFiles.HAPROXY, entry.variable("HAPROXY_CONFIG"));
+        file(BalancerFiles.KEEPALIVED, entry.variable("KEEPALIVED_CONFIG"));
+        file(BalancerFiles.HAPROXY_UNIT, entry.variable("HAPROXY_SERVICE"));
+        file(BalancerFiles.KEEPALIVED_UNIT, entry.variable("KEEPALIVED_SERVICE"));
+    }
+
+    void moveKubeconfigs(LedgerEntry entry) {
+        movedTo = entry.variable("SERVER");
+    }
+
+    /** Returns the server in the host's kubeconfigs. */
+    String server(Membership joined) {
+        return movedTo.isEmpty() ? "https://" + joined.config().endpoint() : movedTo;
+    }
+
     void configureKubelet(LedgerEntry entry) {
         file(KubeletSettings.PATH, entry.variable("KUBELET_SETTINGS"));
         awaitsCloud |= entry.environment().containsKey("CLOUD_PROVIDER");
@@ -201,6 +219,7 @@ final class HostModel {
         if (membership == null) {
             var config = KubeadmDocuments.of(entry.environment());
             awaitsCloud = config.awaitsCloud();
+            movedTo = "";
             membership = new Membership(entry.scope(), config, first, entry.endsAtMs());
         }
         halfMade = false;

@@ -255,15 +255,41 @@ record JobModel(
                         JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed node " + environment.get("NODE") + " reset"),
                         HostModel::resetNode));
-        BY_NAME.put("PrepareRestore", onEtcdData(2, "snapshot restored"));
-        BY_NAME.put("PrepareSurvivor", onEtcdData(3, "single-member cluster prepared"));
-        BY_NAME.put("RemoveLostNodes", onEtcdData(2, "Nodes deleted"));
-        BY_NAME.put("RemoveLostPods", onEtcdData(2, "pods deleted"));
-        BY_NAME.put("ReplaceEtcdData", onEtcdData(1, "etcd data replaced"));
-        BY_NAME.put("RestartNodeAgents", onEtcdData(5, "kubelet and network agents restarted"));
-        BY_NAME.put("RetireMember", onEtcdData(3, "former member stopped"));
-        BY_NAME.put("StartControlPlane", onEtcdData(15, "kubelet started"));
-        BY_NAME.put("StopControlPlane", onEtcdData(3, "control plane stopped"));
+        BY_NAME.put("PrepareRestore", unmodeled(2, "snapshot restored"));
+        BY_NAME.put("PrepareSurvivor", unmodeled(3, "single-member cluster prepared"));
+        BY_NAME.put("RemoveLostNodes", unmodeled(2, "Nodes deleted"));
+        BY_NAME.put("RemoveLostPods", unmodeled(2, "pods deleted"));
+        BY_NAME.put("ReplaceEtcdData", unmodeled(1, "etcd data replaced"));
+        BY_NAME.put("RestartNodeAgents", unmodeled(5, "kubelet and network agents restarted"));
+        BY_NAME.put("RetireMember", unmodeled(3, "former member stopped"));
+        BY_NAME.put("StartControlPlane", unmodeled(15, "kubelet started"));
+        BY_NAME.put("StopControlPlane", unmodeled(3, "control plane stopped"));
+        BY_NAME.put("PrepareRotation", unmodeled(2, "files of the rotation prepared"));
+        BY_NAME.put("RecordRotation", unmodeled(1, "state of the rotation"));
+        BY_NAME.put("InstallKeys", unmodeled(25, "control plane restarted"));
+        BY_NAME.put("FollowCa", unmodeled(4, "kubelet restarted"));
+        BY_NAME.put("PublishCa", unmodeled(2, "ConfigMaps"));
+        BY_NAME.put("RefreshTokens", unmodeled(4, "kubelet restarted"));
+        BY_NAME.put("RewriteSecrets", unmodeled(3, "all secrets rewritten"));
+        BY_NAME.put("PublishEndpoint", unmodeled(10, "ConfigMaps"));
+        BY_NAME.put("RecordEndpoint", unmodeled(1, "ConfigMap kube-system/kubeadm-config"));
+        BY_NAME.put(
+                "CheckEndpoint",
+                new JobModel(Duration.ofSeconds(1), JobPreconditions::noObstacle, environment -> List.of(), NOTHING));
+        BY_NAME.put(
+                "MoveKubeconfigs",
+                new JobModel(
+                        Duration.ofSeconds(4),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed kubelet restarted"),
+                        HostModel::moveKubeconfigs));
+        BY_NAME.put(
+                "ConfigureBalancer",
+                new JobModel(
+                        Duration.ofSeconds(6),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed keepalived and haproxy"),
+                        HostModel::configureBalancer));
         BY_NAME.put("KubeadmUpgradeApply", kubeadmUpgrade(Duration.ofSeconds(75)));
         BY_NAME.put("KubeadmUpgradeNode", kubeadmUpgrade(Duration.ofSeconds(60)));
         BY_NAME.put(
@@ -275,8 +301,8 @@ record JobModel(
                         HostModel::upgradeKubelet));
     }
 
-    /** The data in etcd is not simulated. */
-    private static JobModel onEtcdData(int seconds, String change) {
+    /** The data in etcd, keys and certificates are not simulated. */
+    private static JobModel unmodeled(int seconds, String change) {
         return new JobModel(
                 Duration.ofSeconds(seconds),
                 JobPreconditions::noObstacle,

@@ -97,7 +97,7 @@ final class Observation {
             say("cluster.etcdData", model.controlPlane());
             say("cluster.apiHealthy", model.controlPlane());
             say("cluster.caHash", SimulatedCa.fileDigest());
-            say("cluster.server", "https://" + membership.config().endpoint());
+            say("cluster.server", model.server(membership));
             model.staticPods().forEach(pod -> {
                 say("cluster.staticPod", pod);
                 say("component." + pod, pod.equals("etcd") ? ETCD : model.controlPlaneVersion());

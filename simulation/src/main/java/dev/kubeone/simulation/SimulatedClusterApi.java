@@ -5,6 +5,7 @@ import dev.kubeone.steps.kubernetes.AppliedRecord;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterObjects;
 import dev.kubeone.steps.kubernetes.ControlPlanes;
+import dev.kubeone.steps.kubernetes.CredentialUsers;
 import dev.kubeone.steps.kubernetes.JoinTokens;
 import dev.kubeone.steps.kubernetes.KubeadmAddons;
 import dev.kubeone.steps.kubernetes.Nodes;
@@ -102,6 +103,11 @@ final class SimulatedClusterApi implements ClusterApi {
     @Override
     public JoinTokens tokens() {
         return new SimulatedTokens(store);
+    }
+
+    @Override
+    public CredentialUsers credentialUsers() {
+        return new SimulatedCredentialUsers();
     }
 
     @Override

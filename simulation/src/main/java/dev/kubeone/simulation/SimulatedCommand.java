@@ -63,7 +63,15 @@ final class SimulatedCommand {
                         host.model().controlPlaneVersion()));
             case "prepare-scratch", "receive-in-scratch", "remove-scratch" -> success("");
             case "verify-in-scratch" -> success(SimulatedBackup.verified(command.environment()));
-            case "remove-snapshot" -> success("");
+            case "remove-snapshot", "rotation/read-rotation.sh" -> success("");
+            case "rotation/read-signer.sh" ->
+                success("published=0\nnow=" + world.clock().nowMs() / 1000 + "\ntokenKey=simulated\n");
+            case "list-certificates" ->
+                success(
+                        host.model().membership().isPresent()
+                                ? SimulatedCa.pem().replaceAll("-----[^-]+-----|\\s", "")
+                                        + " /etc/kubernetes/pki/ca.crt\n"
+                                : "");
             default -> throw new IllegalArgumentException("command " + command.name() + " is not simulated");
         };
     }

@@ -10,7 +10,10 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.health.ClusterHealth;
 import dev.kubeone.model.health.HealthRequest;
+import dev.kubeone.model.pki.CertificateList;
+import dev.kubeone.model.pki.CertificatesRequest;
 import dev.kubeone.sealing.Sealer;
+import dev.kubeone.steps.access.HostCertificates;
 import dev.kubeone.steps.access.PkiFiles;
 import dev.kubeone.steps.health.HealthObserver;
 import dev.kubeone.steps.kubernetes.ClusterApis;
@@ -26,6 +29,7 @@ public final class AccessActivitiesImpl implements AccessActivities {
     private static final Duration BACKUPS_WITHIN = Duration.ofSeconds(10);
 
     private final PkiFiles pki;
+    private final HostCertificates certificates;
     private final HealthObserver health;
     private final BackupStore backups;
     private final Clock clock;
@@ -33,6 +37,7 @@ public final class AccessActivitiesImpl implements AccessActivities {
     public AccessActivitiesImpl(Hosts hosts, ClusterApis apis, BackupStore backups, Clock clock) {
         this.backups = backups;
         this.pki = new PkiFiles(hosts);
+        this.certificates = new HostCertificates(hosts);
         this.health = new HealthObserver(hosts, apis, clock);
         this.clock = clock;
     }
@@ -51,14 +56,26 @@ public final class AccessActivitiesImpl implements AccessActivities {
     }
 
     @Override
+    public CertificateList listCertificates(CertificatesRequest request) {
+        try {
+            return certificates.list(request.manifest());
+        } catch (InterruptedException e) {
+            throw stopping("list the certificates", e);
+        }
+    }
+
+    @Override
     public ClusterHealth observeHealth(HealthRequest request) {
         try (var check = new BackupCheck(backups, request.manifest().name())) {
             return health.observe(request.manifest()).withBackups(check.result(BACKUPS_WITHIN));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw FailureCodec.encode(
-                    new Failure(FailureKind.RUNTIME, "check the cluster", "", "the worker is stopping", "retry"), e);
+            throw stopping("check the cluster", e);
         }
+    }
+
+    private static RuntimeException stopping(String what, InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return FailureCodec.encode(new Failure(FailureKind.RUNTIME, what, "", "the worker is stopping", "retry"), e);
     }
 
     /** Every control plane has been tried, and an operator is waiting for the result. */

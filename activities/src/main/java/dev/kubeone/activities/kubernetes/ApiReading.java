@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reads facts from the API. */
 final class ApiReading {
@@ -22,6 +23,7 @@ final class ApiReading {
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
     private static final String CONTROL_PLANE_LABEL = "node-role.kubernetes.io/control-plane";
 
+    private static final Pattern ENDPOINT = Pattern.compile("(?m)^controlPlaneEndpoint: *[\"']?([^\"'\\s]+)");
     private static final Duration ASKED_AGAIN = Duration.ofSeconds(30);
 
     private final KubernetesClient client;
@@ -62,12 +64,24 @@ final class ApiReading {
         return ApiFacts.NONE.toBuilder()
                 .reachable(true)
                 .version(version)
+                .endpoint(endpoint())
                 .nodes(nodes)
                 .etcdMembers(etcd)
                 .components(sets)
                 .releases(ReleaseRecords.ofManifests(client))
                 .applied(state == null ? Map.of() : nonNull(state.getData()))
                 .build();
+    }
+
+    /** A pattern also finds the endpoint in a configuration that an edit has left unparsable. */
+    private String endpoint() {
+        var kubeadm = client.configMaps()
+                .inNamespace(Fabric8ClusterApi.SYSTEM)
+                .withName("kubeadm-config")
+                .get();
+        var found = ENDPOINT.matcher(
+                kubeadm == null ? "" : nonNull(kubeadm.getData()).getOrDefault("ClusterConfiguration", ""));
+        return found.find() ? found.group(1) : "";
     }
 
     Optional<String> whyStaticPodsNotRunning(String node) {

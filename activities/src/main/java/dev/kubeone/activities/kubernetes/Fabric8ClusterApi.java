@@ -5,6 +5,7 @@ import dev.kubeone.steps.kubernetes.AppliedRecord;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterObjects;
 import dev.kubeone.steps.kubernetes.ControlPlanes;
+import dev.kubeone.steps.kubernetes.CredentialUsers;
 import dev.kubeone.steps.kubernetes.JoinTokens;
 import dev.kubeone.steps.kubernetes.KubeadmAddons;
 import dev.kubeone.steps.kubernetes.Nodes;
@@ -113,6 +114,11 @@ final class Fabric8ClusterApi implements ClusterApi {
     @Override
     public JoinTokens tokens() {
         return new Fabric8Tokens(calls);
+    }
+
+    @Override
+    public CredentialUsers credentialUsers() {
+        return new Fabric8CredentialUsers(calls);
     }
 
     @Override

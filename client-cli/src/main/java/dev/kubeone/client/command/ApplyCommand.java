@@ -4,6 +4,8 @@ import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.pki.Credential;
+import dev.kubeone.model.pki.RotationGoal;
 import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,18 +35,34 @@ final class ApplyCommand extends ConvergeCommand {
                     + "ownership; restarts and changes nothing else.")
     private boolean adopt;
 
+    @Option(
+            names = "--rotate-encryption-key",
+            description = "Only rotate the encryption key, as rotate encryption-key --to drop does.")
+    private boolean rotateKey;
+
     ApplyCommand() {
         super(RunKind.APPLY);
     }
 
     @Override
     RunKind kind() {
+        if (rotateKey) {
+            return RunKind.ROTATE;
+        }
         return adopt ? RunKind.ADOPT : super.kind();
     }
 
     @Override
     void check() {
         super.check();
+        if (rotateKey && (adopt || removeHosts)) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "rotate the encryption key",
+                    "",
+                    "--rotate-encryption-key changes nothing else, so it cannot be combined with --adopt or --remove-hosts",
+                    "run them one after the other");
+        }
         if (adopt && removeHosts) {
             throw new OperatorException(
                     FailureKind.USAGE,
@@ -57,6 +75,14 @@ final class ApplyCommand extends ConvergeCommand {
 
     @Override
     RunOptions options() {
+        if (rotateKey) {
+            return RunOptions.of(new RunKind.RotateOptions(
+                    Credential.ENCRYPTION_KEY,
+                    RotationGoal.DROP,
+                    false,
+                    false,
+                    root().around().clock().millis()));
+        }
         var adoptKubeOne = root().dialect() == Dialect.KUBEONE;
         return adopt
                 ? RunOptions.NONE

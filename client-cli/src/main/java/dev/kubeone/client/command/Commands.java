@@ -38,6 +38,8 @@ final class Commands {
         ALL.put("etcd", EtcdCommand::new);
         ALL.put("backup", BackupCommand::new);
         ALL.put("restore", RestoreCommand::new);
+        ALL.put("certificates", CertificatesCommand::new);
+        ALL.put("rotate", RotateCommand::new);
         ALL.put("machines", MachinesCommand::new);
         ALL.put("machinedeployments", MachineDeploymentsCommand::new);
         ALL.put("proxy", ProxyCommand::new);

@@ -1,11 +1,6 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.compat.Dialect;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "etcd",
@@ -19,26 +14,4 @@ import picocli.CommandLine.Spec;
             EtcdRecoverCommand.class,
         },
         footer = {"", "Example:", "  kubeone-client etcd status -m kubeone.yaml"})
-final class EtcdCommand implements Runnable {
-    @ParentCommand
-    private RootCommand root;
-
-    @Spec
-    private CommandSpec spec;
-
-    RootCommand root() {
-        return root;
-    }
-
-    @Override
-    public void run() {
-        if (root.dialect() == Dialect.KUBEONE) {
-            spec.commandLine().usage(root.around().out());
-            return;
-        }
-        throw new ParameterException(
-                spec.commandLine(),
-                "missing subcommand: expected one of "
-                        + String.join(", ", spec.subcommands().keySet()));
-    }
-}
+final class EtcdCommand extends GroupCommand {}

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
                     + "to join the other control planes."
         },
         footer = {"", "Example:", "  kubeone-client etcd recover -m kubeone.yaml"})
-final class EtcdRecoverCommand extends ReplaceDataCommand {
+final class EtcdRecoverCommand extends OneOffCommand {
 
     @Option(
             names = "--from",

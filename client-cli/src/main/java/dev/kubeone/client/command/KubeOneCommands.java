@@ -13,8 +13,6 @@ final class KubeOneCommands {
     private static final Map<String, Supplier<Object>> ALL = new TreeMap<>(Map.of(
             "addons",
             KubeOneAddonsCommand::new,
-            "certificates",
-            CertificatesCommand::new,
             "document",
             DocumentCommand::new,
             "install",
@@ -31,7 +29,7 @@ final class KubeOneCommands {
             KubeOneVersionCommand::new));
 
     /** {@code kubeone-client} accepts these too, but does not list them. */
-    private static final Set<String> SHARED = Set.of("certificates", "document", "migrate", "reset");
+    private static final Set<String> SHARED = Set.of("document", "migrate", "reset");
 
     private KubeOneCommands() {}
 

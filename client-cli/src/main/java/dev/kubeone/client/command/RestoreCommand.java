@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "  kubeone-client restore latest -m kubeone.yaml",
             "  kubeone-client restore --file prod.tar.age --key backup.key -m new-hosts.yaml"
         })
-final class RestoreCommand extends ReplaceDataCommand {
+final class RestoreCommand extends OneOffCommand {
 
     @Parameters(arity = "0..1", defaultValue = "", paramLabel = "BACKUP", description = "Backup name, or latest.")
     private String backup;

@@ -31,9 +31,6 @@ final class ScopeOptions {
     @Option(names = "--prune-images", hidden = true)
     private boolean pruneImages;
 
-    @Option(names = "--rotate-encryption-key", hidden = true)
-    private boolean rotateKey;
-
     RunScope scope(Dialect dialect) {
         var kubeOne = dialect == Dialect.KUBEONE;
         return new RunScope(
@@ -50,14 +47,6 @@ final class ScopeOptions {
 
     /** Rejects the flags that this version lacks, and explains those that it does not need. */
     void check(RootCommand root) {
-        var apply = root.dialect().executable() + " apply";
-        if (rotateKey) {
-            throw Unsupported.of(
-                    "rotate the encryption key",
-                    "--rotate-encryption-key",
-                    "set features.encryptionProviders.enable to false and run " + apply + ", then set it to true and "
-                            + "run " + apply + " again; Secrets are not encrypted in between");
-        }
         if (pruneImages) {
             throw Unsupported.of(
                     "prune images",

@@ -68,7 +68,7 @@ abstract class StartRunCommand implements Callable<Integer> {
     public final Integer call() {
         var root = root();
         var screen = timings.applyTo(output.screen(root));
-        var dialogue = new RunDialogue(kind(), screen, approved, detach, options());
+        var dialogue = new RunDialogue(kind(), screen, approved(), detach, options());
         if (root.dialect() == Dialect.KUBEONE && !kind().isOneOff()) {
             dialogue.acceptYes();
         }

@@ -46,6 +46,7 @@ final class ManifestScaffold {
     private static final String HOSTS = """
 
             # The API address for clients and nodes: a load balancer that forwards TCP port 6443 to all control plane hosts.
+            # On your own network, replace host and port with virtualIP: a free address, which the control planes then serve.
             apiEndpoint:
               host: 192.0.2.10
               port: 6443

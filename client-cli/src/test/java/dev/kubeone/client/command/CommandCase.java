@@ -15,6 +15,7 @@ import dev.kubeone.workflows.connection.WorkflowJson;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RehearseActivities;
 import dev.kubeone.workflows.orchestration.ApplyWorkflowImpl;
+import dev.kubeone.workflows.orchestration.CertificatesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ClientCertificateWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdDefragmentWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdDisarmWorkflowImpl;
@@ -28,8 +29,10 @@ import dev.kubeone.workflows.orchestration.PkiArchiveWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ReconcileWorkflowImpl;
 import dev.kubeone.workflows.orchestration.RecoverWorkflowImpl;
 import dev.kubeone.workflows.orchestration.RehearseWorkflowImpl;
+import dev.kubeone.workflows.orchestration.RenewWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ResetWorkflowImpl;
 import dev.kubeone.workflows.orchestration.RestoreWorkflowImpl;
+import dev.kubeone.workflows.orchestration.RotateWorkflowImpl;
 import dev.kubeone.workflows.orchestration.UpgradeWorkflowImpl;
 import dev.kubeone.workflows.orchestration.WorkerKeyWorkflowImpl;
 import io.temporal.client.WorkflowClient;
@@ -115,12 +118,15 @@ abstract class CommandCase {
                 ResetWorkflowImpl.class,
                 RestoreWorkflowImpl.class,
                 RecoverWorkflowImpl.class,
+                RenewWorkflowImpl.class,
+                RotateWorkflowImpl.class,
                 ReconcileWorkflowImpl.class,
                 UpgradeWorkflowImpl.class,
                 HostKeysWorkflowImpl.class,
                 KubeconfigWorkflowImpl.class,
                 ClientCertificateWorkflowImpl.class,
                 PkiArchiveWorkflowImpl.class,
+                CertificatesWorkflowImpl.class,
                 HealthWorkflowImpl.class,
                 EtcdStatusWorkflowImpl.class,
                 EtcdDefragmentWorkflowImpl.class,

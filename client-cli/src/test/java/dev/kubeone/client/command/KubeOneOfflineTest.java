@@ -284,7 +284,6 @@ final class KubeOneOfflineTest extends KubeOneCase {
     @Test
     void missingCommandsNameTheirReplacement() {
         for (var dialect : Dialect.values()) {
-            refused(dialect, "certificates renew", "sudo kubeadm certs renew all");
             refused(dialect, "migrate to-containerd", "with the KubeOne release");
             assertThat(run(dialect, "migrate to-ccm-csi -y --complete")).isZero();
         }

@@ -96,10 +96,6 @@ final class KubeOneRunsTest extends KubeOneCase {
             assertThat(err()).contains("--force-upgrade is not needed", "--force-install is not needed");
             assertThat(run(dialect, "apply -y --prune-images")).isEqualTo(2);
             assertThat(err()).contains("sudo crictl rmi --prune");
-            assertThat(run(dialect, "apply -y --force-upgrade --rotate-encryption-key"))
-                    .isEqualTo(2);
-            assertThat(err())
-                    .contains("encryptionProviders.enable to false and run " + dialect.executable() + " apply");
         }
     }
 

@@ -11,6 +11,8 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.health.ClusterHealth;
 import dev.kubeone.model.health.Condition;
 import dev.kubeone.model.health.HealthRequest;
+import dev.kubeone.model.pki.CertificateList;
+import dev.kubeone.model.pki.CertificatesRequest;
 import dev.kubeone.sealing.Sealer;
 import dev.kubeone.workflows.contract.AccessActivities;
 import dev.kubeone.workflows.contract.FailureCodec;
@@ -41,6 +43,22 @@ final class ScriptedAccess implements AccessActivities {
     public ClientCertificateAnswer signClientCertificate(ClientCertificateRequest request) {
         signed.add(request);
         return new ClientCertificateAnswer("certificate", "ca", 4_000_000_000_000L, false);
+    }
+
+    @Override
+    public CertificateList listCertificates(CertificatesRequest request) {
+        return new CertificateList(
+                request.manifest().name(),
+                List.of(new CertificateList.Entry(
+                        "cp-1",
+                        "/etc/kubernetes/pki/apiserver.crt",
+                        false,
+                        "CN=kube-apiserver",
+                        "CN=kubernetes",
+                        List.of("api.example.com", "\033[2J"),
+                        1_000_000_000_000L,
+                        "0123456789abcdef")),
+                installed ? List.of() : List.of(new CertificateList.Unchecked("cp-2", "connection refused")));
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * @param leftovers objects that the manifest no longer contains; older histories have them in {@code objectDrift}
  * @param helmOwned objects of addons and components that currently belong to a Helm release
  * @param providerResources volumes and load balancers; observed for a reset, and absent from older histories
+ * @param endpoint {@code controlPlaneEndpoint} in kubeadm's configuration; "" if it is not set, and in older histories
  */
 @RecordBuilder
 public record ApiFacts(
@@ -46,7 +47,8 @@ public record ApiFacts(
         List<Symptom> symptoms,
         List<Leftover> leftovers,
         List<String> helmOwned,
-        List<ProviderResource> providerResources) {
+        List<ProviderResource> providerResources,
+        String endpoint) {
     public static final ApiFacts NONE = new ApiFacts(
             false,
             "",
@@ -63,7 +65,8 @@ public record ApiFacts(
             List.of(),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            "");
 
     public ApiFacts {
         nodes = List.copyOf(nodes);
@@ -78,6 +81,7 @@ public record ApiFacts(
         helmOwned = helmOwned == null ? List.of() : List.copyOf(helmOwned);
         providerResources = providerResources == null ? List.of() : List.copyOf(providerResources);
         // Absent from older histories.
+        endpoint = endpoint == null ? "" : endpoint;
         safety = safety == null ? SafetyFacts.NONE : safety;
         addonDrift = addonDrift == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(addonDrift));
         objectDrift = Collections.unmodifiableMap(

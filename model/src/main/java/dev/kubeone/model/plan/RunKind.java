@@ -1,5 +1,7 @@
 package dev.kubeone.model.plan;
 
+import dev.kubeone.model.pki.Credential;
+import dev.kubeone.model.pki.RotationGoal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -74,7 +76,29 @@ public enum RunKind {
             Role.ADMIN,
             Confirmation.CLUSTER_NAME,
             Unreachable.AWAITED,
-            Facts.ETCD_DATA);
+            Facts.ETCD_DATA),
+    RENEW(
+            new Names(
+                    "renew",
+                    "Renew the certificates of %s %s",
+                    "Plan to renew the certificates of %s %s",
+                    "certificates renew --dry-run"),
+            Effect.ONE_OFF,
+            Role.OPERATOR,
+            Confirmation.YES,
+            Unreachable.AWAITED),
+    ROTATE(
+            new Names(
+                    "rotate",
+                    "Rotate a credential of %s %s",
+                    "Plan to rotate a credential of %s %s",
+                    "rotate CREDENTIAL --dry-run"),
+            Effect.ONE_OFF,
+            Role.ADMIN,
+            Confirmation.YES,
+            Unreachable.AWAITED,
+            Facts.SAFETY,
+            Facts.CREDENTIAL_USERS);
 
     /** The components of an options record are JSON fields of the request; see {@code RunOptions}. */
     public record UpgradeOptions(List<ApproveEach> approveEach) {}
@@ -107,6 +131,21 @@ public enum RunKind {
     public record RecoverOptions(String from, long requestedAtMs) {
         public RecoverOptions {
             from = from == null ? "" : from;
+        }
+    }
+
+    /** @param requestedAtMs identifies the request */
+    public record RenewOptions(long requestedAtMs) {}
+
+    /**
+     * @param force whether to continue although pods, nodes or Secrets depend on the old credential
+     * @param restartWorkloads whether workloads in all namespaces are restarted, so that they trust the new CA
+     * @param requestedAtMs identifies the request
+     */
+    public record RotateOptions(
+            Credential credential, RotationGoal goal, boolean force, boolean restartWorkloads, long requestedAtMs) {
+        public RotateOptions {
+            goal = goal == null ? RotationGoal.NEXT : goal;
         }
     }
 
@@ -170,7 +209,9 @@ public enum RunKind {
         /** The requested backup, read completely, and what was written since. */
         BACKUP,
         /** How recent each etcd member's data is, read from its files if it is stopped. */
-        ETCD_DATA
+        ETCD_DATA,
+        /** What depends on the credential that the next phase of a rotation stops using. */
+        CREDENTIAL_USERS
     }
 
     @SuppressWarnings("ImmutableEnumChecker") // a record of strings

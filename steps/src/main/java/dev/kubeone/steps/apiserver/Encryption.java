@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Encryption of Secrets in etcd, using a key generated once on the hosts or a user-supplied configuration. */
 public final class Encryption {
     /** The path on control plane hosts. kubeadm already mounts this directory in the API server's pod. */
-    static final String PATH = "/etc/kubernetes/pki/kubeone/encryption.yaml";
+    public static final String PATH = "/etc/kubernetes/pki/kubeone/encryption.yaml";
 
     /** The API server flag that enables encryption. */
     public static final String FLAG = "encryption-provider-config";

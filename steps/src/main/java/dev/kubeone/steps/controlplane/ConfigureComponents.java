@@ -75,7 +75,8 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("kubelet/record.sh", "controlplane/health.sh", "kubeadm/program-flags.sh");
+        return Script.of(getClass())
+                .with("kubelet/record.sh", "pki/bundle.sh", "controlplane/health.sh", "kubeadm/program-flags.sh");
     }
 
     @Override

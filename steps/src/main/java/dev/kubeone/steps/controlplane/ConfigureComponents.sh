@@ -28,6 +28,7 @@ for component in $COMPONENTS; do
   fi
   if [[ $component == etcd ]]; then phase=(etcd local); else phase=(control-plane "${component#kube-}"); fi
   kubeadm init phase "${phase[@]}" --config "$config"
+  follow_bundle
   if ! wait_until 150 "$component with its new flags" runs_as_written "$component"; then
     cp -p "$before" "/etc/kubernetes/$component.kubeone-new"
     mv "/etc/kubernetes/$component.kubeone-new" "$manifest"

@@ -16,10 +16,10 @@ rewriting_done() { rm -f "$KUBEONE_STATE/secrets-to-rewrite"; }
 encryption_is_there() { [[ -s $encryption ]]; }
 encryption_is_made() { grep -qsxF "$encryption_mark" "$encryption"; }
 
-# encryption_document <key> <first>: secrets are written with the first provider (key or identity) and read with both.
+# encryption_document <key> <first> [name of the key]: secrets are written with the first provider (key or identity) and read with both.
 encryption_document() {
   local box identity
-  box=$'      - secretbox:\n          keys:\n            - name: kubeone-1\n              secret: '$1
+  box=$'      - secretbox:\n          keys:\n            - name: '${3:-kubeone-1}$'\n              secret: '$1
   identity='      - identity: {}'
   printf '%s\napiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\n' "$encryption_mark"
   printf 'resources:\n  - resources: [secrets]\n    providers:\n'
@@ -59,11 +59,12 @@ plain_from_now_on() { first_from_now_on identity identity; }
 
 # first_from_now_on <first> <provider>: <first> is the argument for encryption_document, <provider> its name in the file.
 first_from_now_on() {
-  local key
+  local key name
   if ! encryption_is_made || [[ $(sed -nE 's/^ +- (identity|secretbox):.*/\1/p' "$encryption" | head -1) == "$2" ]]; then return 1; fi
   key=$(sed -n 's/^ *secret: //p' "$encryption") || exit 1
+  name=$(sed -n 's/^ *- name: //p' "$encryption") || exit 1
   rewriting_due
-  write_file "$encryption" 0600 "$(encryption_document "$key" "$1")"$'\n' as-it-is
+  write_file "$encryption" 0600 "$(encryption_document "$key" "$1" "$name")"$'\n' as-it-is
 }
 
 # restart_with_encryption: the API server also reloads the file automatically, but at an unpredictable time.

@@ -27,7 +27,8 @@ public final class EndpointReached implements Guard {
                                 "the server at the endpoint " + endpoint + " " + found.detail()
                                         + ", but kubelets must present their client certificates to the API servers",
                                 "configure the load balancer for TCP passthrough (mode tcp) to port 6443 of the control planes, or fix apiEndpoint"));
-        var cutOff = answers(view)
+        // A change of the endpoint has a gate of its own, after the step that starts a built-in endpoint.
+        var cutOff = answers(view) && PreviousEndpoints.of(view).isEmpty()
                 ? bare(view)
                         .flatMap(
                                 host -> ENDPOINT.of(host).refused().stream()
@@ -44,7 +45,7 @@ public final class EndpointReached implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
         var manifest = view.manifest();
-        return answers(view) || isAnApiServer(view)
+        return answers(view) || isAnApiServer(view) || manifest.apiEndpoint().builtIn()
                 ? List.of()
                 : bare(view)
                         .flatMap(host -> ENDPOINT.of(host).refused().stream())

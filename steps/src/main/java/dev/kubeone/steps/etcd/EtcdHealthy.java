@@ -29,7 +29,7 @@ public final class EtcdHealthy implements Guard {
         var members = members(view);
         var spare = members.size() == 1 || members.size() == 2
                 ? Stream.of("etcd has " + members.size() + (members.size() == 1 ? " member" : " members")
-                        + ", so the API is unavailable while a control plane is upgraded")
+                        + ", so the API is unavailable while a control plane restarts")
                 : Stream.<String>empty();
         return spare.toList();
     }

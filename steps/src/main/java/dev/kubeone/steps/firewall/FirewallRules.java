@@ -2,6 +2,7 @@ package dev.kubeone.steps.firewall;
 
 import static dev.kubeone.steps.firewall.FirewallCheck.FIREWALL;
 
+import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.HostPolicy.Firewall;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -33,7 +34,11 @@ public final class FirewallRules {
         var pods = Stream.of(network.podSubnet(), network.podSubnetIPv6())
                 .filter(subnet -> !subnet.isEmpty())
                 .map(subnet -> "pods " + subnet);
-        var port = host.controlPlane() ? Stream.of("port 6443/tcp") : Stream.<String>of();
+        var endpoint = manifest.apiEndpoint();
+        var port = Stream.of(
+                        ApiEndpoint.API_SERVER_PORT, endpoint.builtIn() ? endpoint.port() : ApiEndpoint.API_SERVER_PORT)
+                .filter(any -> host.controlPlane())
+                .map(number -> "port " + number + "/tcp");
         return Stream.of(hosts, pods, port)
                 .flatMap(rules -> rules)
                 .distinct()

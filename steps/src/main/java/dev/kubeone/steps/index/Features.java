@@ -2,6 +2,7 @@ package dev.kubeone.steps.index;
 
 import dev.kubeone.steps.addons.EmbeddedComponent;
 import dev.kubeone.steps.addons.UserAddons;
+import dev.kubeone.steps.balancer.BuiltInEndpoint;
 import dev.kubeone.steps.cloud.CloudSecrets;
 import dev.kubeone.steps.controlplane.ApiServer;
 import dev.kubeone.steps.dns.DefaultAddons;
@@ -36,6 +37,7 @@ public final class Features {
             new OperatingSystem(),
             new TrustedAuthorities(),
             new PackageRepositories(),
+            new BuiltInEndpoint(),
             new Containerd(),
             new KubernetesPackages(),
             new HostKubelet(),

@@ -4,6 +4,7 @@ import dev.kubeone.steps.addons.AddonsExist;
 import dev.kubeone.steps.addons.UserDataPruned;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.cloud.AwsNodeNames;
+import dev.kubeone.steps.endpoint.SameEndpoint;
 import dev.kubeone.steps.helm.ChartsCanBeFetched;
 import dev.kubeone.steps.nodes.MovedNodes;
 import dev.kubeone.steps.nodes.NodeIdentity;
@@ -15,8 +16,10 @@ import dev.kubeone.steps.os.HostReachable;
 import dev.kubeone.steps.os.OsCheck;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
+import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.workloads.UnhealthyComponents;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The guards that operations share, by scope: those of the host checks, and those of subjects without a collector. */
@@ -42,6 +45,28 @@ public final class Guards {
                         joins ? of(Scope.JOIN) : Stream.<Guard>of(),
                         of(Scope.INSTALL))
                 .flatMap(guards -> guards)
+                .toList();
+    }
+
+    /** For a run that changes every node of an existing cluster, but not its configuration. */
+    public static List<Guard> toMaintain(Guard... own) {
+        return Stream.of(
+                        allHostsObserved(),
+                        Stream.of(
+                                OsCheck.OS.rootAccess(),
+                                new UniqueIdentities(),
+                                new NotInAnotherCluster(),
+                                new SameRole(),
+                                new SameEndpoint(),
+                                HostGuard.of(
+                                        "HostJoined",
+                                        (view, host) -> host.member()
+                                                ? Optional.empty()
+                                                : Problem.of(
+                                                        "the host is not a node of the cluster",
+                                                        "run kubeone-client apply first, or remove it from the manifest"))),
+                        Stream.of(own))
+                .<Guard>flatMap(guards -> guards)
                 .toList();
     }
 

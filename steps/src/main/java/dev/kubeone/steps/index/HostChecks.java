@@ -15,6 +15,7 @@ public final class HostChecks {
             dev.kubeone.steps.etcd.EtcdCheck.ETCD,
             dev.kubeone.steps.firewall.FirewallCheck.FIREWALL,
             dev.kubeone.steps.endpoint.EndpointCheck.ENDPOINT,
+            dev.kubeone.steps.balancer.BalancerCheck.BALANCER,
             dev.kubeone.steps.network.NetworkCheck.NETWORK,
             dev.kubeone.steps.services.ServicesCheck.SERVICES,
             dev.kubeone.steps.dns.DnsCheck.DNS,

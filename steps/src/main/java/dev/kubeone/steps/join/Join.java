@@ -86,7 +86,7 @@ public final class Join {
 
     static Script script() {
         return Script.file("join/join.sh")
-                .with("kubelet/kubelet-says.sh", "kubelet/static-pods.sh", "join/earlier-node.sh");
+                .with("kubelet/kubelet-says.sh", "kubelet/static-pods.sh", "join/earlier-node.sh", "pki/bundle.sh");
     }
 
     public StepResult run(Inputs inputs) {

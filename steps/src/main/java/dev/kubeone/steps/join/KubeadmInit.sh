@@ -58,6 +58,7 @@ if ! wait "$initialising"; then
   why_kubeadm_failed "$said" own_api
   exit 1
 fi
+if [[ -n ${SEED:-} ]]; then follow_bundle; fi
 spare_kube_system
 changed "control plane initialized"
 endpoint_rules -D

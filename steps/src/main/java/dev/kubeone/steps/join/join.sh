@@ -67,6 +67,7 @@ if ! wait "$joining"; then
   if [[ -e $KUBEONE_STATE/joins-again ]]; then read -rt 20 <> <(:) || true; fi
   exit 1
 fi
+if [[ -n $API_SERVER ]]; then follow_bundle; fi
 touch "$KUBEONE_STATE/joined"
 rm -f "$KUBEONE_STATE/join-started" "$KUBEONE_STATE/joins-again"
 changed "joined the cluster"

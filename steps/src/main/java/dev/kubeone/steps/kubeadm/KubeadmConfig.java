@@ -1,5 +1,7 @@
 package dev.kubeone.steps.kubeadm;
 
+import static dev.kubeone.model.manifest.ApiEndpoint.API_SERVER_PORT;
+
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -26,12 +28,17 @@ public final class KubeadmConfig {
     /** The path to which the join script writes {@link #discovery()}. */
     private static final String DISCOVERY_FILE = "/run/kubeone-discovery.conf";
 
-    private static final int API_SERVER_PORT = 6443;
-
     private final KubeOneCluster manifest;
     private final String api;
+    private final List<String> moreNames;
 
     public KubeadmConfig(ClusterView view) {
+        this(view, List.of());
+    }
+
+    /** @param moreNames for the API server certificate, in addition to those in the manifest */
+    public KubeadmConfig(ClusterView view, List<String> moreNames) {
+        this.moreNames = List.copyOf(moreNames);
         this.manifest = view.manifest();
         this.api = KubernetesReleases.bundled().kubeadmApi(view.version());
     }
@@ -239,7 +246,11 @@ public final class KubeadmConfig {
     private Set<String> names() {
         var names = new LinkedHashSet<String>();
         names.add(manifest.apiEndpoint().host());
+        if (manifest.apiEndpoint().builtIn()) {
+            names.add(manifest.apiEndpoint().virtualIP());
+        }
         names.addAll(manifest.apiEndpoint().alternativeNames());
+        names.addAll(moreNames);
         for (var host : manifest.controlPlane().hosts()) {
             names.add(host.publicAddress());
             names.add(host.privateAddress());

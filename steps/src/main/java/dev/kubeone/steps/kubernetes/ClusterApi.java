@@ -44,6 +44,8 @@ public interface ClusterApi extends AutoCloseable {
 
     JoinTokens tokens();
 
+    CredentialUsers credentialUsers();
+
     Machines machines();
 
     ProviderResources providerResources();

@@ -65,7 +65,7 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
         return planned(name, unfinished);
     }
 
-    private Optional<PlannedStep> planned(String name, String unfinished) {
+    Optional<PlannedStep> planned(String name, String unfinished) {
         return Need.of(
                         this,
                         Difference.because(unfinished.isEmpty() ? "the MachineDeployment is changing" : unfinished))

@@ -2,10 +2,14 @@ package dev.kubeone.steps.observe;
 
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.data.MemberDataReader;
+import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.recover.Survivors;
 import dev.kubeone.steps.restore.RestorePointReader;
+import dev.kubeone.steps.rotation.Dependents;
+import dev.kubeone.steps.rotation.Route;
 import dev.kubeone.steps.step.StepServices;
 
 /**
@@ -24,6 +28,32 @@ public final class Inspections {
         if (kind.needs(RunKind.Facts.ETCD_DATA) && !Planner.isComplete(kind, view)) {
             return view.inspecting(new Survivors(MemberDataReader.read(view, services.hosts())));
         }
+        if (kind.needs(RunKind.Facts.CREDENTIAL_USERS) && !Planner.isComplete(kind, view)) {
+            return withDependents(view, services);
+        }
         return view;
+    }
+
+    /** Guards report a host or an API that cannot be read. */
+    private static ClusterView withDependents(ClusterView view, StepServices services) {
+        var step = Route.of(view).firstCheck();
+        if (step.isEmpty()
+                || !view.facts().api().reachable()
+                || !view.hosts().stream().allMatch(HostView::observed)) {
+            return view;
+        }
+        var controlPlanes = view.controlPlanes().stream()
+                .filter(HostView::member)
+                .map(HostView::config)
+                .toList();
+        try (var api = services.apis().connect(controlPlanes)) {
+            return view.inspecting(Dependents.read(
+                    host -> services.hosts().session(HostAddresses.of(host)),
+                    controlPlanes,
+                    api.credentialUsers(),
+                    step.get(),
+                    view.hosts().stream().map(HostView::nodeName).toList(),
+                    view.options(RunKind.RotateOptions.class).restartWorkloads()));
+        }
     }
 }

@@ -51,7 +51,12 @@ public final class ApproveServingCertificate implements HostStep<ApproveServingC
                 && !AdoptionCheck.ADOPTION.of(host).selfSignedKubelet()) {
             return Optional.empty();
         }
-        return Need.of(this, host, "no valid serving certificate")
+        return planned(view, host, "no valid serving certificate");
+    }
+
+    /** Plans the step for a kubelet that an earlier step makes request a certificate. */
+    public Optional<PlannedStep> planned(ClusterView view, HostView host, String reason) {
+        return Need.of(this, host, reason)
                 .inputs(new Inputs(
                         host.nodeName(),
                         names(host),

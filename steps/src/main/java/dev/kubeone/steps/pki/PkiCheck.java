@@ -20,19 +20,29 @@ public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
      * @param untrusted control plane certificates that are not signed by the cluster's CAs
      * @param kubeletUser the user in kubelet.conf, if that is not the node
      * @param replacedTokenKey the API server's service account key, if the tokens of pods were signed with another one
+     * @param absentCaKeys on a control plane; an external CA has no key on the hosts
      */
     public record Facts(
             List<MissingKey> missingKeys,
             List<String> untrusted,
             Optional<String> kubeletUser,
-            Optional<String> replacedTokenKey) {}
+            Optional<String> replacedTokenKey,
+            Optional<Rotation> rotation,
+            List<String> absentCaKeys) {}
+
+    /** What a control plane has recorded about a rotation; see {@link OpenRotation}. */
+    public record Rotation(String credential, String state) {}
 
     /** A CA or service account file that a static pod refers to. */
     public record MissingKey(String path, String pod) {}
 
     private PkiCheck() {
         super("pki", "certificates", Facts.class, 30);
-        guard(Scope.CONFIGURE, new AdminCredentials(), HostGuard.of("AuthorityKeys", this::missingKey));
+        guard(
+                Scope.CONFIGURE,
+                new AdminCredentials(),
+                HostGuard.of("AuthorityKeys", this::missingKey),
+                new RotationPending());
     }
 
     @Override
@@ -73,7 +83,14 @@ public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
                                         + " kube-controller-manager; if they are lost, delete all pods that use the API, starting with"
                                         + " kube-system")));
         var ca = host.facts().cluster().caHash();
+        var rotation = OpenRotation.of(view).filter(open -> open.state().interrupted());
+        if (rotation.isPresent() && OpenRotation.recordedOn(view).indexOf(host) == 0) {
+            report.accept(
+                    "rotation",
+                    new Problem(rotation.get().sentence(), rotation.get().next()));
+        }
         if (host.member()
+                && rotation.isEmpty()
                 && view.firstControlPlane()
                         .filter(first -> !first.facts().cluster().caHash().equals(ca))
                         .isPresent()) {

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 public final class RenewCertificates implements HostStep<RenewCertificates.Inputs>, ScriptStep {
     private static final long SOON_SECONDS = Duration.ofDays(30).toSeconds();
 
+    /** Longer than any certificate is valid. */
+    private static final long ALL_SECONDS = Duration.ofDays(60 * 365).toSeconds();
+
     /** Short-lived certificates are renewed when 1/PART of their lifetime remains. */
     private static final int PART = 3;
 
@@ -41,6 +44,17 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        return needed(view, host, List.of());
+    }
+
+    /** Plans a renewal, whenever the certificates expire. */
+    public Optional<PlannedStep> requested(ClusterView view, HostView host) {
+        var left = host.facts().components().certificatesHoldSeconds();
+        return planned(view, host, List.of(Difference.because("requested; " + ending(left))), ALL_SECONDS, List.of());
+    }
+
+    /** @param kept names of previous endpoints, for which a new certificate stays valid */
+    public Optional<PlannedStep> needed(ClusterView view, HostView host, List<String> kept) {
         var components = host.facts().components();
         if (!host.controlPlane()
                 || !host.member()
@@ -64,18 +78,24 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
         }
         return differences.isEmpty()
                 ? Optional.empty()
-                : Need.of(this, host, differences)
-                        .inputs(new Inputs(
-                                new KubeadmConfig(view).upgrade(host),
-                                soonSeconds(components),
-                                String.join(" ", names)))
-                        .policy(900, 3, false)
-                        .mayInterrupt()
-                        .planned();
+                : planned(view, host, differences, soonSeconds(components), kept);
+    }
+
+    private Optional<PlannedStep> planned(
+            ClusterView view, HostView host, List<Difference> differences, long soonSeconds, List<String> kept) {
+        return Need.of(this, host, differences)
+                .inputs(new Inputs(
+                        new KubeadmConfig(view, kept).upgrade(host),
+                        soonSeconds,
+                        String.join(" ", names(view.manifest().apiEndpoint()))))
+                .policy(900, 3, false)
+                .mayInterrupt()
+                .planned();
     }
 
     private static List<String> names(ApiEndpoint endpoint) {
-        return Stream.concat(Stream.of(endpoint.host()), endpoint.alternativeNames().stream())
+        return Stream.concat(Stream.of(endpoint.host(), endpoint.virtualIP()), endpoint.alternativeNames().stream())
+                .filter(name -> !name.isEmpty())
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .distinct()
                 .toList();
@@ -103,7 +123,7 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("controlplane/api-server.sh");
+        return Script.of(getClass()).with("controlplane/api-server.sh", "pki/bundle.sh");
     }
 
     @Override

@@ -54,6 +54,7 @@ if any_ends_within "$SOON_SECONDS"; then
   install -d -m 700 "$KUBEONE_STATE"
   touch "$restart_due"
   kubeadm certs renew all --config "$config" >/dev/null
+  follow_bundle
   changed "control plane certificates"
 fi
 if [[ -e $restart_due ]]; then

@@ -57,7 +57,7 @@ public final class RenewExpiredCertificates implements HostStep<RenewExpiredCert
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("controlplane/api-server.sh", "pki/certificates.sh");
+        return Script.of(getClass()).with("controlplane/api-server.sh", "pki/certificates.sh", "pki/bundle.sh");
     }
 
     @Override

@@ -49,6 +49,7 @@ fi
 if [[ ! -e $restart_due ]] && ! any_ends_within 0; then exit 0; fi
 touch "$restart_due"
 kubeadm certs renew all --config "$config" >/dev/null
+follow_bundle
 old=$(api_server)
 if [[ -n $old ]]; then stop_api_server "$old"; fi
 # The kernel truncates process names to 15 characters.

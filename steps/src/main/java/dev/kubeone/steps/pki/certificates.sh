@@ -29,6 +29,31 @@ serves_on() {
   ((until - $(date +%s) > 36 * 86400))
 }
 
+# key_ids <file>: prints the ID of each public or private key in the file, as the headers of service account tokens have it
+key_ids() {
+  local line key=''
+  while IFS= read -r line || [[ -n $line ]]; do
+    key+=$line$'\n'
+    if [[ $line == -----END*KEY-----* ]]; then
+      { openssl pkey -pubin -outform DER <<<"$key" || openssl pkey -pubout -outform DER <<<"$key"; } 2>/dev/null |
+        openssl dgst -sha256 -binary | base64 | tr '/+' '_-' | tr -d = || return 1
+      key=''
+    fi
+  done <"$1"
+}
+
+# token_of_other_key <key IDs>: whether a pod on this host has a service account token that none of these keys signed
+token_of_other_key() {
+  local file header
+  for file in /var/lib/kubelet/pods/*/volumes/kubernetes.io~projected/*/token; do
+    if [[ ! -s $file ]]; then continue; fi
+    header=$(cut -d. -f1 "$file" | tr '_-' '/+')
+    while ((${#header} % 4)); do header+='='; done
+    if [[ $(base64 -d <<<"$header" 2>/dev/null || true) =~ \"kid\":\"([^\"]+)\" && $1 != *"${BASH_REMATCH[1]}"* ]]; then return 0; fi
+  done
+  return 1
+}
+
 # other_authorities: prints the control plane certificates that are not signed by the cluster's CAs, one per line. Expiry is
 # ignored, as is the system trust store. A CA that has signed none of its certificates is skipped, because it was itself replaced
 # and new certificates would not be trusted. The exception is front-proxy-ca, which signs only one.

@@ -3,27 +3,18 @@
 # Inputs:  none
 # Effect:  none
 
-# token_key: whether the API server still has the key that signed the tokens of pods. A token's key ID is the digest of the public key.
+# token_key: whether the API server still has the key that signed the tokens of pods
 token_key() {
-  local file key known='' header
+  local file keys known=''
   while read -r file; do
     if [[ ! -e $file ]]; then return 0; fi # reported in missingKeys
-    if ! key=$({ openssl pkey -pubin -in "$file" -outform DER || openssl pkey -pubout -in "$file" -outform DER; } 2>/dev/null |
-      openssl dgst -sha256 -binary | base64 -w 0 | tr '/+' '_-' | tr -d =); then
+    if ! keys=$(key_ids "$file") || [[ -z $keys ]]; then
       unknown "service account tokens" "openssl cannot read $file"
       return 0
     fi
-    known+=" $key"
+    known+=" $keys"
   done < <(sed -nE 's/^ *- --service-account-key-file=//p' "$manifest")
-  for file in /var/lib/kubelet/pods/*/volumes/kubernetes.io~projected/*/token; do
-    if [[ ! -s $file ]]; then continue; fi
-    header=$(cut -d. -f1 "$file" | tr '_-' '/+')
-    while ((${#header} % 4)); do header+='='; done
-    if [[ $(base64 -d <<<"$header" 2>/dev/null || true) =~ \"kid\":\"([^\"]+)\" && $known != *" ${BASH_REMATCH[1]}"* ]]; then
-      fact replacedTokenKey /etc/kubernetes/pki/sa.pub
-      return 0
-    fi
-  done
+  if token_of_other_key "$known"; then fact replacedTokenKey /etc/kubernetes/pki/sa.pub; fi
 }
 
 kubernetes=/etc/kubernetes
@@ -34,6 +25,16 @@ while IFS=: read -r pod path; do
   pod=${pod##*/}
   if [[ ! -e $path ]]; then fact missingKeys "$path" "${pod%.yaml}"; fi
 done < <(grep -HsoE '/etc/kubernetes/pki/(etcd/)?(ca|front-proxy-ca|sa)\.(crt|key|pub)' $kubernetes/manifests/*.yaml | sort -ut: -k2)
+if [[ -e $manifest ]]; then
+  if [[ -s $kubernetes/pki/kubeone/rotation/state ]]; then
+    read -r credential state <$kubernetes/pki/kubeone/rotation/state
+    fact rotation "$credential" "$state"
+  fi
+  for path in "$kubernetes"/pki/{,front-proxy-,etcd/}ca.key; do
+    if [[ ! -e $path ]]; then fact absentCaKeys "$path"; fi
+  done
+fi
+
 if grep -qs '^serverTLSBootstrap: true' /var/lib/kubelet/config.yaml $kubernetes/kubelet.conf.d/*.conf && ! serves_on; then
   say cluster.awaitsCertificate true
 fi

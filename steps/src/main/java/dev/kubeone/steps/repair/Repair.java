@@ -150,9 +150,10 @@ public final class Repair {
                 .filter(any ->
                         List.of(config.publicAddress(), config.privateAddress()).contains(endpoint))
                 .findFirst()
-                .map(defect -> new Problem(
-                        defect.why() + ", but it cannot join again because the API endpoint is its own address",
-                        "run kubeone-client backup create, then restore that backup on all control planes"));
+                .map(
+                        defect -> new Problem(
+                                defect.why() + ", but it cannot join again because the API endpoint is its own address",
+                                "set apiEndpoint.virtualIP, or set apiEndpoint.host to a load balancer; then run kubeone-client apply"));
     }
 
     /** Returns what a repair would do about the host. */

@@ -44,6 +44,7 @@ for path in /etc/kubernetes/pki/* /etc/kubernetes/pki/kubeone/*; do
   case $name in
     pki/ca.crt | pki/ca.key | pki/sa.key | pki/sa.pub | pki/apiserver*.crt | pki/apiserver*.key) ;;
     pki/front-proxy-*.crt | pki/front-proxy-*.key | pki/etcd | pki/kubeone | pki/kubeone/encryption.yaml | *'*') ;;
+    pki/kubeone/rotation | pki/kubeone/signing-ca.crt) ;;
     *)
       install -d -m 700 "$others/${name%/*}"
       cp -aT "$path" "$others/$name"

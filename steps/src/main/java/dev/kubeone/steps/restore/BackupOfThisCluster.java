@@ -10,7 +10,7 @@ import java.util.List;
 public final class BackupOfThisCluster implements Guard {
 
     private static final String NEXT =
-            "choose a backup of this cluster; to replace the cluster with a full backup, run kubeone-client start-reset first";
+            "choose a backup of this cluster that was taken with its current CA; to replace the cluster with a full backup, run kubeone-client start-reset first";
 
     @Override
     public List<Blocker> blockers(ClusterView view) {

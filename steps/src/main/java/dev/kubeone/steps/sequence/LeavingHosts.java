@@ -36,7 +36,7 @@ public final class LeavingHosts {
     }
 
     /** Returns the number of etcd members, including those on control plane nodes that are not in the manifest. */
-    static int members(ClusterView view) {
+    public static int members(ClusterView view) {
         var gone = view.leaving().stream()
                 .filter(host -> hasLeftEtcd(view, host))
                 .map(HostView::nodeName)
@@ -130,7 +130,7 @@ public final class LeavingHosts {
         if (node.addresses().contains(address)) {
             return Problem.of(
                     " and is kept because the API endpoint uses its address " + address,
-                    "set apiEndpoint.host to a stable address, such as a load balancer");
+                    "set apiEndpoint.virtualIP, or set apiEndpoint.host to a load balancer");
         }
         var leaving = view.leaving().stream().filter(HostView::controlPlane).filter(other -> !hasLeftEtcd(view, other));
         var ill = Stream.concat(view.controlPlanes().stream(), leaving)

@@ -34,7 +34,7 @@ class FixedNetworksTest {
         assertThat(told(new SameEndpoint(), old))
                 .contains(
                         "cp-1: the cluster's API endpoint is https://old.example.test:6443, but the manifest specifies"
-                                + " https://192.0.2.10:6443; the endpoint of a running cluster cannot be changed → revert apiEndpoint; add other names to apiEndpoint.alternativeNames");
+                                + " https://192.0.2.10:6443 → revert apiEndpoint, or change the endpoint with kubeone-client apply, which needs a working API server and every host");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.kubeone.workflows.connection;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.orchestration.BackupWorkflowImpl;
+import dev.kubeone.workflows.orchestration.CertificatesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ClientCertificateWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdDefragmentWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdDisarmWorkflowImpl;
@@ -92,6 +93,7 @@ public final class WorkerSetup {
                 KubeconfigWorkflowImpl.class,
                 ClientCertificateWorkflowImpl.class,
                 PkiArchiveWorkflowImpl.class,
+                CertificatesWorkflowImpl.class,
                 HealthWorkflowImpl.class,
                 EtcdStatusWorkflowImpl.class,
                 EtcdDefragmentWorkflowImpl.class,

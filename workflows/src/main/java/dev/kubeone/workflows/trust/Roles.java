@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Determines the role that a request requires. */
 final class Roles {
-    private static final Set<String> LOOKS =
-            Set.of("RehearseWorkflow", "WorkerKeyWorkflow", "HealthWorkflow", "EtcdStatusWorkflow");
+    private static final Set<String> LOOKS = Set.of(
+            "RehearseWorkflow", "WorkerKeyWorkflow", "HealthWorkflow", "EtcdStatusWorkflow", "CertificatesWorkflow");
     private static final Set<String> CREDENTIALS =
             Set.of("KubeconfigWorkflow", "ClientCertificateWorkflow", "PkiArchiveWorkflow");
 

@@ -58,7 +58,8 @@ public final class ClusterDefaults {
         if (!endpoint.host().isEmpty() || hosts.isEmpty()) {
             return endpoint;
         }
-        return new ApiEndpoint(hosts.get(0).publicAddress(), endpoint.port(), endpoint.alternativeNames());
+        var host = endpoint.builtIn() ? endpoint.virtualIP() : hosts.get(0).publicAddress();
+        return new ApiEndpoint(host, endpoint.port(), endpoint.alternativeNames(), endpoint.virtualIP());
     }
 
     private static ClusterNetwork network(ClusterNetwork network, CloudProvider provider) {

@@ -86,11 +86,16 @@ public final class ClusterFields {
 
     static final Field<String> ENDPOINT_HOST = text(
                     "host", TextCheck.ADDRESS, "Address of the API server, usually a load balancer.")
-            .orDerived("`publicAddress` of the first control plane")
+            .orDerived("`virtualIP`, or else `publicAddress` of the first control plane")
             .like("k8s.example.com");
     static final Field<Integer> ENDPOINT_PORT = Field.of(
                     "port", new WholeNumber(NumberCheck.PORT), "TCP port of the API server at that address.")
-            .or(6443);
+            .or(ApiEndpoint.API_SERVER_PORT, "6443, or 8443 with `virtualIP`");
+    static final Field<String> VIRTUAL_IP = text(
+                    "virtualIP",
+                    TextCheck.IPV4_ADDRESS,
+                    "Unused address in the subnet of the control planes. They run keepalived and haproxy to serve the API at it.")
+            .like("192.0.2.100");
     static final Field<List<String>> ALTERNATIVE_NAMES = texts(
                     "alternativeNames",
                     TextCheck.CERTIFICATE_NAME,
@@ -100,10 +105,17 @@ public final class ClusterFields {
             "apiEndpoint",
             Kinds.shape(
                     "API endpoint",
-                    v -> new ApiEndpoint(v.get(ENDPOINT_HOST), v.get(ENDPOINT_PORT), v.get(ALTERNATIVE_NAMES)),
+                    v -> new ApiEndpoint(
+                            v.get(ENDPOINT_HOST),
+                            v.given(ENDPOINT_PORT) || v.get(VIRTUAL_IP).isEmpty()
+                                    ? v.get(ENDPOINT_PORT)
+                                    : ApiEndpoint.BUILT_IN_PORT,
+                            v.get(ALTERNATIVE_NAMES),
+                            v.get(VIRTUAL_IP)),
                     ENDPOINT_HOST,
                     ENDPOINT_PORT,
-                    ALTERNATIVE_NAMES),
+                    ALTERNATIVE_NAMES,
+                    VIRTUAL_IP),
             "Endpoint that clients and nodes use to reach the API server.");
 
     static final Field<CloudProvider> CLOUD_PROVIDER = Field.of(

@@ -38,6 +38,10 @@ final class Names {
                         && !NUMBERS.matcher(text).matches());
     }
 
+    static boolean ipv4(String text) {
+        return ipAddress(text) && !ipv6(text);
+    }
+
     static boolean ipv6(String text) {
         return IpAddress.parse(text).filter(address -> address.bits() == 128).isPresent();
     }

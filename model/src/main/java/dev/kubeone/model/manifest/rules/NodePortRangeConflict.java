@@ -11,7 +11,7 @@ final class NodePortRangeConflict implements Rule {
      * The ports of etcd, the API server (6443 on every host), the kubelet, kube-proxy, the controller manager and the
      * scheduler.
      */
-    private static final List<Integer> TAKEN = List.of(2379, 2380, 6443, 10249, 10250, 10256, 10257, 10259);
+    static final List<Integer> TAKEN = List.of(2379, 2380, 6443, 10249, 10250, 10256, 10257, 10259);
 
     @Override
     public String sentence() {

@@ -68,7 +68,8 @@ public final class Rules {
             new ThroughSupportedReleases(),
             new DistinctGates(),
             new ProbesOfApiServer(),
-            new ServiceDomainOfMachines());
+            new ServiceDomainOfMachines(),
+            new VirtualIpIsFree());
 
     private Rules() {}
 

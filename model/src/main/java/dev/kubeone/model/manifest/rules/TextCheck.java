@@ -14,6 +14,7 @@ public enum TextCheck implements Check<String> {
             "an IP address or a DNS name",
             "Do not include a scheme, port, prefix length, leading zeros or a trailing dot",
             Names::address),
+    IPV4_ADDRESS("IPv4 address", "an IPv4 address", "Do not include a prefix length or a port", Names::ipv4),
     IPV6_ADDRESS("IPv6 address", "an IPv6 address", "", Names::ipv6),
     CERTIFICATE_NAME("address", "an IP address or a DNS name, which may begin with *.", "", Names::certificateName),
     USER_NAME("user", "a username", "", Names::user),

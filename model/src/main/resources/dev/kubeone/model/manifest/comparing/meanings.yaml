@@ -41,8 +41,9 @@
 - {path: "staticWorkers.hosts[].kubelet", effect: NODE, text: "The kubelet is restarted with the new settings. Pods keep running."}
 - {path: "staticWorkers.hosts[].operatingSystem", effect: IMPOSSIBLE, text: "The operating system of a host cannot be changed. Remove the host, reinstall it and join it again."}
 
-- {path: apiEndpoint.host, effect: IMPOSSIBLE, text: "Every kubelet, kubeconfig and certificate uses this address. Keep the old name and update its DNS record, or reinstall the cluster."}
-- {path: apiEndpoint.port, effect: IMPOSSIBLE, text: "Every kubelet and kubeconfig uses this port. Reinstall the cluster."}
+- {path: apiEndpoint.host, effect: NODE, text: "Certificates, kubeconfigs and kube-proxy are moved to the new endpoint. Kubelets are restarted and machines are replaced."}
+- {path: apiEndpoint.port, effect: NODE, text: "Kubeconfigs and kube-proxy are moved to the new port. Kubelets are restarted and machines are replaced."}
+- {path: apiEndpoint.virtualIP, effect: NODE, text: "keepalived and haproxy are installed, reconfigured or removed on the control planes."}
 - {path: apiEndpoint.alternativeNames, effect: RESTART, text: "The API server's certificate is reissued on each control plane."}
 
 - {path: cloudProvider, effect: IMPOSSIBLE, text: "The provider of a cluster cannot be changed. Install a new cluster and migrate the workloads."}

@@ -23,6 +23,7 @@ class FieldTablesTest {
     private static final List<String> OURS = List.of(
             "apiVersion",
             "kind",
+            "apiEndpoint.virtualIP",
             "packageSources.",
             "addons.addons[].dependsOn",
             "addons.deleteData",

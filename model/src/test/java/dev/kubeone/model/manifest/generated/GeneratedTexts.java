@@ -70,6 +70,7 @@ final class GeneratedTexts {
         texts.put(TextCheck.CLUSTER_NAME, GeneratedTexts::domain);
         texts.put(TextCheck.HOSTNAME, GeneratedTexts::domain);
         texts.put(TextCheck.ADDRESS, GeneratedTexts::address);
+        texts.put(TextCheck.IPV4_ADDRESS, random -> "198.18.0." + (1 + random.nextInt(254)));
         texts.put(TextCheck.IPV6_ADDRESS, GeneratedTexts::ipv6);
         texts.put(TextCheck.CERTIFICATE_NAME, random -> (random.nextBoolean() ? "*." : "") + domain(random));
         texts.put(TextCheck.USER_NAME, random -> pick(random, List.of("root", "_apt", "Admin", "a.b@c")));

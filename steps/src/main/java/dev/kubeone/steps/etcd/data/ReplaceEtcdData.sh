@@ -19,6 +19,9 @@ wanted=$WORK/pki/kubeone/encryption.yaml
 current=$(api_server_file encryption-provider-config)
 if [[ -s $wanted ]] && ! cmp -s "$wanted" "$current"; then
   if [[ -e $current && ! -e $KEPT/encryption.yaml ]]; then cp -a "$current" "$KEPT/encryption.yaml"; fi
+  # An open rotation would replace the backup's key with keys that cannot decrypt its data.
+  rotation=/etc/kubernetes/pki/kubeone/rotation
+  if grep -qs '^encryption-key ' $rotation/state; then mv -T $rotation "$KEPT/rotation"; fi
   install -D -m 600 "$wanted" "$current.kubeone-new"
   mv -f "$current.kubeone-new" "$current"
   changed "encryption configuration of the backup"

@@ -11,6 +11,7 @@ import dev.kubeone.steps.operation.upgrade.UpgradeOperation;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.repair.Repair;
+import dev.kubeone.steps.sequence.EndpointChange;
 import java.util.List;
 
 /** Combines repair, install, upgrade and reconcile as the cluster needs them. */
@@ -18,7 +19,8 @@ public final class ApplyOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
         var repair = new Repair(view);
-        return repair.guards(guardsAfter(repair.after()));
+        var after = repair.after();
+        return repair.guards(EndpointChange.guards(after, guardsAfter(after)));
     }
 
     private static List<Guard> guardsAfter(ClusterView view) {

@@ -11,19 +11,21 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.repair.MixedEtcd;
 import dev.kubeone.steps.repair.Repair;
 import dev.kubeone.steps.sequence.ClusterFindings;
+import dev.kubeone.steps.sequence.EndpointChange;
 import dev.kubeone.steps.sequence.LeavingHosts;
 import dev.kubeone.steps.step.Step;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Converges a cluster to its manifest in one plan. After any repair, it upgrades nodes, because a joining kubelet must not be newer
+ * Converges a cluster to its manifest in one plan. After any repair and any change of the endpoint, it upgrades nodes, because a joining kubelet must not be newer
  * than an API server. It then joins hosts, repairs drift and removes hosts.
  */
 public final class ApplySequence implements Sequence {
     private final AdoptSequence adoption = new AdoptSequence();
     private final InstallSequence install = new InstallSequence();
     private final UpgradeSequence upgrade = new UpgradeSequence();
+    private final EndpointChange endpoint = new EndpointChange();
     private final boolean onlyDrift;
 
     private ApplySequence(boolean onlyDrift) {
@@ -41,7 +43,13 @@ public final class ApplySequence implements Sequence {
 
     @Override
     public Stream<Step<?>> steps() {
-        return Stream.of(adoption.steps(), install.steps(), upgrade.steps(), LeavingHosts.steps(), Repair.steps())
+        return Stream.of(
+                        adoption.steps(),
+                        install.steps(),
+                        upgrade.steps(),
+                        LeavingHosts.steps(),
+                        Repair.steps(),
+                        endpoint.steps())
                 .flatMap(steps -> steps);
     }
 
@@ -62,6 +70,7 @@ public final class ApplySequence implements Sequence {
         var repair = new Repair(view);
         repair.outline(outline);
         var after = repair.after();
+        endpoint.outline(after, outline.at(after, ""));
         return converge(after, Needs.of(after), outline.at(after, ""));
     }
 

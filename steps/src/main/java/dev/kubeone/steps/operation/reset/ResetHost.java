@@ -90,6 +90,7 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
                         "firewall/firewall.sh",
                         "kubelet/static-pods.sh",
                         "join/earlier-node.sh",
+                        "balancer/built-in.sh",
                         "operation/reset/functions.sh")
                 .then(Script.file("operation/reset/network.sh"))
                 .then(Script.file("operation/reset/files.sh"));

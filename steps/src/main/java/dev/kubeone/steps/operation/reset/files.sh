@@ -44,6 +44,7 @@ if [[ -n $CERTIFICATE_FOLDER ]]; then
 fi
 
 # ---- files
+remove_endpoint
 wipe /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/cni /etc/cni/net.d /run/flannel /run/calico \
   /var/lib/calico /run/cilium /var/run/kubernetes /var/log/pods /var/log/containers /run/kubeone-discovery.conf /etc/kubeone
 give_others_back
@@ -90,6 +91,7 @@ done < <(remembered unit)
 
 # ---- packages, binaries, repositories
 packages=(kubelet kubeadm kubectl kubernetes-cni cri-tools)
+mapfile -t -O "${#packages[@]}" packages < <(remembered package)
 # The Docker package depends on the containerd package.
 if [[ -z $others ]]; then packages+=(containerd.io); fi
 

@@ -22,6 +22,7 @@ import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Sequence;
 import dev.kubeone.steps.pki.CertificatesHold;
+import dev.kubeone.steps.pki.NoCaRotation;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.versions.NoDowngrade;
@@ -66,6 +67,7 @@ public final class UpgradeOperation implements Operation {
                 new SkewPolicy(),
                 DiskCheck.DISK.upgradeSpace(),
                 new CertificatesHold(),
+                new NoCaRotation(),
                 new EtcdHealthy(),
                 new EtcdQuota(),
                 new ZombieMembers(),

@@ -9,13 +9,13 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Option;
 
-/** Base class for commands that replace the data in etcd. */
-abstract class ReplaceDataCommand extends StartRunCommand {
+/** Base class for commands whose run is an action, not a change of the manifest. */
+abstract class OneOffCommand extends StartRunCommand {
 
     @Option(names = "--dry-run", description = "Only show the plan.")
     private boolean dryRun;
 
-    ReplaceDataCommand(RunKind kind) {
+    OneOffCommand(RunKind kind) {
         super(kind);
     }
 

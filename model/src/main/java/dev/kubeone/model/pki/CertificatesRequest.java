@@ -1,0 +1,6 @@
+package dev.kubeone.model.pki;
+
+import dev.kubeone.model.manifest.KubeOneCluster;
+
+/** Requests the certificates on the hosts of a manifest. */
+public record CertificatesRequest(KubeOneCluster manifest) {}

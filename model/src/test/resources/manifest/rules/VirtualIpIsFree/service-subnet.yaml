@@ -1,0 +1,12 @@
+apiVersion: kubeone.k8c.io/v1beta2
+kind: KubeOneCluster
+name: demo
+versions:
+  kubernetes: 1.34.4
+cloudProvider:
+  none: {}
+apiEndpoint:
+  virtualIP: 10.96.0.100
+controlPlane:
+  hosts:
+    - publicAddress: 203.0.113.11

@@ -1,0 +1,88 @@
+package dev.kubeone.steps.balancer;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.ManagedFiles;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Installs, updates or removes the built-in endpoint on a host. A change of the control planes keeps open connections. */
+public final class ConfigureBalancer implements HostStep<ConfigureBalancer.Inputs>, ScriptStep {
+
+    /** All but the family are "" to remove the endpoint. */
+    public record Inputs(
+            String family,
+            String virtualAddress,
+            String virtualPort,
+            String haproxyConfig,
+            String keepalivedConfig,
+            String haproxyService,
+            String keepalivedService) {}
+
+    @Override
+    public String title() {
+        return "configure keepalived and haproxy";
+    }
+
+    @Override
+    public boolean wanted(ClusterView view, HostView host) {
+        return host.controlPlane() && view.manifest().apiEndpoint().builtIn();
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var inputs = inputs(view, host);
+        var facts = BalancerCheck.BALANCER.of(host);
+        var files = Stream.of(
+                        ManagedFiles.differing(host, BalancerFiles.HAPROXY, inputs.haproxyConfig()),
+                        ManagedFiles.differing(host, BalancerFiles.KEEPALIVED, inputs.keepalivedConfig()),
+                        ManagedFiles.differing(host, BalancerFiles.HAPROXY_UNIT, inputs.haproxyService()),
+                        ManagedFiles.differing(host, BalancerFiles.KEEPALIVED_UNIT, inputs.keepalivedService()))
+                .flatMap(Optional::stream);
+        var state = Stream.concat(
+                        facts.stoppedUnits().stream().map(unit -> unit + " is not running, or not enabled"),
+                        facts.newInterface().stream().map(name -> "the virtual IP belongs on interface " + name))
+                .map(Difference::because);
+        var differences = Stream.concat(files, state).toList();
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .title(wanted(view, host) ? title() : "remove the built-in API endpoint")
+                        .inputs(inputs)
+                        .policy(600, 4, false)
+                        .planned();
+    }
+
+    private Inputs inputs(ClusterView view, HostView host) {
+        var files = new BalancerFiles(view.manifest());
+        var endpoint = view.manifest().apiEndpoint();
+        return wanted(view, host)
+                ? new Inputs(
+                        host.family().name(),
+                        endpoint.virtualIP(),
+                        Integer.toString(endpoint.port()),
+                        files.haproxy(),
+                        files.keepalived(),
+                        files.haproxyUnit(),
+                        files.keepalivedUnit())
+                : new Inputs(host.family().name(), "", "", "", "", "", "");
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass(), variant).with("balancer/built-in.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(inputs.family()), inputs);
+    }
+}

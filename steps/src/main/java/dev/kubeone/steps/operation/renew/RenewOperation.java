@@ -1,0 +1,79 @@
+package dev.kubeone.steps.operation.renew;
+
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.controlplane.CheckControlPlane;
+import dev.kubeone.steps.index.Guards;
+import dev.kubeone.steps.operation.Completion;
+import dev.kubeone.steps.operation.Operation;
+import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.SequenceSteps;
+import dev.kubeone.steps.pki.ApproveServingCertificate;
+import dev.kubeone.steps.pki.CaKeysPresent;
+import dev.kubeone.steps.pki.RenewCertificates;
+import dev.kubeone.steps.pki.RenewExpiredCertificates;
+import dev.kubeone.steps.pki.RenewKubeletCertificate;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.sequence.LeavingHosts;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Step;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Renews the certificates of one control plane after the other, and those that kubelets cannot renew themselves. */
+public final class RenewOperation implements Operation, Sequence {
+    private final SequenceSteps own = new SequenceSteps();
+    private final RenewExpiredCertificates expired = own.add(new RenewExpiredCertificates());
+    private final RenewCertificates renew = own.add(new RenewCertificates());
+    private final CheckControlPlane gate = own.add(new CheckControlPlane());
+    private final List<HostStep<?>> kubelets =
+            List.of(own.add(new RenewKubeletCertificate()), own.add(new ApproveServingCertificate()));
+
+    @Override
+    public List<Guard> guards(ClusterView view) {
+        return Guards.toMaintain(new CaKeysPresent());
+    }
+
+    @Override
+    public Sequence sequence() {
+        return this;
+    }
+
+    @Override
+    public Completion completion(ClusterView view) {
+        return Completion.byMarker(
+                Long.toString(view.options(RunKind.RenewOptions.class).requestedAtMs()));
+    }
+
+    @Override
+    public Stream<Step<?>> steps() {
+        return own.stream();
+    }
+
+    @Override
+    public Outline outline(ClusterView view) {
+        var outline = new OutlineBuilder(view);
+        var members = LeavingHosts.members(view);
+        var hosts = view.controlPlanesLeaderFirst();
+        // Members with expired certificates regain quorum together, so no gate is between them.
+        var broken = hosts.stream()
+                .filter(host -> expired.needed(view, host).isPresent())
+                .toList();
+        var lane = outline.stage("Renew the control plane certificates").lane("control planes, one by one");
+        broken.forEach(host -> lane.planned(expired.needed(view, host)));
+        broken.forEach(host -> lane.planned(gate.planned(view, host, members)));
+        if (broken.isEmpty()) {
+            // A member that is already unhealthy must not lose its peers.
+            lane.planned(gate.planned(view, hosts.get(0), members, "before"));
+        }
+        hosts.stream()
+                .filter(host -> !broken.contains(host))
+                .forEach(host -> lane.planned(renew.requested(view, host)).planned(gate.planned(view, host, members)));
+        lane.end().end();
+        return outline.stage("Renew kubelet certificates that are due")
+                .eachHost(view.hosts(), kubelets)
+                .end()
+                .outline();
+    }
+}

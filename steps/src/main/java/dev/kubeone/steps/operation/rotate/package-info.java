@@ -1,0 +1,5 @@
+/** The rotation of a credential. */
+@NullMarked
+package dev.kubeone.steps.operation.rotate;
+
+import org.jspecify.annotations.NullMarked;

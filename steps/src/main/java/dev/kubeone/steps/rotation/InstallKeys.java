@@ -1,0 +1,63 @@
+package dev.kubeone.steps.rotation;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.pki.Credential;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.RequestedStep;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Makes one control plane use a set of the rotation's files. Every host accepts what the previous and the next set sign. */
+public final class InstallKeys implements RequestedStep<InstallKeys.Inputs>, ScriptStep {
+    /**
+     * A controller manager that survives the restarts of its API server has stale caches, and marks healthy nodes as not
+     * Ready. It is therefore restarted too.
+     */
+    private static final List<String> ALWAYS = List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
+
+    public record Inputs(String keySet, List<String> components, String kubeadmConfig) {}
+
+    @Override
+    public String title() {
+        return "install the keys of a rotation";
+    }
+
+    /** @param trustChanges false if only the credential that signs changes */
+    public Optional<PlannedStep> planned(
+            ClusterView view, HostView host, Credential credential, KeySet keys, boolean trustChanges) {
+        // etcd reads its own certificates for each connection, but its CAs only at startup.
+        var components = credential == Credential.CA && trustChanges
+                ? Stream.concat(Stream.of("etcd"), ALWAYS.stream()).toList()
+                : ALWAYS;
+        return Need.of(this, host, "restarts " + String.join(", ", components) + " and the kubelet")
+                .title("accept " + keys.text(credential))
+                .inputs(new Inputs(keys.word(), components, new KubeadmConfig(view).upgrade(host)))
+                .policy(900, 3, false)
+                .mayInterrupt()
+                .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass())
+                .with(
+                        "rotation/rotation.sh",
+                        "pki/bundle.sh",
+                        "controlplane/health.sh",
+                        "kubelet/static-pods.sh",
+                        "controlplane/restart.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.kubeone.steps.rotation;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.RequestedStep;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/** Updates the ConfigMaps that contain the CAs. It runs on one control plane. */
+public final class PublishCa implements RequestedStep<PublishCa.Inputs>, ScriptStep {
+
+    public record Inputs() {}
+
+    @Override
+    public String title() {
+        return "publish the CAs in the cluster";
+    }
+
+    public Optional<PlannedStep> planned(HostView host) {
+        return Need.of(this, host, "pods, joining nodes and aggregated API servers read them from ConfigMaps")
+                .inputs(new Inputs())
+                .policy(420, 4, true)
+                .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("kubernetes/config-maps.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

@@ -12,6 +12,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -22,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -41,25 +43,33 @@ final class ApiProbe implements AutoCloseable {
     private final ExecutorService requests = Executors.newCachedThreadPool();
     private final List<Bad> bad = Collections.synchronizedList(new ArrayList<>());
     private final LabHosts hosts;
-    private final SSLContext tls;
+    private final AtomicLong lastAnswer = new AtomicLong(System.nanoTime());
+    private final AtomicLong longestGap = new AtomicLong();
     private final URI base;
     private final ScheduledFuture<?> ticking;
+    private volatile SSLContext tls;
     private int sent;
 
     /** @param perSecond the request rate; every second request is a write */
     ApiProbe(LabHosts hosts, int perSecond) {
         this.hosts = hosts;
         var host = hosts.controlPlane(1);
-        tls = tls(
-                hosts.onHost(host, ON_HOST + "get certificate-authority-data"),
-                hosts.onHost(host, ON_HOST + "get client-certificate-data"),
-                hosts.onHost(host, ON_HOST + "get client-key-data | openssl pkcs8 -topk8 -nocrypt"));
+        reloadKubeconfig();
         base = URI.create(hosts.onHost(host, "awk '$1 == \"server:\" {print $2}' /etc/kubernetes/admin.conf")
                 .strip());
         hosts.onHost(
                 host,
                 "kubectl --kubeconfig /etc/kubernetes/admin.conf -n default create configmap probe --dry-run=client -o yaml | kubectl --kubeconfig /etc/kubernetes/admin.conf apply -f -");
         ticking = clock.scheduleAtFixedRate(this::send, 0, 1000 / perSecond, TimeUnit.MILLISECONDS);
+    }
+
+    /** Continues with the current CAs and client certificate of the first control plane. */
+    void reloadKubeconfig() {
+        var host = hosts.controlPlane(1);
+        tls = tls(
+                hosts.onHost(host, ON_HOST + "get certificate-authority-data"),
+                hosts.onHost(host, ON_HOST + "get client-certificate-data"),
+                hosts.onHost(host, ON_HOST + "get client-key-data | openssl pkcs8 -topk8 -nocrypt"));
     }
 
     private void send() {
@@ -79,6 +89,10 @@ final class ApiProbe implements AutoCloseable {
             problem = e.toString();
         }
         var took = (System.nanoTime() - began) / 1_000_000;
+        if (problem.isEmpty() && what.equals("write")) {
+            var now = System.nanoTime();
+            longestGap.accumulateAndGet(now - lastAnswer.getAndSet(now), Math::max);
+        }
         if (!problem.isEmpty() || took > SLOW_MS) {
             bad.add(new Bad(sentAt, what, took, problem.isEmpty() ? "slow" : problem));
         }
@@ -134,6 +148,22 @@ final class ApiProbe implements AutoCloseable {
         assertThat(bad()).as("load balancer log:%n%s", hosts.balancerLog()).isEmpty();
     }
 
+    /** Returns the longest time in which no write succeeded, including the time since the last one. */
+    Duration longestGap() {
+        return Duration.ofNanos(Math.max(longestGap.get(), System.nanoTime() - lastAnswer.get()));
+    }
+
+    /** Returns the requests that failed, without those that were only slow. */
+    List<Bad> failed() {
+        return bad().stream().filter(each -> !each.problem().equals("slow")).toList();
+    }
+
+    /** Describes the requests so far, for a test's output. */
+    String summary() {
+        return failed().size() + " of " + sent + " requests failed, " + (bad.size() - failed().size())
+                + " took over 3 s";
+    }
+
     int sent() {
         return sent;
     }
@@ -154,7 +184,9 @@ final class ApiProbe implements AutoCloseable {
     private static SSLContext tls(String ca, String certificate, String key) {
         try {
             var trusted = store();
-            trusted.setCertificateEntry("ca", certificate(ca));
+            for (var each : ca.split("(?=-----BEGIN)")) {
+                trusted.setCertificateEntry("ca-" + trusted.size(), certificate(each));
+            }
             var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(trusted);
             var own = store();

@@ -25,10 +25,11 @@ final class ChangingCluster {
     private final LabCluster cluster;
     private final LabHosts hosts;
     private final String name;
-    private final String head;
+    private final String balancer;
     private final String tail;
     private final String keyFile;
     private final Map<String, String> entries = new HashMap<>();
+    private String head;
 
     /** @param manifest from {@link LabHosts#manifest}, whose hosts are replaced */
     ChangingCluster(LabCluster cluster, String name, String manifest, String tail) {
@@ -36,15 +37,24 @@ final class ChangingCluster {
         this.hosts = cluster.hosts();
         this.name = name;
         this.head = manifest.substring(0, manifest.indexOf("controlPlane:"));
+        this.balancer = head.replaceFirst("(?s).*apiEndpoint:\\s+host: (\\S+).*", "$1");
         this.tail = tail;
         this.keyFile = manifest.replaceFirst("(?s).*?sshPrivateKeyFile: (\\S+).*", "$1");
     }
 
     /** Returns the address at an offset from the load balancer's. */
     String address(int offset) {
-        var endpoint = head.replaceFirst("(?s).*apiEndpoint:\\s+host: (\\S+).*", "$1");
-        var last = endpoint.lastIndexOf('.') + 1;
-        return endpoint.substring(0, last) + (Integer.parseInt(endpoint.substring(last)) + offset);
+        var last = balancer.lastIndexOf('.') + 1;
+        return balancer.substring(0, last) + (Integer.parseInt(balancer.substring(last)) + offset);
+    }
+
+    /** @param fields of apiEndpoint, in flow style */
+    void endpoint(String fields) {
+        head = head.replaceFirst("apiEndpoint:.*\n(  .*\n)*", "apiEndpoint: {" + fields + "}\n");
+    }
+
+    void version(String kubernetes) {
+        head = head.replaceFirst("kubernetes: .*", "kubernetes: " + kubernetes);
     }
 
     String addressOf(String host) {
@@ -94,7 +104,7 @@ final class ChangingCluster {
         return entries.computeIfAbsent(host, any -> {
             var facts = hosts.onHost(
                             host,
-                            "ip -o -4 address show dev eth0 | awk -F'[ /]+' '{print $4}';"
+                            "ip -o -4 address show dev eth0 | awk -F'[ /]+' 'NR == 1 {print $4}';"
                                     + " cut -d' ' -f1,2 /etc/ssh/ssh_host_ed25519_key.pub")
                     .lines()
                     .toList();

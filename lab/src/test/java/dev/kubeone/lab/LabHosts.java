@@ -116,6 +116,15 @@ final class LabHosts implements AutoCloseable {
         return Program.run(environment, command.toArray(String[]::new));
     }
 
+    /** Gives all hosts a package source for keepalived and haproxy. Lab hosts have no source of their distribution. */
+    void addDistributionSource() {
+        names.forEach(host -> onHost(host, """
+                set -e
+                curl -fsS https://pkgs.k8s.io/distribution/Release.key -o /etc/apt/trusted.gpg.d/distribution.asc
+                echo 'deb https://pkgs.k8s.io/distribution/ /' >/etc/apt/sources.list.d/distribution.list
+                """));
+    }
+
     /** Runs a shell command on a host as root and returns its output. */
     String onHost(String host, String line) {
         return tryOnHost(host, line).mustSucceed().output();

@@ -89,12 +89,10 @@ class RepairE2E {
 
         try (var probe = new ApiProbe(hosts, 10)) {
             cluster.repair("replaced by a new host", "--remove-hosts");
-            var failed = probe.bad().stream()
-                    .filter(bad -> !bad.problem().equals("slow"))
-                    .toList();
-            System.out.println("replacement: " + failed.size() + " of " + probe.sent() + " requests failed, "
-                    + (probe.bad().size() - failed.size()) + " took over 3 s");
-            assertThat(failed).as("load balancer log:%n%s", hosts.balancerLog()).isEmpty();
+            System.out.println("replacement: " + probe.summary());
+            assertThat(probe.failed())
+                    .as("load balancer log:%n%s", hosts.balancerLog())
+                    .isEmpty();
         }
     }
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -97,6 +98,11 @@ final class RestoredCluster {
      * @return the names of the steps at which the worker was killed
      */
     List<String> killingAtEveryStep(String... arguments) {
+        return killingAt(any -> true, arguments);
+    }
+
+    /** Like {@link #killingAtEveryStep}, for the steps with a matching name. */
+    List<String> killingAt(Predicate<String> steps, String... arguments) {
         var seen = new HashSet<>(stepLogs());
         var killed = new ArrayList<String>();
         try (var client =
@@ -109,7 +115,7 @@ final class RestoredCluster {
                         var started = stepLogs().stream()
                                 .filter(seen::add)
                                 .map(log -> log.getFileName().toString().replaceFirst(".*?([A-Z][A-Za-z]+).*", "$1"))
-                                .filter(step -> !killed.contains(step))
+                                .filter(step -> steps.test(step) && !killed.contains(step))
                                 .distinct()
                                 .toList();
                         if (!started.isEmpty()) {

@@ -39,7 +39,7 @@ final class PodProbe {
                           get() { timeout 20 wget -q -O /dev/null 'http://127.0.0.1:8001/api/v1/namespaces/default/configmaps?limit=1'; }
                           probe() {
                             if said=$(get 2>&1); then echo ok
-                            elif [ -z "${said##* 503 *}" ] && sleep 1 && get; then echo retried
+                            elif [ "${said#* 503 }" != "$said" ] && sleep 1 && get; then echo retried
                             else echo "$(date +%%T) $said"
                             fi
                           }

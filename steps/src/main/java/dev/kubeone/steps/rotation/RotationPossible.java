@@ -49,7 +49,7 @@ public final class RotationPossible implements Guard {
         if (!wanted.customEncryptionConfiguration().isEmpty()) {
             return Problem.of(
                     "the keys are in features.encryptionProviders.customEncryptionConfiguration",
-                    "change the keys in that configuration, then run kubeone-client apply");
+                    "change the keys in that configuration, which control planes receive when they are upgraded");
         }
         return view.controlPlanes().stream()
                 .filter(HostView::member)

@@ -61,8 +61,8 @@ class CrashMatrixIT {
             "CheckPodNetwork");
 
     /**
-     * Steps that are planned only for drift, or for a manifest with releases, certificates, credentials, machines or
-     * API server features.
+     * Steps that are planned only for drift, or for a manifest with releases, certificates, credentials, machines, a
+     * virtual IP or API server features.
      */
     private static final Set<String> OF_OTHER_CLUSTERS = Set.of(
             "ApplyMachineDeployment",
@@ -90,6 +90,7 @@ class CrashMatrixIT {
             "PublishCertificates",
             "PublishCredentials",
             "ConfigureApiServer",
+            "ConfigureBalancer",
             "ConfigureComponents",
             "DecryptSecrets",
             "EncryptSecrets",

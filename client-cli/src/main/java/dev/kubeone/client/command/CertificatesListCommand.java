@@ -1,7 +1,6 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.dialogue.CertificatesDialogue;
-import dev.kubeone.client.server.Purpose;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,22 +18,11 @@ final class CertificatesListCommand implements Callable<Integer> {
     private CertificatesCommand certificates;
 
     @Mixin
-    private ClusterOption manifest;
-
-    @Mixin
-    private OutputOption output;
-
-    @Mixin
-    private HostKeysOption hostKeys;
+    private QueryOptions options;
 
     @Override
     public Integer call() {
-        var root = certificates.root();
-        var loaded = manifest.read(root.around());
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            var sent = ClusterOption.forWorker(loaded, server, root.around());
-            hostKeys.confirm(sent, server, root.around());
-            return new CertificatesDialogue(output.screen(root), server).list(sent);
-        }
+        return options.run(
+                certificates.root(), (screen, server, sent) -> new CertificatesDialogue(screen, server).list(sent));
     }
 }

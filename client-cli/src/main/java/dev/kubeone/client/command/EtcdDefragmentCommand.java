@@ -24,7 +24,7 @@ final class EtcdDefragmentCommand implements Callable<Integer> {
     private EtcdCommand etcd;
 
     @Mixin
-    private EtcdOptions options;
+    private QueryOptions options;
 
     @Mixin
     private EtcdMemberArgument member;
@@ -41,6 +41,6 @@ final class EtcdDefragmentCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var selected = member.selected();
-        return options.run(etcd.root(), dialogue -> dialogue.defragment(selected, compact, force));
+        return options.etcd(etcd.root(), dialogue -> dialogue.defragment(selected, compact, force));
     }
 }

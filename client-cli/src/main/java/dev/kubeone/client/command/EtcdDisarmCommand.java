@@ -18,7 +18,7 @@ final class EtcdDisarmCommand implements Callable<Integer> {
     private EtcdCommand etcd;
 
     @Mixin
-    private EtcdOptions options;
+    private QueryOptions options;
 
     @Mixin
     private EtcdMemberArgument member;
@@ -31,6 +31,6 @@ final class EtcdDisarmCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var selected = member.selected();
-        return options.run(etcd.root(), dialogue -> dialogue.disarm(selected, force));
+        return options.etcd(etcd.root(), dialogue -> dialogue.disarm(selected, force));
     }
 }

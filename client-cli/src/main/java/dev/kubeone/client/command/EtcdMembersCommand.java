@@ -18,10 +18,10 @@ final class EtcdMembersCommand implements Callable<Integer> {
     private EtcdCommand etcd;
 
     @Mixin
-    private EtcdOptions options;
+    private QueryOptions options;
 
     @Override
     public Integer call() {
-        return options.run(etcd.root(), EtcdDialogue::members);
+        return options.etcd(etcd.root(), EtcdDialogue::members);
     }
 }

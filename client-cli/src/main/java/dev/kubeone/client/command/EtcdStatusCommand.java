@@ -19,10 +19,10 @@ final class EtcdStatusCommand implements Callable<Integer> {
     private EtcdCommand etcd;
 
     @Mixin
-    private EtcdOptions options;
+    private QueryOptions options;
 
     @Override
     public Integer call() {
-        return options.run(etcd.root(), EtcdDialogue::status);
+        return options.etcd(etcd.root(), EtcdDialogue::status);
     }
 }

@@ -73,11 +73,16 @@ class BuiltInEndpointE2E {
     void anUpgradeLosesNoRequest() {
         cluster.version("1.34.3");
 
+        var term = raftTerm();
         try (var probe = new ApiProbe(hosts, 10);
                 var upgrade = lab.startApply(cluster.manifest())) {
             upgrade.await(Duration.ofMinutes(25)).mustSucceed();
-            System.out.println("upgrade: " + probe.summary());
+            var elections = raftTerm() - term;
+            System.out.println("upgrade: " + probe.summary() + "; " + elections + " changes of etcd's leader");
             assertThat(probe.failed()).isEmpty();
+            assertThat(elections)
+                    .as("changes of leader in six restarts of etcd")
+                    .isLessThanOrEqualTo(3);
         }
         cluster.assertHealthy();
     }
@@ -174,6 +179,14 @@ class BuiltInEndpointE2E {
                 .filter(host -> !hosts.onHost(host, "ip -o address show to " + virtualIp)
                         .isBlank())
                 .toList();
+    }
+
+    private static int raftTerm() {
+        return Integer.parseInt(hosts.onHost(hosts.controlPlane(1), """
+                cd /etc/kubernetes/pki/etcd
+                curl -fsS --cacert ca.crt --cert peer.crt --key peer.key -d '{}' https://127.0.0.1:2379/v3/maintenance/status |
+                  sed -E 's/.*"raftTerm":"([0-9]+)".*/\\1/'
+                """).strip());
     }
 
     private static String drift() {

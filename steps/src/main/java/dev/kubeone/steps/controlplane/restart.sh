@@ -15,6 +15,7 @@ all_exited() {
 restart_components() {
   local name pids=()
   for name in "$@"; do mapfile -t -O "${#pids[@]}" pids < <(pgrep -f "^$name .*=/etc/kubernetes/" || true); done
+  if [[ " $* " == *" etcd "* ]]; then hand_over_leadership; fi
   trap 'systemctl start kubelet' EXIT
   systemctl stop kubelet
   if ((${#pids[@]})); then

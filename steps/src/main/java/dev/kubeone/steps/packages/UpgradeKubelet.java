@@ -62,7 +62,8 @@ public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, Sc
 
     @Override
     public Script script(String variant) {
-        return InstallKubernetes.installing(variant).then(Script.of(getClass()).with("etcd/own-member.sh"));
+        return InstallKubernetes.installing(variant)
+                .then(Script.of(getClass()).with("etcd/own-member.sh", "etcd/etcd.sh", "etcd/leadership.sh"));
     }
 
     @Override

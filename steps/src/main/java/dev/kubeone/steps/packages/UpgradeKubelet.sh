@@ -50,6 +50,7 @@ fi
 # balancers notice, and it needs etcd until then. If it uses only the local member, stop etcd last. Otherwise stop them in
 # parallel, because etcd also takes seven seconds.
 if [[ ${ENDS_STATIC_PODS:-false} == true ]] && ! runs_new_program; then
+  hand_over_leadership
   systemctl stop kubelet
   if depends_on_own_member; then end kube-apiserver 30; fi
   for component in kube-apiserver kube-controller-manager kube-scheduler etcd; do end "$component" 30 & done

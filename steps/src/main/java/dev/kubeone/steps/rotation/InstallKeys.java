@@ -53,6 +53,8 @@ public final class InstallKeys implements RequestedStep<InstallKeys.Inputs>, Scr
                         "pki/bundle.sh",
                         "controlplane/health.sh",
                         "kubelet/static-pods.sh",
+                        "etcd/etcd.sh",
+                        "etcd/leadership.sh",
                         "controlplane/restart.sh");
     }
 

@@ -59,7 +59,8 @@ public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.I
     @Override
     public Script script(String variant) {
         return Script.of(getClass())
-                .with("encryption/encryption.sh", "etcd/own-member.sh", "operation/upgrade/upgrade.sh");
+                .with("encryption/encryption.sh", "etcd/own-member.sh", "etcd/etcd.sh", "etcd/leadership.sh")
+                .with("operation/upgrade/upgrade.sh");
     }
 
     @Override

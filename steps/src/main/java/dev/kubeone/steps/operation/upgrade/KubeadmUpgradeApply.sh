@@ -27,6 +27,7 @@ await_control_planes
 if depends_on_own_member && [[ $CONTROL_PLANES -gt 1 ]]; then
   upgrade apply "v$KUBERNETES_VERSION" --yes --etcd-upgrade=false --skip-phases=addon
 fi
+hand_over_leadership
 upgrade apply "v$KUBERNETES_VERSION" --yes
 give_back_changes
 mark_done

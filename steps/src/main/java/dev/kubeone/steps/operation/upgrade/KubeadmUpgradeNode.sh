@@ -22,6 +22,7 @@ if [[ ${ENCRYPTION:-} == given ]]; then write_encryption key || true; fi
 keep_changes
 # Upgrade the API server first, so that it can use the other etcd members while the local one restarts.
 if depends_on_own_member; then upgrade node --etcd-upgrade=false; fi
+hand_over_leadership
 upgrade node
 give_back_changes
 mark_done

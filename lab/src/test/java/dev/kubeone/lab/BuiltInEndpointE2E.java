@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -143,9 +144,14 @@ class BuiltInEndpointE2E {
         assertThat(hosts.onHost(hosts.controlPlane(2), ChangingCluster.KUBECTL + "get node " + hosts.worker(1)))
                 .contains(" Ready");
         hosts.lab("start", first);
-        Awaitility.await("the first host to return")
-                .atMost(Duration.ofMinutes(4))
-                .until(() -> cluster.apply().code() == 0);
+        try {
+            Awaitility.await("the first host to return")
+                    .atMost(Duration.ofMinutes(4))
+                    .until(() -> cluster.apply().code() == 0);
+        } catch (ConditionTimeoutException e) {
+            var logs = "date; journalctl -u containerd -n 30 --no-pager; tail -n 30 /var/log/pods/*_etcd-*/etcd/*.log";
+            throw new AssertionError(hosts.tryOnHost(first, logs).output(), e);
+        }
     }
 
     @Test

@@ -30,6 +30,8 @@ class MachinesE2E {
     private static final Path CACHE = Path.of(System.getenv().getOrDefault("LAB_CACHE", "/var/cache/kubeone-lab"));
 
     private static LabCluster cluster;
+    /** Empty for the load balancer. */
+    private static String endpoint = "";
 
     @BeforeAll
     static void hosts() {
@@ -64,9 +66,45 @@ class MachinesE2E {
         assertThat(cluster.stateFiles()).doesNotContain(TOKEN);
     }
 
-    /** The control plane is upgraded first, then each MachineDeployment. One of them is also scaled to two machines. */
     @Test
     @Order(2)
+    void aNewEndpointReplacesThem() {
+        var before = machines();
+        endpoint = cluster.hosts()
+                .onHost(cluster.hosts().controlPlane(1), "ip -o -4 address show dev eth0 | awk -F'[ /]+' '{print $4}'")
+                .strip();
+
+        try (var client = cluster.startApply(manifest(OLD, 1, ""))) {
+            client.await(Duration.ofMinutes(15)).mustSucceed();
+        }
+
+        assertReplaced(before);
+        assertThat(onMachines("grep server: /var/lib/kubelet/kubeconfig"))
+                .allMatch(server -> server.contains("https://" + endpoint + ":6443"));
+    }
+
+    @Test
+    @Order(3)
+    void aRotationOfTheCaReplacesThem() {
+        var before = machines();
+        var manifest = manifest(OLD, 1, "").toString();
+
+        try (var client = cluster.startClient(
+                List.of("rotate", "ca", "--to", "drop", "--restart-workloads", "-y", "-m", manifest))) {
+            client.await(Duration.ofMinutes(30)).mustSucceed();
+        }
+
+        assertReplaced(before);
+        var ca = "cat /etc/kubernetes/pki/ca.crt";
+        assertThat(onMachines(ca))
+                .containsOnly(cluster.hosts()
+                        .onHost(cluster.hosts().controlPlane(1), ca)
+                        .strip());
+    }
+
+    /** The control plane is upgraded first, then each MachineDeployment. One of them is also scaled to two machines. */
+    @Test
+    @Order(4)
     void anUpgradeReplacesThem() {
         var before = machines();
 
@@ -84,7 +122,7 @@ class MachinesE2E {
     }
 
     @Test
-    @Order(3)
+    @Order(5)
     void reportsTheProvidersError() {
         try (var client = cluster.startApply(manifest(NEW, 3, "quota"))) {
             Awaitility.await("the provider's error message")
@@ -96,7 +134,7 @@ class MachinesE2E {
     }
 
     @Test
-    @Order(4)
+    @Order(6)
     void aResetDeletesMachines() {
         try (var client = cluster.startReset(manifest(NEW, 2, ""))) {
             client.await(Duration.ofMinutes(6)).mustSucceed();
@@ -119,6 +157,9 @@ class MachinesE2E {
                 addons: {path: %s, addons: [{name: profile, disableTemplating: true}]}
                 dynamicWorkers:
                 """.formatted(CACHE.resolve("tls/ca.crt"), Checkout.ROOT.resolve("lab/cloud/addons"));
+        if (!endpoint.isEmpty()) {
+            text = text.replaceFirst("apiEndpoint:\n  host: .*", "apiEndpoint:\n  host: " + endpoint);
+        }
         return cluster.write("machines", text + pool("pool-a", replicas, fault) + pool("pool-b", 1, ""));
     }
 
@@ -132,6 +173,25 @@ class MachinesE2E {
                       operatingSystemSpec: {distUpgradeOnBoot: false}
                       cloudProviderSpec: {serverType: cx22, location: fsn1, labels: {lab-fault: "%s"}}
                 """.formatted(name, replicas, fault);
+    }
+
+    private static void assertReplaced(List<String> before) {
+        assertThat(machines()).hasSameSizeAs(before).doesNotContainAnyElementsOf(before);
+        assertThat(cluster.nodes()).hasSize(before.size() + 1).allMatch(node -> node.endsWith(" Ready"));
+        assertThat(cluster.client("plan", "-m", manifest(OLD, 1, "").toString()).output())
+                .contains("othing to do");
+    }
+
+    private static List<String> onMachines(String command) {
+        var outputs = cluster.hosts()
+                .lab("list")
+                .lines()
+                .filter(line -> line.contains("machine"))
+                .map(line ->
+                        cluster.hosts().onHost(line.split("\\s+")[0], command).strip())
+                .toList();
+        assertThat(outputs).hasSameSizeAs(machines());
+        return outputs;
     }
 
     private static List<String> machines() {

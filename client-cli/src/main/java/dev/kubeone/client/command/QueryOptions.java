@@ -8,7 +8,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Mixin;
 
-/** The flags of commands that send the manifest to a worker and print its result, without a run. */
+/** The flags of commands that send the manifest to a worker and print its result. */
 final class QueryOptions {
     @Mixin
     private ClusterOption manifest;

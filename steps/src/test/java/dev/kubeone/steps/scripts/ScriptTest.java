@@ -8,6 +8,7 @@ import dev.kubeone.steps.index.HostChecks;
 import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.operation.reset.ResetHost;
 import dev.kubeone.steps.runtime.InstallContainerd;
+import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.Step;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ScriptTest {
     private static final Path FOLDERS = Path.of("../catalog/src/main/resources/catalog/os");
     private static final Pattern QUIET_PIPE = Pattern.compile("[^|]\\|\\s*grep -\\w*q");
+    private static final Pattern FUNCTION = Pattern.compile("(?m)^(\\w+)\\(\\) ");
     /** ShellCheck rules that misfire on scripts assembled from shared fragments, such as unused variables. */
     private static final String EXCLUDED = "SC2034,SC2317,SC2329,SC1091";
 
@@ -115,6 +117,32 @@ class ScriptTest {
         Assumptions.assumeTrue(run("sh", "-c", "command -v shellcheck").code() == 0, "shellcheck is not installed");
         var checked = run(command.toArray(String[]::new));
         assertThat(checked.code()).as(checked.text()).isZero();
+    }
+
+    /** A later definition silently replaces an earlier one, also for the earlier one's callers. */
+    @ParameterizedTest
+    @MethodSource("families")
+    void noScriptDefinesAFunctionTwice(OsFamily family) {
+        var scripts = Operations.steps()
+                .filter(ScriptStep.class::isInstance)
+                .map(step -> ((ScriptStep) step).script(family.name()))
+                .filter(Script::exists);
+
+        assertThat(scripts.toList())
+                .isNotEmpty()
+                .allSatisfy(script ->
+                        assertThat(functions(script)).as(script.toString()).doesNotHaveDuplicates());
+    }
+
+    /** Counts a name once per file, because one file can contain the alternatives for all families. */
+    private static Stream<String> functions(Script script) {
+        return Stream.of(List.of("scripts/prelude.sh"), script.functions(), script.files())
+                .flatMap(List::stream)
+                .map(ScriptFiles::text)
+                .flatMap(text -> FUNCTION.matcher(text)
+                        .results()
+                        .map(match -> match.group(1))
+                        .distinct());
     }
 
     /** An API server file without a dedicated variable is passed in a numbered variable along with its path. */

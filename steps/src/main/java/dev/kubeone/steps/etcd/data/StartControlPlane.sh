@@ -5,13 +5,13 @@
 
 has_leader() { [[ $(ask_etcd /v3/maintenance/status -d '{}') == *'"leader":"'* ]]; }
 # shellcheck disable=SC2317 # clear_alarms calls it
-ask_member() { ask_etcd "$1" -f --max-time 300 -d "$2"; }
+post_to_etcd() { ask_etcd "$1" -f --max-time 300 -d "$2"; }
 
 rm -rf "$WORK"
 unit_on kubelet
 wait_until 300 "etcd to elect a leader" has_leader ||
   fail "etcd has no leader: $(last_error etcd)" "check that the other control planes were started and can reach port 2380, then retry"
-clear_alarms ask_member "$(flag_of etcd quota-backend-bytes $((1 << 31)))"
+clear_alarms post_to_etcd "$(flag_of etcd quota-backend-bytes $((1 << 31)))"
 for component in kube-apiserver kube-controller-manager kube-scheduler; do
   wait_until 240 "$component" healthy "$component" ||
     fail "$component is not ready: $(last_error "$component")" "check its log in /var/log/pods on the host, then retry"

@@ -3,7 +3,7 @@
 # Inputs:  home and launcher (set by the launcher);
 #          JAVA_HOME or PATH: the Java installation; KUBEONE_CLIENT_JAVA_OPTS: additional JVM options,
 #          separated by spaces; XDG_CACHE_HOME
-# Effect:  replaces this shell with the client. The first run of a version also starts a short background
+# Effect:  replaces this shell with the client. The first run of a version also starts a background
 #          process that runs common commands against a stub server and saves the loaded classes in the
 #          user's cache directory (a class data archive, or an AOT cache on Java 25 and later). This
 #          optional file speeds up later runs.
@@ -13,6 +13,7 @@
 . "$home/lib/java.sh"
 
 main=dev.kubeone.client.Main
+warm_up=dev.kubeone.client.warmup.WarmUp
 # A command uses one connection for about a second, so the optimizing compiler and native transport do not pay off. Not compiling
 # methods that are called only a few hundred times saves 7 to 9% of CPU time.
 netty=io.grpc.netty.shaded.io.netty
@@ -22,14 +23,30 @@ quick="-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3 -XX:+UseSerialGC -D
 # option that disables relocation.
 at_its_place="-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
 
-# Sets archive and the options that use and create it. Leaves archive empty if there is no cache location.
+# Sets archive and the option that uses it. Leaves archive empty if there is no cache location.
 archive_path() {
   archive=
   cache=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
   [ -n "$cache" ] || return 0
   IFS= read -r build <"$home/lib/build" || [ -n "$build" ] || return 0
   archive=$cache/kubeone/cds/$(printf '%s' "$home $build $java_program $java_version" | cksum | tr ' ' -).jsa
-  if [ "$major" -ge 25 ]; then use=-XX:AOTCache= make=-XX:AOTCacheOutput=; else use=-XX:SharedArchiveFile= make=-XX:ArchiveClassesAtExit=; fi
+  if [ "$major" -ge 25 ]; then use=-XX:AOTCache=; else use=-XX:SharedArchiveFile=; fi
+}
+
+in_background() {
+  # shellcheck disable=SC2086 # one word per option
+  nice -n 10 "$java" $quick -Xlog:disable -Dkubeone.home="$home" -cp "$class_path" "$@"
+}
+
+# write_archive FILE: before Java 25, writes a static archive, because a dynamic one omits classes that were compiled for Java 5,
+# such as all of picocli.
+write_archive() {
+  if [ "$major" -ge 25 ]; then
+    in_background -XX:AOTCacheOutput="$1" "$warm_up"
+  else
+    in_background -XX:DumpLoadedClassList="$1.config" "$warm_up" &&
+      in_background -Xshare:dump -XX:SharedClassListFile="$1.config" -XX:SharedArchiveFile="$1"
+  fi
 }
 
 # The lock directory prevents concurrent commands from creating the same archive. A lock older than ten minutes was left by a
@@ -43,9 +60,7 @@ make_archive() {
   (
     trap 'rm -f "$archive.$$" "$archive.$$.config"; rmdir "$archive.lock"' EXIT
     trap '' HUP INT
-    # shellcheck disable=SC2086 # one word per option
-    nice -n 10 "$java" $quick -Xlog:disable -Dkubeone.home="$home" \
-      "$make$archive.$$" -cp "$class_path" dev.kubeone.client.warmup.WarmUp || exit 0
+    write_archive "$archive.$$" || exit 0
     [ ! -s "$archive.$$" ] || mv -f "$archive.$$" "$archive"
     find "$folder" -maxdepth 1 -name '*.jsa' -mtime +30 -exec rm -f {} +
   ) </dev/null >/dev/null 2>&1 &

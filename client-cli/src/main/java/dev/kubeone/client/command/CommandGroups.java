@@ -1,5 +1,6 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.compat.Dialect;
 import java.util.LinkedHashMap;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
@@ -14,13 +15,13 @@ final class CommandGroups {
 
     private CommandGroups() {}
 
-    static void install(CommandLine root) {
+    static void install(CommandLine root, Dialect dialect) {
         var sections = root.getHelpSectionMap();
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
-        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> render(help, dialect));
     }
 
-    private static String render(Help help) {
+    private static String render(Help help, Dialect dialect) {
         var width = help.commandSpec().usageMessage().width();
         var text = new StringBuilder();
         var groups = new LinkedHashMap<>(Commands.groups());
@@ -31,12 +32,7 @@ final class CommandGroups {
                     new Column(NAME_WIDTH, INDENT, Column.Overflow.SPAN),
                     new Column(width - NAME_WIDTH, 0, Column.Overflow.WRAP));
             for (var name : names) {
-                // Commands are created lazily, so only some may be registered.
-                var command = help.commandSpec().subcommands().get(name);
-                if (command != null) {
-                    table.addRowValues(
-                            name, command.getCommandSpec().usageMessage().description()[0]);
-                }
+                KubeOneCommands.summary(dialect, name).ifPresent(summary -> table.addRowValues(name, summary));
             }
             if (table.rowCount() > 0) {
                 text.append(String.format("%n%s:%n%s", heading, table));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -90,6 +91,10 @@ final class Commands {
         HEADINGS.forEach((first, title) -> groups.put(
                 title, names.subList(first, Objects.requireNonNullElse(HEADINGS.higherKey(first), names.size()))));
         return groups;
+    }
+
+    static Optional<Supplier<Object>> named(String name) {
+        return Optional.ofNullable(ALL.get(name));
     }
 
     static List<Object> all() {

@@ -3,10 +3,13 @@ package dev.kubeone.client.command;
 import dev.kubeone.client.compat.Dialect;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Adds KubeOne's command names to those in {@link Commands}. */
 final class KubeOneCommands {
@@ -31,10 +34,18 @@ final class KubeOneCommands {
     /** {@code kubeone-client} accepts these too, but does not list them. */
     private static final Set<String> SHARED = Set.of("document", "migrate", "reset");
 
+    /** Command lines that run no command. */
+    private static final Set<String> ROOT_ONLY = Set.of("--help", "-h", "help", "--version", "-V");
+
     private KubeOneCommands() {}
 
     /** Registers the commands that the words name, or all commands if they name none or one that lists them. */
     static void register(CommandLine root, Dialect dialect, String... words) {
+        if (words.length == 1 && ROOT_ONLY.contains(words[0])) {
+            // Reading the flags of all commands would double the run time. The synopsis needs one command.
+            root.addSubcommand("version", CommandSpec.create());
+            return;
+        }
         var given = List.of(words);
         var own = ALL.keySet().stream()
                 .filter(name -> dialect == Dialect.KUBEONE || (SHARED.contains(name) && given.contains(name)))
@@ -55,6 +66,14 @@ final class KubeOneCommands {
                 root.addSubcommand(renamed(new CommandLine(command.get()), name));
             }
         });
+    }
+
+    /** Returns the first line of a command's description, if the dialect lists the command. */
+    static Optional<String> summary(Dialect dialect, String name) {
+        return Optional.ofNullable(dialect == Dialect.KUBEONE ? ALL.get(name) : null)
+                .or(() -> Commands.named(name))
+                .map(command ->
+                        command.get().getClass().getAnnotation(Command.class).description()[0]);
     }
 
     /** Returns the names that are not in {@link Commands}. */

@@ -36,7 +36,7 @@ public final class Program {
         line.setOut(new PrintWriter(around.out(), true, UTF_8));
         line.setErr(new PrintWriter(around.err(), true, UTF_8));
         line.setUsageHelpWidth(100);
-        CommandGroups.install(line);
+        CommandGroups.install(line, dialect);
         line.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.registerConverter(boolean.class, new GoBoolean());

@@ -3,10 +3,8 @@ package dev.kubeone.activities.observe;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
-import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClosedPorts;
 import dev.kubeone.model.facts.HostFacts;
-import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -27,11 +25,9 @@ import dev.kubeone.model.plan.RunKind.Facts;
 import dev.kubeone.sealing.Sealer;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.adoption.Ownership;
-import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.machines.MachineCommands;
 import dev.kubeone.steps.machines.MachineObserver;
-import dev.kubeone.steps.observe.AddonDrift;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.observe.Inspections;
 import dev.kubeone.steps.operation.Planner;
@@ -125,15 +121,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
                                     ? api.providerResources().list()
                                     : List.of())
                     .build();
-            var compared = request.kind().needs(Facts.OBJECTS) ? drift(api, facts, request, foreign) : facts;
-            return request.kind().needs(Facts.SAFETY)
-                    ? compared.with(observer.safety()
-                            .observe(
-                                    api,
-                                    facts.nodes(),
-                                    holders,
-                                    request.manifest().drain()))
-                    : compared;
+            return new ClusterInspection(api, facts, request, observer, services).complete(holders, foreign);
         } catch (OperatorException e) {
             if (REQUEST_ERRORS.contains(e.failure().kind())) {
                 throw FailureCodec.encode(e.failure(), e);
@@ -159,21 +147,6 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
         return controlPlanes.stream()
                 .sorted(Comparator.comparing(host -> !healthy.contains(host.displayName())))
                 .toList();
-    }
-
-    /** @param foreign whether the cluster is not adopted yet, in which case no probe pod is created */
-    private ApiFacts drift(ClusterApi api, ApiFacts facts, ApiRequest request, boolean foreign) {
-        var ready = facts.nodes().stream()
-                .filter(NodeFacts::ready)
-                .map(NodeFacts::name)
-                .toList();
-        var tried = request.kind().needs(Facts.PROBE_PODS) && !foreign
-                ? observer.pods().observe(api, facts.nodes(), request)
-                : List.<Symptom>of();
-        return AddonDrift.observe(api, facts, request, components, secrets).toBuilder()
-                .symptoms(Stream.concat(api.workloads().symptoms(ready).stream(), tried.stream())
-                        .toList())
-                .build();
     }
 
     @Override

@@ -1,0 +1,71 @@
+package dev.kubeone.activities.observe;
+
+import dev.kubeone.hosts.HostException;
+import dev.kubeone.model.facts.ApiFacts;
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.facts.Symptom;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.messages.ApiRequest;
+import dev.kubeone.model.plan.RunKind.Facts;
+import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.observe.AddonDrift;
+import dev.kubeone.steps.observe.HostObserver;
+import dev.kubeone.steps.step.Parallel;
+import dev.kubeone.steps.step.StepServices;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Adds to the basic facts of a reachable API what the kind of run needs. */
+record ClusterInspection(
+        ClusterApi api, ApiFacts facts, ApiRequest request, HostObserver observer, StepServices services) {
+
+    /**
+     * @param holders the control planes that have the cluster's credentials
+     * @param foreign whether the cluster is not adopted yet, in which case no probe pod is created
+     */
+    ApiFacts complete(List<HostConfig> holders, boolean foreign) {
+        if (!request.kind().needs(Facts.OBJECTS)) {
+            return withSafety(facts, holders);
+        }
+        // The probe pods take seconds to start, so the other queries run meanwhile.
+        var parts = inParallel(
+                () -> withSafety(drift(), holders),
+                () -> facts.toBuilder().symptoms(foreign ? List.of() : probed()).build());
+        var ready = facts.nodes().stream()
+                .filter(NodeFacts::ready)
+                .map(NodeFacts::name)
+                .toList();
+        return parts.get(0).toBuilder()
+                .symptoms(Stream.concat(api.workloads().symptoms(ready).stream(), parts.get(1).symptoms().stream())
+                        .toList())
+                .build();
+    }
+
+    private ApiFacts drift() {
+        return AddonDrift.observe(api, facts, request, services.components(), services.secrets());
+    }
+
+    private List<Symptom> probed() {
+        return request.kind().needs(Facts.PROBE_PODS)
+                ? observer.pods().observe(api, facts.nodes(), request)
+                : List.of();
+    }
+
+    private ApiFacts withSafety(ApiFacts found, List<HostConfig> holders) {
+        return request.kind().needs(Facts.SAFETY)
+                ? found.with(observer.safety()
+                        .observe(api, facts.nodes(), holders, request.manifest().drain()))
+                : found;
+    }
+
+    private static List<ApiFacts> inParallel(Supplier<ApiFacts> first, Supplier<ApiFacts> second) {
+        try {
+            return Parallel.map(2, List.of(first, second), Supplier::get);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new HostException(
+                    HostException.Kind.UNREACHABLE, "", "observing the cluster was interrupted", "retry", e);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package dev.kubeone.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Map;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Installs and upgrades three control planes and a worker, alternately with a plain kubeadm script and with the product.
+ * Each upgrade runs with ten requests per second through the load balancer and a Deployment that has a disruption
+ * budget. Writes one line per figure and round to {@code lab/target/bench.tsv}, from which {@code lab/bench} prints the
+ * medians. The times are reported, not asserted.
+ */
+@OnLabHosts
+@Tag("long")
+class BenchmarkE2E {
+    private static final String FROM = "1.33.4";
+    private static final String TO = "1.34.3";
+    private static final int PER_SECOND = 10;
+    private static final Path FIGURES = Checkout.ROOT.resolve("lab/target/bench.tsv");
+    private static final String READY_SINCE =
+            "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o 'jsonpath={range"
+                    + " .items[*].status.conditions[?(@.type==\"Ready\")]}{.status} {.lastTransitionTime}{\"\\n\"}{end}'";
+
+    private record Times(Duration install, Duration upgrade) {}
+
+    @Test
+    void noRequestFailsAndTheWorkloadStaysWithinItsBudget() throws IOException {
+        Files.writeString(FIGURES, "");
+        var softly = new SoftAssertions();
+        for (var round = 1; round <= Integer.getInteger("kubeone.rounds", 1); round++) {
+            var plain = plain();
+            var ours = ours(softly);
+            report("upgrade", ours.upgrade(), plain.upgrade());
+            report("install", ours.install(), plain.install());
+        }
+        softly.assertAll();
+    }
+
+    private static Times plain() {
+        try (var hosts = new LabHosts(3, 1)) {
+            var plain = new PlainCluster(hosts, 3);
+            var install = plain.run("install", FROM).took();
+            try (var probe = new ApiProbe(hosts, PER_SECOND);
+                    var workload = new GuardedWorkload(hosts, probe)) {
+                var upgrade = plain.run("upgrade", TO).took();
+                print("plain script", probe, workload);
+                return new Times(install, upgrade);
+            }
+        }
+    }
+
+    private static Times ours(SoftAssertions softly) throws IOException {
+        try (var cluster = new LabCluster(3, 1, Map.of())) {
+            var hosts = cluster.hosts();
+            // The same pod network and components as the plain script, plus metrics-server.
+            var text = hosts.manifest("bench").replace("flannel: {}", "external: {}") + "addons: {path: "
+                    + Checkout.ROOT + "/lab/addons}\nfeatures: {nodeLocalDNS: {deploy: false}}\n";
+            var old = cluster.write("old", text.replace(TO, FROM));
+            var began = Instant.now();
+            cluster.install(old).mustSucceed();
+            var install = Duration.between(began, lastReady(hosts));
+            System.out.println(cluster.client("history", "bench").output());
+            report("apply", emptyApply(cluster, old), Duration.ZERO);
+            try (var probe = new ApiProbe(hosts, PER_SECOND);
+                    var workload = new GuardedWorkload(hosts, probe);
+                    var client = cluster.startUpgrade(cluster.write("new", text))) {
+                var upgrade = client.await(Duration.ofMinutes(20)).mustSucceed().took();
+                print("start-upgrade", probe, workload);
+                softly.assertThat(probe.failed()).isEmpty();
+                softly.assertThat(workload.breaches()).isEmpty();
+                System.out.println(cluster.client("history", "bench").output());
+                return new Times(install, upgrade);
+            }
+        }
+    }
+
+    /** The API reports whole seconds, so this rounds up. */
+    private static Instant lastReady(LabHosts hosts) {
+        var conditions =
+                hosts.onHost(hosts.controlPlane(1), READY_SINCE).lines().toList();
+        assertThat(conditions).hasSize(4).allMatch(line -> line.startsWith("True "));
+        return Instant.parse(Collections.max(conditions).substring("True ".length()))
+                .plusSeconds(1);
+    }
+
+    /** Returns the median of three runs, after the cluster's pods have started. */
+    private static Duration emptyApply(LabCluster cluster, Path manifest) {
+        var hosts = cluster.hosts();
+        hosts.onHost(
+                hosts.controlPlane(1),
+                "kubectl --kubeconfig /etc/kubernetes/admin.conf wait --for=condition=Ready pods --all -A --timeout=180s");
+        var times = new ArrayList<Duration>();
+        for (var run = 0; run < 3; run++) {
+            var ended = cluster.client("apply", "-y", "-m", manifest.toString()).mustSucceed();
+            assertThat(ended.output()).containsIgnoringCase("nothing to do");
+            times.add(ended.took());
+        }
+        Collections.sort(times);
+        return times.get(1);
+    }
+
+    private static void print(String who, ApiProbe probe, GuardedWorkload workload) {
+        probe.bad().forEach(System.out::println);
+        System.out.printf(
+                "%s: %s; workload below its budget in %d of %d samples%n",
+                who, probe.summary(), workload.breaches().size(), workload.looks());
+    }
+
+    private static void report(String figure, Duration ours, Duration baseline) throws IOException {
+        var line = figure + "\t" + ours.toMillis() + "\t" + baseline.toMillis() + "\n";
+        System.out.print(line);
+        Files.writeString(FIGURES, line, StandardOpenOption.APPEND);
+    }
+}

@@ -35,7 +35,12 @@ final class ScratchEtcd {
 
     /** Returns the number of keys that the cluster had at the snapshot's revision. */
     long liveKeysAt(Snapshot snapshot) {
-        return number(hosts.onHost(hosts.controlPlane(1), """
+        return liveKeysAt(snapshot, hosts.controlPlane(1));
+    }
+
+    /** The API server compacts old revisions after five minutes. */
+    long liveKeysAt(Snapshot snapshot, String host) {
+        return number(hosts.onHost(host, """
                 pki=/etc/kubernetes/pki/etcd
                 curl -fsS --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key \
                   -d '{"key":"AA==","range_end":"AA==","count_only":true,"revision":"%d"}' https://127.0.0.1:2379/v3/kv/range |

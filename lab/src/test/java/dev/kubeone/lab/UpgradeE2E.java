@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class UpgradeE2E {
     private static final String FROM = "1.33.4";
     private static final String TO = "1.34.3";
+    private static final String API_SERVER = "/etc/kubernetes/manifests/kube-apiserver.yaml";
     private static final int KILLS = 5;
 
     /**
@@ -40,6 +41,13 @@ class UpgradeE2E {
             var hosts = cluster.hosts();
             var rebooted = CompletableFuture.runAsync(() -> {
                 var host = hosts.controlPlane(2);
+                UpgradedCluster.await(
+                        client, "the manifests to be removed", () -> hosts.soon(host, "test ! -e " + API_SERVER));
+                hosts.lab("reboot", host);
+                assertThat(hosts.onHost(host, "cat " + API_SERVER))
+                        .as("restored during boot")
+                        .contains(FROM);
+                System.out.println(host + " rebooted without its static pod manifests");
                 UpgradedCluster.awaitStep(hosts, client, host, "UpgradeKubelet");
                 hosts.lab("reboot", host);
                 System.out.println(host + " rebooted while its kubelet was upgraded");

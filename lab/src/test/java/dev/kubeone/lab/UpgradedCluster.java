@@ -19,7 +19,7 @@ final class UpgradedCluster {
                 () -> hosts.soon(host, "grep -qi ' start [^ ]*" + step + "' /var/lib/kubeone/journal"));
     }
 
-    private static void await(Program client, String what, Callable<Boolean> condition) {
+    static void await(Program client, String what, Callable<Boolean> condition) {
         Awaitility.await(what)
                 .atMost(Duration.ofMinutes(15))
                 .pollInterval(Duration.ofMillis(300))

@@ -146,6 +146,14 @@ public final class UpgradeExample {
     }
 
     /** Sets the manifest's upgrade gates. */
+    public UpgradeExample withKubeadm() {
+        var policy = manifest.upgrade().toBuilder()
+                .controlPlane(UpgradePolicy.KUBEADM)
+                .build();
+        manifest = manifest.toBuilder().upgrade(policy).build();
+        return this;
+    }
+
     public UpgradeExample gates(UpgradeGates gates) {
         var policy = manifest.upgrade().toBuilder().gates(gates).build();
         manifest = manifest.toBuilder().upgrade(policy).build();

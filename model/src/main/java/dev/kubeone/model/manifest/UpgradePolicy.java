@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param windows the maintenance windows; empty means no restriction
  * @param gates additional checks after each batch; absent in histories of older versions
  * @param returnMinutes how long the run waits at the end to upgrade unreachable quarantined workers; 0 disables waiting
+ * @param controlPlane {@link #FAST} or {@link #KUBEADM}
  */
 @RecordBuilder
 public record UpgradePolicy(
@@ -27,9 +28,16 @@ public record UpgradePolicy(
         List<Group> groups,
         List<MaintenanceWindow> windows,
         UpgradeGates gates,
-        int returnMinutes) {
+        int returnMinutes,
+        String controlPlane) {
+    /** Replaces the static pods of a control plane together. */
+    public static final String FAST = "fast";
+
+    /** Lets kubeadm replace the static pods one at a time. */
+    public static final String KUBEADM = "kubeadm";
+
     public static final UpgradePolicy DEFAULT =
-            new UpgradePolicy(List.of(), "1", false, "1", List.of(), List.of(), UpgradeGates.NONE, 0);
+            new UpgradePolicy(List.of(), "1", false, "1", List.of(), List.of(), UpgradeGates.NONE, 0, FAST);
 
     public UpgradePolicy {
         through = through == null ? List.of() : List.copyOf(through);
@@ -38,6 +46,7 @@ public record UpgradePolicy(
         groups = groups == null ? List.of() : List.copyOf(groups);
         windows = windows == null ? List.of() : List.copyOf(windows);
         gates = gates == null ? UpgradeGates.NONE : gates;
+        controlPlane = controlPlane == null ? FAST : controlPlane;
     }
 
     public UpgradePolicyBuilder toBuilder() {

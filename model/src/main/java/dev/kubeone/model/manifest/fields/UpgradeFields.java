@@ -29,6 +29,12 @@ final class UpgradeFields {
                     TextCheck.VERSION,
                     "Patch versions to use for intermediate minor releases, instead of the latest known ones.")
             .like("[1.34.4]");
+    static final Field<String> CONTROL_PLANE = Field.of(
+                    "controlPlane",
+                    new Choice(List.of(UpgradePolicy.FAST, UpgradePolicy.KUBEADM)),
+                    "How the static pods of a control plane are replaced: together, or one at a time by kubeadm. A single "
+                            + "control plane always uses kubeadm.")
+            .or(UpgradePolicy.FAST);
     static final Field<String> MAX_UNAVAILABLE = text(
                     "maxUnavailable",
                     TextCheck.HOSTS,
@@ -178,6 +184,7 @@ final class UpgradeFields {
                     .windows(v.get(WINDOWS))
                     .gates(v.get(GATES))
                     .returnMinutes(v.get(RETURN_MINUTES))
+                    .controlPlane(v.get(CONTROL_PLANE))
                     .build(),
             THROUGH,
             MAX_UNAVAILABLE,
@@ -186,7 +193,8 @@ final class UpgradeFields {
             GROUPS,
             WINDOWS,
             GATES,
-            RETURN_MINUTES);
+            RETURN_MINUTES,
+            CONTROL_PLANE);
 
     private UpgradeFields() {}
 }

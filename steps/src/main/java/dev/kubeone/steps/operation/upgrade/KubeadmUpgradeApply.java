@@ -22,13 +22,18 @@ import java.util.Set;
  * manifest, then runs {@code kubeadm upgrade apply}.
  */
 public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.Inputs>, ScriptStep {
-    /** @param controlPlanes the number of control plane nodes */
+    /**
+     * @param controlPlanes the number of control plane nodes
+     * @param fast see {@link ControlPlaneUpgrade#fast}; absent in plans of older versions, as is {@code node}
+     */
     public record Inputs(
             String kubernetesVersion,
             String kubeadmConfig,
             ControlPlaneFiles.Inputs files,
             Encryption.Inputs encryption,
-            int controlPlanes) {}
+            int controlPlanes,
+            Optional<Boolean> fast,
+            Optional<String> node) {}
 
     @Override
     public String title() {
@@ -53,14 +58,14 @@ public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.I
                 new KubeadmConfig(view).upgrade(host),
                 ControlPlaneFiles.inputs(view),
                 Encryption.inputs(view.manifest()),
-                view.controlPlanes().size());
+                view.controlPlanes().size(),
+                Optional.of(ControlPlaneUpgrade.fast(view)),
+                Optional.of(host.nodeName()));
     }
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass())
-                .with("encryption/encryption.sh", "etcd/own-member.sh", "etcd/etcd.sh", "etcd/leadership.sh")
-                .with("operation/upgrade/upgrade.sh");
+        return ControlPlaneUpgrade.script(getClass());
     }
 
     @Override

@@ -21,8 +21,14 @@ import java.util.Set;
  * Upgrades the kubelet configuration and any control plane components on each node except the first control plane node.
  */
 public final class KubeadmUpgradeNode implements HostStep<KubeadmUpgradeNode.Inputs>, ScriptStep {
+    /** @param fast see {@link ControlPlaneUpgrade#fast}; absent for workers and in plans of older versions */
     public record Inputs(
-            String kubernetesVersion, String role, ControlPlaneFiles.Inputs files, Encryption.Inputs encryption) {}
+            String kubernetesVersion,
+            String role,
+            ControlPlaneFiles.Inputs files,
+            Encryption.Inputs encryption,
+            Optional<Boolean> fast,
+            Optional<String> node) {}
 
     @Override
     public String title() {
@@ -42,18 +48,19 @@ public final class KubeadmUpgradeNode implements HostStep<KubeadmUpgradeNode.Inp
     }
 
     private static Inputs inputs(ClusterView view, HostView host) {
+        var controlPlane = Optional.of(host).filter(HostView::controlPlane);
         return new Inputs(
                 view.version(),
                 host.role().word(),
                 host.controlPlane() ? ControlPlaneFiles.inputs(view) : ControlPlaneFiles.Inputs.NONE,
-                host.controlPlane() ? Encryption.inputs(view.manifest()) : Encryption.Inputs.NONE);
+                host.controlPlane() ? Encryption.inputs(view.manifest()) : Encryption.Inputs.NONE,
+                controlPlane.map(any -> ControlPlaneUpgrade.fast(view)),
+                controlPlane.map(HostView::nodeName));
     }
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass())
-                .with("encryption/encryption.sh", "etcd/own-member.sh", "etcd/etcd.sh", "etcd/leadership.sh")
-                .with("operation/upgrade/upgrade.sh");
+        return ControlPlaneUpgrade.script(getClass());
     }
 
     @Override

@@ -3,7 +3,7 @@
 # Inputs:  KUBERNETES_VERSION   without a leading v
 #          ROLE                 control-plane or worker
 #          AUDIT_POLICY, … API_SERVER_FILE_<n>   optional API server files; see write_api_server_files
-#          CHANGED_BY_OTHERS    see KubeadmUpgradeApply.sh; control plane nodes only
+#          FAST, NODE, CHANGED_BY_OTHERS   see KubeadmUpgradeApply.sh; control plane nodes only
 #          ENCRYPTION, and as a secret ENCRYPTION_CONFIGURATION: see encryption/encryption.sh
 # Effect:  static pods, certificates and the kubelet's configuration are upgraded; the kubelet binary is not
 
@@ -20,10 +20,16 @@ mark_started
 write_api_server_files
 if [[ ${ENCRYPTION:-} == given ]]; then write_encryption key || true; fi
 keep_changes
-# Upgrade the API server first, so that it can use the other etcd members while the local one restarts.
-if depends_on_own_member; then upgrade node --etcd-upgrade=false; fi
-hand_over_leadership
-upgrade node
+if [[ ${FAST:-} == true ]]; then
+  upgrade node phase preflight
+  replace_static_pods
+  upgrade node --skip-phases=preflight,control-plane
+else
+  # Upgrade the API server first, so that it can use the other etcd members while the local one restarts.
+  if depends_on_own_member; then upgrade node --etcd-upgrade=false; fi
+  hand_over_leadership
+  upgrade node
+fi
 give_back_changes
 mark_done
 changed "control plane $KUBERNETES_VERSION"

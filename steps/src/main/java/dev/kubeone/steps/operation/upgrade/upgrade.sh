@@ -5,19 +5,21 @@
 
 manifests=/etc/kubernetes/manifests
 started=$KUBEONE_STATE/upgrade-started
+boot_rule=/etc/tmpfiles.d/kubeone-upgrade.conf
 
-# kubeadm moves the old manifest away before installing the new one. Recover from a power failure between the two.
+# An upgrade removes the old manifest before it installs the new one. Recover from a failure between the two.
 restore_lost_manifests() {
   local component kept
   for component in etcd kube-apiserver kube-controller-manager kube-scheduler; do
     if [[ -e $manifests/$component.yaml ]]; then continue; fi
-    kept=$(find /etc/kubernetes/tmp -path "*kubeadm-backup-manifests*/$component.yaml" -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -1 | cut -d' ' -f2-)
+    kept=$(find /etc/kubernetes/tmp -path "*kubeadm-backup-manifests*/$component.yaml" -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -1 | cut -d' ' -f2- || true)
     if [[ -n $kept ]]; then
       cp "$kept" "/etc/kubernetes/$component.kubeone-new"
       mv "/etc/kubernetes/$component.kubeone-new" "$manifests/$component.yaml"
-      changed "$component.yaml restored from kubeadm's backup"
+      changed "$component.yaml restored from its backup"
     fi
   done
+  rm -f "$boot_rule"
 }
 
 # An interrupted attempt leaves the marker, which identifies a partially upgraded host.

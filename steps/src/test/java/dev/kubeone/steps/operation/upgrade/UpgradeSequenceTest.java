@@ -12,6 +12,7 @@ import dev.kubeone.model.plan.Stage;
 import dev.kubeone.steps.Golden;
 import dev.kubeone.steps.UpgradeExample;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class UpgradeSequenceTest {
@@ -188,6 +189,17 @@ class UpgradeSequenceTest {
                 .extracting(PlannedStep::host)
                 .containsExactly("cp-1", "cp-2", "cp-3");
         assertThat(steps.get(0).inputs().get("KUBEADM_CONFIG")).contains("audit-policy-file");
+    }
+
+    @Test
+    void staticPodsAreReplacedTogetherUnlessTheManifestAsksForKubeadm() {
+        assertThat(fast(UpgradeExample.at("1.33.13"))).containsExactly("true", "true", "true");
+        assertThat(fast(UpgradeExample.at("1.33.13").withKubeadm())).containsExactly("false", "false", "false");
+    }
+
+    private static Stream<String> fast(UpgradeExample example) {
+        return steps(example).stream()
+                .flatMap(step -> Stream.ofNullable(step.inputs().get("FAST")));
     }
 
     private static List<PlannedStep> steps(UpgradeExample example) {

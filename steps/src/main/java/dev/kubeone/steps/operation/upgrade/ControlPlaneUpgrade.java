@@ -1,0 +1,26 @@
+package dev.kubeone.steps.operation.upgrade;
+
+import dev.kubeone.model.manifest.UpgradePolicy;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.scripts.Script;
+
+/** What the steps that upgrade a control plane have in common. */
+final class ControlPlaneUpgrade {
+    private ControlPlaneUpgrade() {}
+
+    /**
+     * Whether a host's static pods are replaced together instead of one at a time by kubeadm. That needs another control
+     * plane to serve the API meanwhile.
+     */
+    static boolean fast(ClusterView view) {
+        return view.controlPlanes().size() > 1
+                && view.manifest().upgrade().controlPlane().equals(UpgradePolicy.FAST);
+    }
+
+    static Script script(Class<?> step) {
+        return Script.of(step)
+                .with("encryption/encryption.sh", "etcd/own-member.sh", "etcd/etcd.sh", "etcd/leadership.sh")
+                .with("controlplane/health.sh", "kubelet/static-pods.sh")
+                .with("operation/upgrade/upgrade.sh", "operation/upgrade/replace-pods.sh");
+    }
+}

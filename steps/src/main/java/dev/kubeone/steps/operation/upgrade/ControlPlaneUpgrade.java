@@ -21,6 +21,7 @@ final class ControlPlaneUpgrade {
         return Script.of(step)
                 .with("encryption/encryption.sh", "etcd/own-member.sh", "etcd/etcd.sh", "etcd/leadership.sh")
                 .with("controlplane/health.sh", "kubelet/static-pods.sh")
-                .with("operation/upgrade/upgrade.sh", "operation/upgrade/replace-pods.sh");
+                .with("operation/upgrade/upgrade.sh", "operation/upgrade/render-pods.sh")
+                .with("operation/upgrade/roll-back.sh", "operation/upgrade/replace-pods.sh");
     }
 }

@@ -19,7 +19,9 @@ attempt() {
     esac
   done < <(
     exec 2>&1
-    printf '{\n%s\n} </dev/null' "$2" | timeout -k 1 "$1" bash -s && code=0 || code=$?
+    # bash -s would read the pipe one byte at a time.
+    # shellcheck disable=SC2016 # expands in the collector's shell
+    printf '{\n%s\n} </dev/null' "$2" | timeout -k 1 "$1" bash -c 'eval "$(cat)"' && code=0 || code=$?
     printf '\n@exit=%s\n' "$code"
   )
 }

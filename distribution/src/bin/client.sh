@@ -33,7 +33,7 @@ archive_path() {
   if [ "$major" -ge 25 ]; then use=-XX:AOTCache=; else use=-XX:SharedArchiveFile=; fi
 }
 
-in_background() {
+low_priority_java() {
   # shellcheck disable=SC2086 # one word per option
   nice -n 10 "$java" $quick -Xlog:disable -Dkubeone.home="$home" -cp "$class_path" "$@"
 }
@@ -42,10 +42,10 @@ in_background() {
 # such as all of picocli.
 write_archive() {
   if [ "$major" -ge 25 ]; then
-    in_background -XX:AOTCacheOutput="$1" "$warm_up"
+    low_priority_java -XX:AOTCacheOutput="$1" "$warm_up"
   else
-    in_background -XX:DumpLoadedClassList="$1.config" "$warm_up" &&
-      in_background -Xshare:dump -XX:SharedClassListFile="$1.config" -XX:SharedArchiveFile="$1"
+    low_priority_java -XX:DumpLoadedClassList="$1.config" "$warm_up" &&
+      low_priority_java -Xshare:dump -XX:SharedClassListFile="$1.config" -XX:SharedArchiveFile="$1"
   fi
 }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * Installs and upgrades three control planes and a worker, alternately with a plain kubeadm script and with the product.
  * Each upgrade runs with ten requests per second through the load balancer and a Deployment that has a disruption
  * budget. Writes one line per figure and round to {@code lab/target/bench.tsv}, from which {@code lab/bench} prints the
- * medians. The times are reported, not asserted.
+ * medians.
  */
 @OnLabHosts
 @Tag("long")
@@ -32,7 +32,11 @@ class BenchmarkE2E {
             "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o 'jsonpath={range"
                     + " .items[*].status.conditions[?(@.type==\"Ready\")]}{.status} {.lastTransitionTime}{\"\\n\"}{end}'";
 
-    private record Times(Duration install, Duration upgrade) {}
+    /** The maximum duration of the upgrade, as a fraction of the plain script's. */
+    private static final double MOST = 0.8;
+
+    /** @param badShare the share of requests that failed or were slow during the upgrade */
+    private record Times(Duration install, Duration upgrade, double badShare) {}
 
     @Test
     void noRequestFailsAndTheWorkloadStaysWithinItsBudget() throws IOException {
@@ -43,6 +47,9 @@ class BenchmarkE2E {
             var ours = ours(softly);
             report("upgrade", ours.upgrade(), plain.upgrade());
             report("install", ours.install(), plain.install());
+            softly.assertThat(ours.upgrade().toSeconds())
+                    .isLessThanOrEqualTo((long) (MOST * plain.upgrade().toSeconds()));
+            softly.assertThat(ours.badShare()).isLessThanOrEqualTo(plain.badShare());
         }
         softly.assertAll();
     }
@@ -55,7 +62,7 @@ class BenchmarkE2E {
                     var workload = new GuardedWorkload(hosts, probe)) {
                 var upgrade = plain.run("upgrade", TO).took();
                 print("plain script", probe, workload);
-                return new Times(install, upgrade);
+                return new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
             }
         }
     }
@@ -80,7 +87,7 @@ class BenchmarkE2E {
                 softly.assertThat(probe.failed()).isEmpty();
                 softly.assertThat(workload.breaches()).isEmpty();
                 System.out.println(cluster.client("history", "bench").output());
-                return new Times(install, upgrade);
+                return new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
             }
         }
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -345,19 +344,10 @@ class InterruptedE2E {
                         ": upgrade the kubelet done",
                         "previous failure: the worker stopped");
 
-        // Restarting pods and the tests that run in parallel use both cores for a while.
-        Awaitility.await("an empty upgrade that takes less than 15 seconds")
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(10))
-                .atMost(Duration.ofMinutes(3))
-                .until(() -> emptyUpgrade(wanted).compareTo(Duration.ofSeconds(15)) < 0);
-    }
-
-    private static Duration emptyUpgrade(Path manifest) {
-        var ended =
-                cluster.client("start-upgrade", "-y", "-m", manifest.toString()).mustSucceed();
-        assertThat(ended.output()).contains("othing to do");
-        return ended.took();
+        var again =
+                cluster.client("start-upgrade", "-y", "-m", wanted.toString()).mustSucceed();
+        assertThat(again.output()).contains("othing to do");
+        assertThat(again.took()).isLessThan(Duration.ofSeconds(15));
     }
 
     private static void assertEveryHostAt(String version) {

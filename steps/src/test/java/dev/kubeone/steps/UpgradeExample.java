@@ -145,7 +145,6 @@ public final class UpgradeExample {
         return this;
     }
 
-    /** Sets the manifest's upgrade gates. */
     public UpgradeExample withKubeadm() {
         var policy = manifest.upgrade().toBuilder()
                 .controlPlane(UpgradePolicy.KUBEADM)
@@ -154,6 +153,7 @@ public final class UpgradeExample {
         return this;
     }
 
+    /** Sets the manifest's upgrade gates. */
     public UpgradeExample gates(UpgradeGates gates) {
         var policy = manifest.upgrade().toBuilder().gates(gates).build();
         manifest = manifest.toBuilder().upgrade(policy).build();

@@ -42,7 +42,7 @@ final class KubeOneCommands {
     /** Registers the commands that the words name, or all commands if they name none or one that lists them. */
     static void register(CommandLine root, Dialect dialect, String... words) {
         if (words.length == 1 && ROOT_ONLY.contains(words[0])) {
-            // Reading the flags of all commands would double the run time. The synopsis needs one command.
+            // Reading the flags of all commands is slow. The synopsis needs one command.
             root.addSubcommand("version", CommandSpec.create());
             return;
         }

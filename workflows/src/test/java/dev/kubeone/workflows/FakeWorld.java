@@ -72,6 +72,7 @@ public final class FakeWorld implements ObservationActivities {
 
     public final List<StepInput> inputs = new CopyOnWriteArrayList<>();
     public final List<HostRequest> looks = new CopyOnWriteArrayList<>();
+    public final List<ApiRequest> apiRequests = new CopyOnWriteArrayList<>();
     public final List<RunNotice> told = new CopyOnWriteArrayList<>();
 
     /** The IDs of the workflows that sent the notifications. */
@@ -179,6 +180,7 @@ public final class FakeWorld implements ObservationActivities {
 
     @Override
     public ApiFacts observeApi(ApiRequest request) {
+        apiRequests.add(request);
         return ApiFacts.NONE;
     }
 

@@ -47,7 +47,7 @@ record ClusterInspection(
     }
 
     private List<Symptom> probed() {
-        return request.kind().needs(Facts.PROBE_PODS)
+        return request.kind().needs(Facts.PROBE_PODS) && !request.withoutProbePods()
                 ? observer.pods().observe(api, facts.nodes(), request)
                 : List.of();
     }

@@ -11,9 +11,15 @@ import java.util.List;
  * @param kind the kind of run, which determines what is observed; null in older histories
  * @param files for a reconcile, the addons to compare the cluster's objects with; null in older histories
  * @param allDifferences whether to report all object differences instead of only the first few
+ * @param withoutProbePods whether to omit the probe pods, although the kind of run uses them
  */
 public record ApiRequest(
-        KubeOneCluster manifest, List<HostFacts> hosts, RunKind kind, FileBundle files, boolean allDifferences) {
+        KubeOneCluster manifest,
+        List<HostFacts> hosts,
+        RunKind kind,
+        FileBundle files,
+        boolean allDifferences,
+        boolean withoutProbePods) {
     public ApiRequest {
         kind = kind == null ? RunKind.INSTALL : kind;
         files = files == null ? FileBundle.EMPTY : files;
@@ -21,6 +27,6 @@ public record ApiRequest(
 
     /** Requests only the first few differences. */
     public ApiRequest(KubeOneCluster manifest, List<HostFacts> hosts, RunKind kind, FileBundle files) {
-        this(manifest, hosts, kind, files, false);
+        this(manifest, hosts, kind, files, false, false);
     }
 }

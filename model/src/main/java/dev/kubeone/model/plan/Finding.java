@@ -17,6 +17,9 @@ public record Finding(
     /** The suffix after the host name in the ID of a finding for a node that is not Ready. */
     public static final String NOT_READY = "ready";
 
+    /** The ID of a symptom that probe pods found, or its prefix if it names a node. */
+    public static final String PROBE = "probe";
+
     public Finding {
         differences = differences == null ? List.of(Difference.because(what)) : List.copyOf(differences);
     }
@@ -25,6 +28,11 @@ public record Finding(
     public static Finding of(
             String id, DriftKind kind, String host, List<Difference> differences, String next, long sinceMs) {
         return new Finding(id, kind, host, Difference.sentences(differences), next, sinceMs, differences);
+    }
+
+    /** Whether only probe pods can detect this finding. */
+    public boolean fromProbePods() {
+        return id.startsWith(PlannedStep.CLUSTER + "/" + PROBE);
     }
 
     /** Formats the finding as one line, without the suggested action. */

@@ -12,6 +12,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
+import dev.kubeone.model.plan.Finding;
 import dev.kubeone.steps.firewall.ConnectionObserver;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.kubernetes.ClusterApi;
@@ -78,7 +79,7 @@ public final class PodObserver {
                         request.manifest().containerRuntime().containerd().sandboxImage())) {
             if (!probes.refusal().isEmpty()) {
                 return List.of(new Symptom(
-                        "probe",
+                        Finding.PROBE,
                         "the API server rejects a new pod or Service in kube-system: " + probes.refusal(),
                         "fix the reported error; exempt kube-system from the quota, policy or webhook"));
             }
@@ -92,7 +93,7 @@ public final class PodObserver {
             // A read-only API still serves reads, which guards need to report the cause.
             return List.of(
                     new Symptom(
-                            "probe",
+                            Finding.PROBE,
                             "could not check that new pods start: "
                                     + e.failure().why(),
                             "check that the API servers and etcd accept writes; their logs are under /var/log/pods on the control planes"));
@@ -168,7 +169,7 @@ public final class PodObserver {
                 .stream()
                 .limit(MOST)
                 .map(same -> new Symptom(
-                        "probe/" + same.get(0).node(),
+                        Finding.PROBE + "/" + same.get(0).node(),
                         "on "
                                 + ConnectionObserver.some(
                                         same.stream().map(Fault::node).toList()) + " "

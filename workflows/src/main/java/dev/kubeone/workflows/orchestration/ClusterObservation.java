@@ -45,13 +45,18 @@ final class ClusterObservation {
     }
 
     ClusterFacts cluster() {
+        return cluster(false);
+    }
+
+    private ClusterFacts cluster(boolean withoutProbePods) {
         var facts = hosts.at(run.request().manifest().hosts(), this::awaited);
         var request = new ApiRequest(
                 run.request().manifest(),
                 facts,
                 run.kind(),
                 run.kind().needs(RunKind.Facts.OBJECTS) ? run.request().files() : FileBundle.EMPTY,
-                run.request().options().allDifferences());
+                run.request().options().allDifferences(),
+                withoutProbePods);
         var closed = closedPorts(facts);
         var api = HostObservations.begin(
                         "cluster: observe API", activities -> Async.function(activities::observeApi, request))
@@ -97,13 +102,15 @@ final class ClusterObservation {
      * retried for a minute, because its kubelet or the pod network may have just started.
      */
     Plan whatIsLeft() {
-        var facts = cluster();
+        // The result keeps only those system findings that the plan had, so probe pods can only confirm a repair.
+        var withoutProbePods = run.plan().findings().stream().noneMatch(Finding::fromProbePods);
+        var facts = cluster(withoutProbePods);
         var left = plan(facts);
         for (var more = 0;
                 more < MORE_OBSERVATIONS && ((!left.nothingToDo() && silent(facts)) || notReady(left));
                 more++) {
             Workflow.sleep(BETWEEN_OBSERVATIONS);
-            facts = cluster();
+            facts = cluster(withoutProbePods);
             left = plan(facts);
         }
         return left;

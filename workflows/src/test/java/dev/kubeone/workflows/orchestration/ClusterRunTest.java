@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.ApproveRequest;
 import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.messages.FileBundle;
@@ -157,6 +158,19 @@ class ClusterRunTest {
         world = new FakeWorld().wants("All", lane(step("cp-1", "A")));
         world.found.add(starting);
         assertThat(new Run(world).autoApproved().end().state()).isEqualTo(RunState.DRIFT_FOUND);
+    }
+
+    @Test
+    void probePodsRunAgainOnlyToConfirmTheirOwnFinding() {
+        var world = new FakeWorld().wants("All", lane(step("cp-1", "A")));
+        new Run(world).autoApproved().end();
+        assertThat(world.apiRequests).map(ApiRequest::withoutProbePods).containsExactly(false, true);
+
+        world = new FakeWorld().wants("All", lane(step("cp-1", "A")));
+        world.found.add(Finding.of(
+                "cluster/probe/w-1", DriftKind.system, "cluster", List.of(Difference.because("no DNS")), "", 0));
+        new Run(world).autoApproved().end();
+        assertThat(world.apiRequests).map(ApiRequest::withoutProbePods).containsExactly(false, false);
     }
 
     @Test

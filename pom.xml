@@ -64,8 +64,7 @@
     <s3proxy.version>3.0.0</s3proxy.version>
     <slf4j.version>2.0.19</slf4j.version>
     <sshj.version>0.40.0</sshj.version>
-    <temporal.version>1.39.0</temporal.version>
-    <temporal.envconfig.version>1.38.0</temporal.envconfig.version>
+    <temporal.version>1.38.0</temporal.version>
     <tink.version>1.17.0</tink.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <excluded.tests>long</excluded.tests>
@@ -104,12 +103,6 @@
         <version>${micrometer.version}</version>
         <type>pom</type>
         <scope>import</scope>
-      </dependency>
-      <dependency>
-        <!-- There is no later one. -->
-        <groupId>io.temporal</groupId>
-        <artifactId>temporal-envconfig</artifactId>
-        <version>${temporal.envconfig.version}</version>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>

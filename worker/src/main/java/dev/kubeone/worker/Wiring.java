@@ -193,7 +193,7 @@ final class Wiring implements AutoCloseable {
     /** Runs daily in the background, independently of runs. */
     private void tend() {
         try {
-            new UnneededPayloads(connection.client()).remove(Instant.now());
+            new UnneededPayloads(connection.client(), connection.payloads()).remove(Instant.now());
         } catch (RuntimeException e) {
             LOG.warn("could not remove unused payloads; will retry in 24 hours", e);
         }

@@ -6,10 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.kubeone.workflows.payloads.NamedStore;
 import io.temporal.api.common.v1.Payload;
-import io.temporal.payload.storage.StorageDriverRetrieveContext;
-import io.temporal.payload.storage.StorageDriverStoreContext;
-import io.temporal.payload.storage.StorageDriverTargetInfo;
-import io.temporal.payload.storage.StorageDriverWorkflowInfo;
+import io.temporal.payload.context.WorkflowSerializationContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,14 +23,11 @@ import org.junit.jupiter.api.parallel.Resources;
  */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
 class PayloadsInS3Test {
-    private static final StorageDriverStoreContext DEMO = new StorageDriverStoreContext() {
-        @Override
-        public StorageDriverTargetInfo getTarget() {
-            return new StorageDriverWorkflowInfo("default", "cluster/demo", null, null);
-        }
-    };
-    private static final Payload PAYLOAD =
-            Payload.newBuilder().setData(ByteString.copyFromUtf8("marker")).build();
+    private static final WorkflowSerializationContext DEMO =
+            new WorkflowSerializationContext("default", "cluster/demo");
+    private static final Payload PAYLOAD = Payload.newBuilder()
+            .setData(ByteString.copyFromUtf8("marker".repeat(30_000)))
+            .build();
 
     @TempDir
     Path folder;
@@ -61,13 +55,9 @@ class PayloadsInS3Test {
                 "KUBEONE_PAYLOADS", "s3://" + S3Server.BUCKET + "/payloads",
                 "KUBEONE_PAYLOADS_ENDPOINT", "http://127.0.0.1:" + server.port(),
                 "KUBEONE_PAYLOADS_KEY", key.toString());
-        var client = NamedStore.of(environment).getDrivers().get(0);
-        var claims = client.store(DEMO, List.of(PAYLOAD, PAYLOAD)).join();
+        var references = NamedStore.of(environment).withContext(DEMO).encode(List.of(PAYLOAD, PAYLOAD));
         assertThat(server.keys("payloads")).hasSize(1);
-        var worker = NamedStore.of(environment).getDrivers().get(0);
-        assertThat(worker.retrieve(new StorageDriverRetrieveContext() {}, claims)
-                        .join())
-                .containsExactly(PAYLOAD, PAYLOAD);
+        assertThat(NamedStore.of(environment).decode(references)).containsExactly(PAYLOAD, PAYLOAD);
     }
 
     @Test

@@ -10,12 +10,13 @@ import dev.kubeone.workflows.payloads.LargePayloads;
 import dev.kubeone.workflows.payloads.NamedStore;
 import dev.kubeone.workflows.payloads.PayloadStore;
 import io.temporal.client.WorkflowClientOptions;
+import io.temporal.common.converter.CodecDataConverter;
 import io.temporal.envconfig.ClientConfigProfile;
 import io.temporal.envconfig.LoadClientConfigProfileOptions;
-import io.temporal.payload.storage.ExternalStorage;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,10 +28,10 @@ public final class ServerProfile {
     private static final String DEFAULT_NAMESPACE = "default";
 
     private final ClientConfigProfile profile;
-    private final ExternalStorage large;
+    private final LargePayloads large;
     private final Scope metrics;
 
-    private ServerProfile(ClientConfigProfile profile, ExternalStorage large, Scope metrics) {
+    private ServerProfile(ClientConfigProfile profile, LargePayloads large, Scope metrics) {
         this.profile = profile;
         this.large = large;
         this.metrics = metrics;
@@ -66,7 +67,7 @@ public final class ServerProfile {
         }
     }
 
-    private static ExternalStorage store(Map<String, String> environment) {
+    private static LargePayloads store(Map<String, String> environment) {
         try {
             return NamedStore.of(environment);
         } catch (IllegalArgumentException wrong) {
@@ -152,12 +153,15 @@ public final class ServerProfile {
         }
     }
 
+    PayloadStore payloads() {
+        return large.store();
+    }
+
     /** Returns client options with the serialization that all KubeOne processes share. */
     WorkflowClientOptions client() {
         return WorkflowClientOptions.newBuilder(profile.toWorkflowClientOptions())
                 .setNamespace(nonBlank(profile.getNamespace()).orElse(DEFAULT_NAMESPACE))
-                .setDataConverter(WorkflowJson.dataConverter())
-                .setExternalStorage(large)
+                .setDataConverter(new CodecDataConverter(WorkflowJson.dataConverter(), List.of(large)))
                 .build();
     }
 

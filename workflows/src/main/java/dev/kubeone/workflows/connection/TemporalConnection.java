@@ -3,6 +3,7 @@ package dev.kubeone.workflows.connection;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.contract.RunAttributes;
+import dev.kubeone.workflows.payloads.PayloadStore;
 import dev.kubeone.workflows.trust.Signer;
 import dev.kubeone.workflows.trust.SigningClient;
 import io.grpc.StatusRuntimeException;
@@ -26,6 +27,7 @@ public final class TemporalConnection implements AutoCloseable {
     private final boolean testServer;
     private final InFlightActivities inFlight;
     private final NetworkThread network;
+    private final PayloadStore payloads;
 
     private TemporalConnection(
             WorkflowServiceStubs stubs,
@@ -33,7 +35,9 @@ public final class TemporalConnection implements AutoCloseable {
             String address,
             boolean testServer,
             InFlightActivities inFlight,
-            NetworkThread network) {
+            NetworkThread network,
+            PayloadStore payloads) {
+        this.payloads = payloads;
         this.inFlight = inFlight;
         this.network = network;
         this.stubs = stubs;
@@ -81,7 +85,8 @@ public final class TemporalConnection implements AutoCloseable {
                     address,
                     testServer,
                     inFlight,
-                    network);
+                    network,
+                    profile.payloads());
         } catch (StatusRuntimeException unanswered) {
             end(stubs, network);
             throw ServerFailures.of(address, unanswered);
@@ -133,6 +138,10 @@ public final class TemporalConnection implements AutoCloseable {
     /** Returns the activities that a worker on this connection is executing. */
     public InFlightActivities inFlight() {
         return inFlight;
+    }
+
+    public PayloadStore payloads() {
+        return payloads;
     }
 
     /** Returns the server's {@code host:port}. */

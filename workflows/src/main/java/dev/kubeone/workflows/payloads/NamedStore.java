@@ -1,7 +1,6 @@
 package dev.kubeone.workflows.payloads;
 
 import dev.kubeone.workflows.stores.StoreLocation;
-import io.temporal.payload.storage.ExternalStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +24,7 @@ public final class NamedStore {
      *
      * @throws IllegalArgumentException if a variable has an invalid value
      */
-    public static ExternalStorage of(Map<String, String> environment) {
+    public static LargePayloads of(Map<String, String> environment) {
         return StoreLocation.named(VARIABLE, environment)
                 .map(place -> LargePayloads.in(store(place, environment)))
                 .orElseGet(LargePayloads::nowhere);

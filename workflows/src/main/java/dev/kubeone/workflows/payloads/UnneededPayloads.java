@@ -16,20 +16,21 @@ public final class UnneededPayloads {
     private static final Duration MARGIN = Duration.ofDays(1);
 
     private final WorkflowClient client;
+    private final PayloadStore store;
 
-    public UnneededPayloads(WorkflowClient client) {
+    public UnneededPayloads(WorkflowClient client, PayloadStore store) {
         this.client = client;
+        this.store = store;
     }
 
     /** @param now the current time; recently written payloads are always kept */
     public void remove(Instant now) {
-        LargePayloads.storeOf(client.getOptions().getExternalStorage())
-                .ifPresent(store -> store.owners().stream()
-                        .filter(owner -> !owner.equals(LargePayloads.NOBODY))
-                        .forEach(owner -> remove(store, owner, now)));
+        store.owners().stream()
+                .filter(owner -> !owner.equals(LargePayloads.NOBODY))
+                .forEach(owner -> remove(owner, now));
     }
 
-    private void remove(PayloadStore store, String owner, Instant now) {
+    private void remove(String owner, Instant now) {
         var needed = oldestRun(owner).filter(now::isAfter).orElse(now).minus(MARGIN);
         store.of(owner).stream()
                 .filter(kept -> kept.putAt().isBefore(needed))

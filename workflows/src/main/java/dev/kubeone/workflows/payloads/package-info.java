@@ -1,4 +1,4 @@
-/** Temporal external storage for payloads that are too large for a history, verified on retrieval. */
+/** External storage for payloads that are too large for a history, verified on retrieval. */
 @NullMarked
 package dev.kubeone.workflows.payloads;
 

@@ -31,7 +31,7 @@ public record RunStart(WorkflowExecutionStartedEventAttributes event, Instant ti
         var started = first.getWorkflowExecutionStartedEventAttributes();
         return new RunStart(
                 started.toBuilder()
-                        .setInput(LargePayloads.resolved(started.getInput(), options.getExternalStorage()))
+                        .setInput(LargePayloads.resolved(started.getInput(), options.getDataConverter()))
                         .build(),
                 Instant.ofEpochSecond(first.getEventTime().getSeconds()),
                 options.getDataConverter());

@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.kubeone.model.failure.OperatorException;
 import io.temporal.api.common.v1.Payload;
-import io.temporal.payload.storage.StorageDriver;
-import io.temporal.payload.storage.StorageDriverRetrieveContext;
-import io.temporal.payload.storage.StorageDriverStoreContext;
-import io.temporal.payload.storage.StorageDriverTargetInfo;
-import io.temporal.payload.storage.StorageDriverWorkflowInfo;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.payload.codec.PayloadCodec;
+import io.temporal.payload.context.ActivitySerializationContext;
+import io.temporal.payload.context.WorkflowSerializationContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,42 +19,83 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LargePayloadsTest {
     private static final Payload PAYLOAD = Payload.newBuilder()
-            .setData(ByteString.copyFromUtf8("large".repeat(1000)))
+            .setData(ByteString.copyFromUtf8("large".repeat(30_000)))
             .build();
-    private static final StorageDriverStoreContext DEMO = new StorageDriverStoreContext() {
-        @Override
-        public StorageDriverTargetInfo getTarget() {
-            return new StorageDriverWorkflowInfo("default", "cluster/demo", null, null);
-        }
-    };
-    private static final StorageDriverRetrieveContext ANY = new StorageDriverRetrieveContext() {};
 
     @TempDir
     Path folder;
 
     @Test
     void theSamePayloadIsKeptOnceAndComesBack() {
-        var claims = driver().store(DEMO, List.of(PAYLOAD, PAYLOAD)).join();
-        assertThat(claims).hasSize(2);
-        assertThat(claims.get(0)).isEqualTo(claims.get(1));
+        var references = workflow().encode(List.of(PAYLOAD, PAYLOAD));
+        assertThat(references).hasSize(2).allMatch(PayloadReferences::isReference);
+        assertThat(references.get(0)).isEqualTo(references.get(1));
         assertThat(new PayloadDirectory(folder).of("cluster/demo")).hasSize(1);
-        assertThat(driver().retrieve(ANY, claims).join()).containsExactly(PAYLOAD, PAYLOAD);
+        assertThat(direct().decode(references)).containsExactly(PAYLOAD, PAYLOAD);
     }
 
     @Test
     void rejectsAPayloadModifiedInTheStore() throws IOException {
-        var claims = driver().store(DEMO, List.of(PAYLOAD)).join();
+        var references = workflow().encode(List.of(PAYLOAD));
         try (var files = Files.walk(folder)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
                 Files.writeString(file, "something else");
             }
         }
-        assertThatThrownBy(() -> driver().retrieve(ANY, claims))
+        assertThatThrownBy(() -> workflow().decode(references))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("its content does not match its digest");
     }
 
-    private StorageDriver driver() {
-        return LargePayloads.in(new PayloadDirectory(folder)).getDrivers().get(0);
+    @Test
+    void keepsSmallAndMarkedPayloadsAndDirectConversionsInline() {
+        var inline = List.of(
+                Payload.newBuilder().setData(ByteString.copyFromUtf8("small")).build(),
+                PAYLOAD.toBuilder()
+                        .putMetadata(LargePayloads.INLINE, ByteString.copyFromUtf8("true"))
+                        .build());
+        assertThat(workflow().encode(inline)).isEqualTo(inline);
+        assertThat(direct().encode(List.of(PAYLOAD))).containsExactly(PAYLOAD);
+        assertThat(new PayloadDirectory(folder).owners()).isEmpty();
+    }
+
+    /** Histories of stored data format 2 contain such references. */
+    @Test
+    void readsAReferenceInTheFormatOfExternalStorage() {
+        var key = PayloadReferences.key("cluster/demo", PAYLOAD.toByteArray());
+        new PayloadDirectory(folder).put(key, PAYLOAD.toByteArray());
+        var reference = Payload.newBuilder()
+                .putMetadata("encoding", ByteString.copyFromUtf8("json/protobuf"))
+                .putMetadata("messageType", ByteString.copyFromUtf8("temporal.api.sdk.v1.ExternalStorageReference"))
+                .setData(ByteString.copyFromUtf8("""
+                        {"driverName": "kubeone", "claimData": {"sha256": "%s", "owner": "cluster/demo"}}
+                        """.formatted(key.sha256())))
+                .build();
+
+        assertThat(direct().decode(List.of(reference))).containsExactly(PAYLOAD);
+        assertThat(workflow().encode(List.of(PAYLOAD)).get(0).getMetadataMap()).isEqualTo(reference.getMetadataMap());
+    }
+
+    @Test
+    void anActivityIsRetriedIfTheStoreIsUnavailable() throws IOException {
+        var activity = LargePayloads.in(new PayloadDirectory(Files.createFile(folder.resolve("file"))))
+                .withContext(
+                        new ActivitySerializationContext("default", "cluster/demo", "Run", "Step", "queue", false));
+
+        assertThatThrownBy(() -> activity.encode(List.of(PAYLOAD)))
+                .hasMessageContaining("correct KUBEONE_PAYLOADS")
+                .isInstanceOfSatisfying(
+                        ApplicationFailure.class,
+                        failure -> assertThat(failure)
+                                .matches(LargePayloads::failed)
+                                .matches(f -> !f.isNonRetryable()));
+    }
+
+    private PayloadCodec direct() {
+        return LargePayloads.in(new PayloadDirectory(folder));
+    }
+
+    private PayloadCodec workflow() {
+        return direct().withContext(new WorkflowSerializationContext("default", "cluster/demo"));
     }
 }

@@ -3,8 +3,8 @@
 #          go.mod. With "server", build the same version of the server and its PostgreSQL schema tool for tests;
 #          docker-compose.yml runs these as images.
 # Inputs:  $1: empty or "server"; XDG_CACHE_HOME, PATH, GOPROXY; LAB_CACHE (see settings.sh)
-# Effect:  prints the path of the binary. Tries the cache, PATH, the official release (checksum verified), and finally a
-#          build from the Go module proxy, which takes several minutes and resumes if it is interrupted.
+# Effect:  prints the path of the binary. Tries the cache, PATH, the official release (checksum verified), a build from
+#          the Go module proxy, which takes several minutes, and finally conda-forge, which may have another version.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
@@ -44,6 +44,13 @@ build() { # NAME PACKAGE: into the work directory
   (cd "$work" && CGO_ENABLED=0 GOFLAGS=-buildvcs=false "$go" build -mod=mod -ldflags='-s -w' -o "$1" "$2") >&2
 }
 
+packaged() { # into the work directory
+  command -v micromamba >/dev/null || return 1
+  micromamba create -y -q -p "$work/conda" -c conda-forge temporalio-cli >&2 || return 1
+  install -m 755 "$work/conda/bin/temporal" "$work/temporal" || return 1
+  say "the pinned Temporal release is unavailable; using conda-forge's $("$work/temporal" --version)" >&2
+}
+
 # alone_in DIRECTORY: locks the directory and creates a work directory in it, which is removed on exit.
 alone_in() {
   mkdir -p "$1"
@@ -59,7 +66,9 @@ current() { # BINARY
 
 bring_program() { # PATH
   if current "$1"; then return; fi
-  download "$(version_of github.com/temporalio/cli)" 2>/dev/null || build temporal github.com/temporalio/cli/cmd/temporal
+  download "$(version_of github.com/temporalio/cli)" 2>/dev/null ||
+    build temporal github.com/temporalio/cli/cmd/temporal ||
+    packaged || die "could not download, build or install Temporal; put a temporal binary on PATH, then retry"
   mv "$work/temporal" "$1"
 }
 

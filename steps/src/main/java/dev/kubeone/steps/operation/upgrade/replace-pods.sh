@@ -36,8 +36,9 @@ await_stopped() {
   sleep 2
 }
 
-# spares_own_member <directory>: whether that API server uses at least three etcd members, so that it works without the local one.
-spares_own_member() { grep -qs -- '--etcd-servers=.*,.*,' "$1/kube-apiserver.yaml"; }
+# spares_own_member <directory>: whether that API server works without the local etcd member. That takes three members, which are
+# listed after the loopback address.
+spares_own_member() { grep -qs -- '--etcd-servers=.*,.*,.*,' "$1/kube-apiserver.yaml"; }
 
 # remove_manifests <component…>: an API server that needs the local etcd member finishes its requests first.
 remove_manifests() {
@@ -71,32 +72,35 @@ mirrored() {
   [[ $(admin -n kube-system get pod "kube-apiserver-$own_node" -o 'jsonpath={.spec.containers[0].image}') == *":v$KUBERNETES_VERSION"* ]]
 }
 
-# swap_with_etcd <other component…>: etcd takes the longest to stop. An API server that does not need it starts meanwhile.
-swap_with_etcd() {
-  local copy=false
-  wait_until 60 "etcd to be healthy" healthy etcd ||
-    fail "etcd on this host is not healthy: $(last_error etcd)" "run kubeone-client etcd status, fix the cause, then retry"
-  if changes_version etcd; then copy=true; fi
-  remove_manifests etcd "$@"
-  if spares_own_member "$rendered"; then
-    await_stopped "$@"
-    place "$rendered" "$@"
-    set --
-  fi
-  await_stopped etcd "$@"
-  if [[ $copy == true ]]; then copy_etcd_data; fi
-  place "$rendered" etcd "$@"
+# await_replaceable <component…>: etcd's data is copied while it is stopped.
+await_replaceable() {
+  await_stopped "$@"
+  if [[ " $* " == *" etcd "* && $etcd_changes == true ]]; then copy_etcd_data; fi
 }
 
-# swap <component…>
+# swap <component…>: starts the API server first. The kubelet publishes a pod when it starts and when its probes first pass. If
+# the API server is down both times, the kubelet retries only after a minute or more.
 swap() {
+  local component first=() rest=() etcd_changes=false
   echo "replacing $*"
   if [[ $1 == etcd ]]; then
-    swap_with_etcd "${@:2}"
-  else
-    stop_static_pods "$@"
-    place "$rendered" "$@"
+    wait_until 60 "etcd to be healthy" healthy etcd ||
+      fail "etcd on this host is not healthy: $(last_error etcd)" "run kubeone-client etcd status, fix the cause, then retry"
+    if changes_version etcd; then etcd_changes=true; fi
   fi
+  for component in "$@"; do
+    if [[ $component == kube-apiserver ]] || { [[ $component == etcd ]] && ! spares_own_member "$rendered"; }; then
+      first+=("$component")
+    else
+      rest+=("$component")
+    fi
+  done
+  remove_manifests "$@"
+  await_replaceable "${first[@]}"
+  place "$rendered" "${first[@]}"
+  await_replaceable "${rest[@]}"
+  wait_until 30 "the new API server" healthy kube-apiserver || echo "starting the other components without it"
+  place "$rendered" "${rest[@]}"
 }
 
 # replace_static_pods: does the work of the control-plane phase of "kubeadm upgrade".

@@ -63,7 +63,8 @@ record_files() {
   while read -r path; do stat -c '%a %n' "$path" || return 1; done < <(kubernetes_files; kubernetes_secrets) >"$record.new/modes"
   program_versions >"$record.new/programs" || return 1
   echo "$1" >"$record.new/version" || return 1
-  sync -f "$record.new" || return 1
+  # Syncing the whole file system would also write out freshly unpacked images, which takes seconds.
+  find "$record.new" -exec sync {} + || return 1
   rm -rf "$record" || return 1
   mv "$record.new" "$record"
 }

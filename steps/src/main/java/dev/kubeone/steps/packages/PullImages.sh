@@ -11,7 +11,8 @@
 
 # Only kubeadm knows the etcd and CoreDNS versions of a patch release.
 wanted=$(kubeadm config images list --kubernetes-version "v$KUBERNETES_VERSION" ${IMAGE_REPOSITORY:+--image-repository "$IMAGE_REPOSITORY"})
-if [[ $ROLE == worker ]]; then wanted=$(grep -E '/(kube-proxy|coredns)[:/]' <<<"$wanted"); fi
+# Few workers ever run CoreDNS. The control planes pull it, which shows that the registry has it.
+if [[ $ROLE == worker ]]; then wanted=$(grep '/kube-proxy:' <<<"$wanted"); fi
 wanted+=$'\n'$SANDBOX_IMAGE
 
 present=$(ctr --namespace k8s.io images list -q)

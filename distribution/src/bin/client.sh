@@ -18,6 +18,8 @@ warm_up=dev.kubeone.client.warmup.WarmUp
 # methods that are called only a few hundred times saves 7 to 9% of CPU time.
 netty=io.grpc.netty.shaded.io.netty
 quick="-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3 -XX:+UseSerialGC -D$netty.jfr.enabled=false -D$netty.transport.noNative=true"
+# Otherwise picocli opens every jar in search of Groovy, which takes a sixth of the time of --help.
+quick="$quick -Dpicocli.disable.closures=true"
 
 # By default, Java relocates the archive and rewrites every pointer in it, which takes 0.1 s. Other JVMs may not recognize the
 # option that disables relocation.

@@ -15,6 +15,7 @@ import io.temporal.serviceclient.OperatorServiceStubsOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A verified connection to a Temporal server, used by both the client and the worker. */
@@ -71,6 +72,8 @@ public final class TemporalConnection implements AutoCloseable {
                 .addGrpcClientInterceptor(inFlight)
                 .addGrpcClientInterceptor(new Uncompressed());
         deadlines.bound(options);
+        // Loading the serialization classes takes about as long as connecting, so the two run in parallel.
+        var clientOptions = CompletableFuture.supplyAsync(() -> options(profile, signer));
         var network = new NetworkThread();
         var stubs = WorkflowServiceStubs.newServiceStubs(
                 options.setChannelInitializer(network::serve).build());
@@ -81,7 +84,7 @@ public final class TemporalConnection implements AutoCloseable {
             }
             return new TemporalConnection(
                     stubs,
-                    WorkflowClient.newInstance(stubs, options(profile, signer)),
+                    WorkflowClient.newInstance(stubs, clientOptions.join()),
                     address,
                     testServer,
                     inFlight,

@@ -10,10 +10,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Installs and upgrades three control planes and a worker, alternately with a plain kubeadm script and with the product.
@@ -35,32 +39,49 @@ class BenchmarkE2E {
     /** The maximum duration of the upgrade, as a fraction of the plain script's. */
     private static final double MOST = 0.8;
 
-    /** @param badShare the share of requests that failed or were slow during the upgrade */
-    private record Times(Duration install, Duration upgrade, double badShare) {}
-
-    @Test
-    void noRequestFailsAndTheWorkloadStaysWithinItsBudget() throws IOException {
-        Files.writeString(FIGURES, "");
-        var softly = new SoftAssertions();
-        for (var round = 1; round <= Integer.getInteger("kubeone.rounds", 1); round++) {
-            var plain = plain();
-            var ours = ours(softly);
-            report("upgrade", ours.upgrade(), plain.upgrade());
-            report("install", ours.install(), plain.install());
-            softly.assertThat(ours.upgrade().toSeconds())
-                    .isLessThanOrEqualTo((long) (MOST * plain.upgrade().toSeconds()));
-            softly.assertThat(ours.badShare()).isLessThanOrEqualTo(plain.badShare());
+    /** @param floor see {@link HostCpu#floor} */
+    private record Time(Duration took, Duration floor) {
+        Time(HostCpu cpu, Instant from, Instant to) {
+            this(Duration.between(from, to), cpu.floor(from, to));
         }
+    }
+
+    /** @param badShare the share of requests that failed or were slow during the upgrade */
+    private record Times(Time install, Time upgrade, double badShare) {}
+
+    @BeforeAll
+    static void clearFigures() throws IOException {
+        Files.writeString(FIGURES, "");
+    }
+
+    static IntStream rounds() {
+        return IntStream.rangeClosed(1, Integer.getInteger("kubeone.rounds", 1));
+    }
+
+    /** Each round is a separate test, because two rounds exceed the time limit of one. */
+    @ParameterizedTest
+    @MethodSource("rounds")
+    void noRequestFailsAndTheWorkloadStaysWithinItsBudget(int round) throws IOException {
+        System.out.println("round " + round);
+        var softly = new SoftAssertions();
+        var plain = plain();
+        var ours = ours(softly);
+        report("upgrade", ours.upgrade(), plain.upgrade().took());
+        report("install", ours.install(), plain.install().took());
+        softly.assertThat(ours.upgrade().took().toSeconds())
+                .isLessThanOrEqualTo((long) (MOST * plain.upgrade().took().toSeconds()));
+        softly.assertThat(ours.badShare()).isLessThanOrEqualTo(plain.badShare());
         softly.assertAll();
     }
 
     private static Times plain() {
-        try (var hosts = new LabHosts(3, 1)) {
+        try (var hosts = new LabHosts(3, 1);
+                var cpu = new HostCpu(hosts.names())) {
             var plain = new PlainCluster(hosts, 3);
-            var install = plain.run("install", FROM).took();
+            var install = timed(cpu, () -> plain.run("install", FROM));
             try (var probe = new ApiProbe(hosts, PER_SECOND);
                     var workload = new GuardedWorkload(hosts, probe)) {
-                var upgrade = plain.run("upgrade", TO).took();
+                var upgrade = timed(cpu, () -> plain.run("upgrade", TO));
                 print("plain script", probe, workload);
                 return new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
             }
@@ -68,7 +89,8 @@ class BenchmarkE2E {
     }
 
     private static Times ours(SoftAssertions softly) throws IOException {
-        try (var cluster = new LabCluster(3, 1, Map.of())) {
+        try (var cluster = new LabCluster(3, 1, Map.of());
+                var cpu = new HostCpu(cluster.hosts().names())) {
             var hosts = cluster.hosts();
             // The same pod network and components as the plain script, plus metrics-server.
             var text = hosts.manifest("bench").replace("flannel: {}", "external: {}") + "addons: {path: "
@@ -76,13 +98,16 @@ class BenchmarkE2E {
             var old = cluster.write("old", text.replace(TO, FROM));
             var began = Instant.now();
             cluster.install(old).mustSucceed();
-            var install = Duration.between(began, lastReady(hosts));
+            var install = new Time(cpu, began, lastReady(hosts));
             System.out.println(cluster.client("history", "bench").output());
-            report("apply", emptyApply(cluster, old), Duration.ZERO);
+            report("apply", emptyApply(cluster, cpu, old), Duration.ZERO);
             try (var probe = new ApiProbe(hosts, PER_SECOND);
-                    var workload = new GuardedWorkload(hosts, probe);
-                    var client = cluster.startUpgrade(cluster.write("new", text))) {
-                var upgrade = client.await(Duration.ofMinutes(20)).mustSucceed().took();
+                    var workload = new GuardedWorkload(hosts, probe)) {
+                var upgrade = timed(cpu, () -> {
+                    try (var client = cluster.startUpgrade(cluster.write("new", text))) {
+                        client.await(Duration.ofMinutes(20)).mustSucceed();
+                    }
+                });
                 print("start-upgrade", probe, workload);
                 softly.assertThat(probe.failed()).isEmpty();
                 softly.assertThat(workload.breaches()).isEmpty();
@@ -102,19 +127,26 @@ class BenchmarkE2E {
     }
 
     /** Returns the median of three runs, after the cluster's pods have started. */
-    private static Duration emptyApply(LabCluster cluster, Path manifest) {
+    private static Time emptyApply(LabCluster cluster, HostCpu cpu, Path manifest) {
         var hosts = cluster.hosts();
         hosts.onHost(
                 hosts.controlPlane(1),
                 "kubectl --kubeconfig /etc/kubernetes/admin.conf wait --for=condition=Ready pods --all -A --timeout=180s");
-        var times = new ArrayList<Duration>();
+        var times = new ArrayList<Time>();
         for (var run = 0; run < 3; run++) {
-            var ended = cluster.client("apply", "-y", "-m", manifest.toString()).mustSucceed();
-            assertThat(ended.output()).containsIgnoringCase("nothing to do");
-            times.add(ended.took());
+            times.add(timed(cpu, () -> {
+                var ended = cluster.client("apply", "-y", "-m", manifest.toString());
+                assertThat(ended.mustSucceed().output()).containsIgnoringCase("nothing to do");
+            }));
         }
-        Collections.sort(times);
+        times.sort(Comparator.comparing(Time::took));
         return times.get(1);
+    }
+
+    private static Time timed(HostCpu cpu, Runnable work) {
+        var began = Instant.now();
+        work.run();
+        return new Time(cpu, began, Instant.now());
     }
 
     private static void print(String who, ApiProbe probe, GuardedWorkload workload) {
@@ -124,8 +156,9 @@ class BenchmarkE2E {
                 who, probe.summary(), workload.breaches().size(), workload.looks());
     }
 
-    private static void report(String figure, Duration ours, Duration baseline) throws IOException {
-        var line = figure + "\t" + ours.toMillis() + "\t" + baseline.toMillis() + "\n";
+    private static void report(String figure, Time ours, Duration baseline) throws IOException {
+        var line = figure + "\t" + ours.took().toMillis() + "\t" + baseline.toMillis() + "\t"
+                + ours.floor().toMillis() + "\n";
         System.out.print(line);
         Files.writeString(FIGURES, line, StandardOpenOption.APPEND);
     }

@@ -85,6 +85,10 @@ final class LabHosts implements AutoCloseable {
         return prefix + "w-" + number;
     }
 
+    List<String> names() {
+        return names;
+    }
+
     /** Returns the environment variables that select these hosts in a lab script. */
     Map<String, String> environment() {
         return settings;

@@ -35,7 +35,9 @@ final class HostCpu implements AutoCloseable {
 
     /** Returns how long the hosts' work in this interval takes if it has all of this machine's processors. */
     Duration floor(Instant from, Instant to) {
-        assertThat(sampling).as("the sampling of processor time").isNotDone();
+        assertThat(sampling.isDone())
+                .as("the sampling of processor time failed")
+                .isFalse();
         var used =
                 samples.floorEntry(to).getValue().minus(samples.floorEntry(from).getValue());
         return used.dividedBy(Runtime.getRuntime().availableProcessors());

@@ -10,6 +10,9 @@ require (
 	go.temporal.io/server v1.31.2
 )
 
+// Some module proxies lack v1.88.0, which the server requires.
+require github.com/aws/aws-sdk-go-v2/service/lambda v1.88.5
+
 // The Web UI is built separately because it requires a newer server API version.
 // github.com/temporalio/ui-server/v2 v2.53.3
 

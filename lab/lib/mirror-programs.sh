@@ -47,7 +47,7 @@ cni_plugins() {
 
 etcd() { # <server version>
   local tools=${etcd_tools[${1%.*}]} base=go.etcd.io/etcd
-  CGO_ENABLED=0 go_build "etcd-$1" "" "$base/server/v3@$1" etcd=$base/server/v3
+  CGO_ENABLED=0 go_build "etcd-$1" "" "$base/server/v3@${etcd_sources[$1]:-$1}" etcd=$base/server/v3
   CGO_ENABLED=0 go_build "etcdctl-$tools" "" "$base/etcdctl/v3@$tools,$base/etcdutl/v3@$tools" \
     etcdctl=$base/etcdctl/v3 etcdutl=$base/etcdutl/v3
 }

@@ -50,6 +50,8 @@ mirror=$cache
   # etcd servers match the version in kubeadm's image tag. Not every version of the tools is available as a module, so a newer
   # patch of the same minor version is used.
   declare -A etcd_tools=([v3.5]=v3.5.35 [v3.6]=v3.6.8)
+  # Servers that are not available as a module, and the patch version that replaces each.
+  declare -A etcd_sources=([v3.6.6]=v3.6.8)
   node_binaries=(kubeadm kubelet kubectl)
   control_plane_binaries=(kube-apiserver kube-controller-manager kube-scheduler kube-proxy)
 }

@@ -80,7 +80,8 @@ class UnsignedStateIT {
                 .contains("prod: run: upgrade -y, Kubernetes 1.34.4", "cp-1 (192.0.2.11)", "nothing was signed")
                 .contains("prod: schedule: reconcile every 300d, Kubernetes 1.34.4, --fix labels,addons");
         site.allow("bob", "kubeone:operate,kubeone:approve");
-        assertThat(site.as("bob", "sign", "-y").code()).isEqualTo(15);
+        var withoutTheRole = site.as("bob", "sign", "-y");
+        assertThat(withoutTheRole.code()).as(withoutTheRole.output()).isEqualTo(15);
         assertThat(status().state()).isEqualTo(RunState.NEEDS_ATTENTION);
 
         assertThat(site.client("sign", "-y").mustSucceed().output())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.google.protobuf.util.JsonFormat;
+import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.messages.Answer;
 import dev.kubeone.model.messages.ApproveRequest;
@@ -273,7 +274,10 @@ class TrustIT {
             WorkflowClient client, WorkflowStub run, String verb, Object request, String why) {
         var execution = run.getExecution();
         var stub = pinned(client, execution.getWorkflowId(), execution.getRunId());
-        assertThatThrownBy(() -> stub.update(verb, Answer.class, request)).hasStackTraceContaining(why);
+        assertThatThrownBy(() -> stub.update(verb, Answer.class, request))
+                .hasStackTraceContaining(why)
+                .satisfies(rejected -> assertThat(FailureCodec.decode(rejected).map(Failure::kind))
+                        .contains(FailureKind.CREDENTIALS));
     }
 
     private static WorkflowStub pinned(WorkflowClient client, String id, String run) {

@@ -36,7 +36,9 @@ public final class WorkflowJson {
     private WorkflowJson() {}
 
     public static DataConverter dataConverter() {
-        return DefaultDataConverter.newDefaultInstance().withPayloadConverterOverrides(new Records(mapper()));
+        return DefaultDataConverter.newDefaultInstance()
+                .withPayloadConverterOverrides(new Records(mapper()))
+                .withFailureConverter(new RejectionConverter());
     }
 
     /**

@@ -23,7 +23,8 @@ class TwoReleasesE2E {
         try (var cluster = new LabCluster(3, 1, Map.of())) {
             var hosts = cluster.hosts();
             var old = cluster.write("old", hosts.manifest("chained").replace(THROUGH, FROM));
-            var wanted = cluster.write("wanted", hosts.manifest("chained").replace(THROUGH, TO));
+            var path = "upgrade: {through: [" + THROUGH + "]}\n";
+            var wanted = cluster.write("wanted", hosts.manifest("chained").replace(THROUGH, TO) + path);
             cluster.install(old).mustSucceed();
 
             var plan = cluster.client("plan", "--upgrade", "-m", wanted.toString());

@@ -1,5 +1,6 @@
 package dev.kubeone.lab;
 
+import static dev.kubeone.lab.UpgradedCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -195,14 +195,6 @@ class InterruptedE2E {
         assertEveryHostAt(FROM);
         assertThat(cluster.hosts().onHost(cluster.hosts().worker(1), "kubelet --version"))
                 .startsWith("Kubernetes v" + FROM);
-    }
-
-    private static void await(Program client, String what, Callable<Boolean> condition) {
-        Awaitility.await(what)
-                .atMost(Duration.ofMinutes(4))
-                .pollInterval(Duration.ofMillis(100))
-                .failFast("the client ended early", () -> !client.alive())
-                .until(condition);
     }
 
     @Test

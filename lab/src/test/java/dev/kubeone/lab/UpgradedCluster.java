@@ -23,7 +23,9 @@ final class UpgradedCluster {
         Awaitility.await(what)
                 .atMost(Duration.ofMinutes(15))
                 .pollInterval(Duration.ofMillis(300))
-                .failFast("the client ended early", () -> !client.alive())
+                .failFast(() -> assertThat(client.alive())
+                        .withFailMessage(() -> "the client exited before " + what + ":\n" + client.text())
+                        .isTrue())
                 .until(condition);
     }
 

@@ -89,6 +89,7 @@ class UpgradeE2E {
             var old = cluster.write("old", cluster.hosts().manifest("upgraded").replace(TO, FROM));
             var manifest = cluster.manifest("upgraded");
             var installed = cluster.install(old).mustSucceed().took();
+            UpgradedCluster.age(cluster.hosts());
             try (var probe = new ApiProbe(cluster.hosts(), 10);
                     var workload = new GuardedWorkload(cluster.hosts(), probe);
                     var client = cluster.startUpgrade(manifest)) {

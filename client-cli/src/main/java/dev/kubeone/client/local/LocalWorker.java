@@ -28,6 +28,7 @@ final class LocalWorker {
             "KUBEONE_PAYLOADS_ENDPOINT",
             "KUBEONE_PAYLOADS_PATH_STYLE",
             "KUBEONE_PAYLOADS_ENCRYPTION");
+    private static final String OPEN = "ExecutionStatus = 'Running'";
     private static final Duration START = Duration.ofSeconds(60);
     private static final Duration STEP = Duration.ofMillis(150);
 
@@ -49,11 +50,34 @@ final class LocalWorker {
         }
     }
 
-    /** Ensures that a worker is running. Commands that start work need one for the selected host kind. */
+    /** Ensures that a worker is running. Commands that start work need a current one for the selected host kind. */
     void ensure(Server server, Purpose purpose) {
         var looked = purpose == Purpose.LOOK && Arrays.stream(HostKind.values()).anyMatch(this::runs);
-        if (!looked && !runs(HostKind.of(around))) {
-            start(server, HostKind.of(around));
+        if (looked) {
+            return;
+        }
+        var kind = HostKind.of(around);
+        running(kind).filter(this::outdated).ifPresent(worker -> stopIfIdle(server, worker));
+        if (!runs(kind)) {
+            start(server, kind);
+        }
+    }
+
+    private boolean outdated(ProcessRecord worker) {
+        return Launcher.worker(around)
+                .filter(launcher -> WorkerBuild.installed(launcher).supersedes(new WorkerBuild(worker.build())))
+                .isPresent();
+    }
+
+    /** Open runs may need the environment of the running worker, such as its SSH agent and referenced variables. */
+    private void stopIfIdle(Server server, ProcessRecord worker) {
+        if (server.complete() && server.client().countWorkflows(OPEN).getCount() == 0) {
+            around.err().println("Stopping the local worker of an earlier build");
+            worker.stop();
+        } else {
+            around.err()
+                    .println("warning: the local worker is from an earlier build, and is kept while runs may be open;"
+                            + " to replace it now, run: kubeone-client local stop");
         }
     }
 
@@ -88,7 +112,7 @@ final class LocalWorker {
                         folders.allowedSigners().toString()),
                 NOT_INHERITED,
                 folders.log(name(kind)));
-        var record = ProcessRecord.of(process, kind.word(), 0, 0);
+        var record = ProcessRecord.ofWorker(process, kind.word(), WorkerBuild.installed(launcher.get()));
         record.write(folders.record(name(kind)));
         awaitPolling(server, record, kind);
     }

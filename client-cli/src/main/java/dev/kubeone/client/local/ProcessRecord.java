@@ -20,12 +20,17 @@ import java.util.concurrent.TimeoutException;
  * @param kind "server", "test-server", "real" or "simulated"
  * @param port the listen port, or 0
  * @param uiPort the Web UI port, or 0
+ * @param build a worker's {@link WorkerBuild}, or ""
  */
-record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPort) {
+record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPort, String build) {
     private static final Duration GRACE = Duration.ofSeconds(15);
 
     static ProcessRecord of(ProcessHandle process, String kind, int port, int uiPort) {
-        return new ProcessRecord(process.pid(), started(process), kind, port, uiPort);
+        return new ProcessRecord(process.pid(), started(process), kind, port, uiPort, "");
+    }
+
+    static ProcessRecord ofWorker(ProcessHandle process, String kind, WorkerBuild build) {
+        return new ProcessRecord(process.pid(), started(process), kind, 0, 0, build.text());
     }
 
     /** The record, if there is one and its process is alive. */
@@ -46,7 +51,8 @@ record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPo
                     number(properties, "startedAtMs"),
                     properties.getProperty("kind", ""),
                     (int) number(properties, "port"),
-                    (int) number(properties, "uiPort")));
+                    (int) number(properties, "uiPort"),
+                    properties.getProperty("build", "")));
         } catch (IOException cause) {
             throw new UncheckedIOException("could not read " + file, cause);
         } catch (NumberFormatException broken) {
@@ -62,6 +68,7 @@ record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPo
         properties.setProperty("kind", kind);
         properties.setProperty("port", Integer.toString(port));
         properties.setProperty("uiPort", Integer.toString(uiPort));
+        properties.setProperty("build", build);
         var beside = file.resolveSibling(file.getFileName() + ".new");
         try {
             try (var out = Files.newOutputStream(beside)) {

@@ -38,7 +38,7 @@ final class LocalPartsTest {
         var process = BackgroundProcess.start(List.of("sleep", "60"), Map.of(), Set.of(), folder.resolve("log"));
         try {
             var real = ProcessRecord.of(process, "real", 0, 0);
-            var stale = new ProcessRecord(real.pid(), real.startedAtMs() - 1000, "real", 0, 0);
+            var stale = new ProcessRecord(real.pid(), real.startedAtMs() - 1000, "real", 0, 0, "");
 
             assertThat(stale.alive()).isFalse();
             stale.stop();

@@ -1,0 +1,103 @@
+package dev.kubeone.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** The shipped client in local mode, with a running worker that another build has started. */
+@EnabledIfEnvironmentVariable(
+        named = "KUBEONE_LAB",
+        matches = "1",
+        disabledReason = "SKIPPED: only the lab provides the Temporal server")
+@ResourceLock(LabHosts.USUAL)
+class LocalWorkerUpgradeIT {
+    private static final String MANIFEST = """
+            apiVersion: kubeone.k8c.io/v1beta2
+            kind: KubeOneCluster
+            name: prod
+            versions: {kubernetes: 1.34.4}
+            cloudProvider: {none: {}}
+            controlPlane:
+              hosts:
+              - {publicAddress: 192.0.2.11, hostname: cp-1, sshUsername: op, sshPrivateKeyFile: /key}
+            """;
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void stop() {
+        client("local", "stop").mustSucceed();
+    }
+
+    @Test
+    void anEarlierWorkerIsReplacedOnceNoRunIsOpenAndALaterOneIsKept() throws IOException {
+        var manifest = Files.writeString(directory.resolve("kubeone.yaml"), MANIFEST);
+        var fault = directory.resolve("kubeone/simulated/faults/cp-1.yaml");
+        Files.createDirectories(fault.getParent());
+        Files.writeString(fault, "failing: {KubeadmInit: {}}\n");
+        assertThat(client("apply", "-y", "-m", manifest.toString()).output()).contains("an injected fault");
+        var first = worker();
+        // Earlier releases did not record their build.
+        recordBuild("");
+
+        assertThat(client("local", "start").mustSucceed().output()).contains("is kept while runs may be open");
+        assertThat(worker()).isEqualTo(first);
+
+        Files.delete(fault);
+        client("retry", "prod").mustSucceed();
+        client("watch", "prod").mustSucceed();
+        SimulatedSite.patiently("the worker to be replaced")
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> client("local", "start").mustSucceed().output().contains("Stopping the local worker"));
+        var second = worker();
+        assertThat(second).isNotEqualTo(first);
+        assertThat(client("apply", "-y", "-m", manifest.toString())
+                        .mustSucceed()
+                        .output())
+                .containsIgnoringCase("nothing to do");
+
+        recordBuild("build=999.0.0 later");
+        client("local", "start").mustSucceed();
+        assertThat(worker()).isEqualTo(second);
+    }
+
+    private void recordBuild(String line) throws IOException {
+        var record = directory.resolve("kubeone/worker-simulated.properties");
+        Files.writeString(record, Files.readString(record).replaceAll("build=.*", line));
+    }
+
+    private long worker() throws IOException {
+        var status = client("local", "status", "-o", "json").mustSucceed().output();
+        var pid = new ObjectMapper().readTree(status).at("/simulatedWorker/pid").asLong();
+        assertThat(pid).as(status).isPositive();
+        return pid;
+    }
+
+    private Program.Ended client(String... arguments) {
+        var command = new ArrayList<>(List.of(Checkout.CLIENT.toString()));
+        command.addAll(List.of(arguments));
+        var environment = Map.of(
+                "XDG_STATE_HOME",
+                directory.toString(),
+                "XDG_CONFIG_HOME",
+                directory.resolve("config").toString(),
+                "KUBEONE_HOSTS",
+                "simulated",
+                "KUBEONE_SIMULATION_SPEED",
+                "100");
+        return Program.run(environment, command.toArray(String[]::new));
+    }
+}

@@ -65,10 +65,10 @@ up_to_date() {
       \( -path '*/src/*' -o -name pom.xml \) -type f -newer "$here/target/kubeone/lib/.built" -print -quit 2>/dev/null || echo unknown) ]]
 }
 
-# Formatting is checked by ./mvnw verify; here it would only cost downloads.
+# Formatting and static analysis are left to ./mvnw verify.
 build() {
   cd "$here"
-  ./mvnw -q -B -ntp -DskipTests -Dspotless.check.skip=true -Djacoco.skip=true -pl distribution -am package
+  ./mvnw -q -B -ntp -Dquick -pl distribution -am package
   touch target/kubeone/lib/.built
 }
 

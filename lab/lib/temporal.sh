@@ -2,7 +2,7 @@
 # Purpose: install the Temporal binary where the client's local mode expects it, in the version from the client's
 #          go.mod. With "server", build the same version of the server and its PostgreSQL schema tool for tests;
 #          docker-compose.yml runs these as images.
-# Inputs:  $1: empty or "server"; XDG_CACHE_HOME, PATH, GOPROXY; LAB_CACHE (see settings.sh)
+# Inputs:  $1: empty, "server", or "quick" to try conda-forge before a build; XDG_CACHE_HOME, PATH, GOPROXY; LAB_CACHE (see settings.sh)
 # Effect:  prints the path of the binary. Tries the cache, PATH, the official release (checksum verified), a build from
 #          the Go module proxy, which takes several minutes, and finally conda-forge, which may have another version.
 set -euo pipefail
@@ -64,9 +64,10 @@ current() { # BINARY
   [[ -x $1 && $("$1" --version) == *"Server $(version_of go.temporal.io/server),"* ]]
 }
 
-bring_program() { # PATH
-  if current "$1"; then return; fi
+bring_program() { # PATH [quick]
+  if current "$1" || [[ $2 == quick && -x $1 ]]; then return; fi
   download "$(version_of github.com/temporalio/cli)" 2>/dev/null ||
+    { [[ $2 == quick ]] && packaged; } ||
     build temporal github.com/temporalio/cli/cmd/temporal ||
     packaged || die "could not download, build or install Temporal; put a temporal binary on PATH, then retry"
   mv "$work/temporal" "$1"
@@ -92,5 +93,5 @@ if ! current "$folder/temporal" && command -v temporal >/dev/null; then
   exit 0
 fi
 alone_in "$folder"
-bring_program "$folder/temporal"
+bring_program "$folder/temporal" "${1-}"
 echo "$folder/temporal"

@@ -30,5 +30,13 @@
       <fileMode>0644</fileMode>
       <filtered>true</filtered>
     </file>
+    <file>
+      <source>../LICENSE</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../NOTICE</source>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
 </component>

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Purpose: functions shared by both launchers to find Java and build the class path.
-# Inputs:  home (set by the launcher), JAVA_HOME, PATH, LC_ALL, LC_CTYPE, LANG
+# Inputs:  home (set by the launcher), LC_ALL, LC_CTYPE, LANG; JAVA_HOME and PATH, unless a runtime is bundled
 # Effect:  defines functions; prints nothing and starts no process unless there is a problem.
 
 : "${home:?}"
@@ -28,7 +28,9 @@ use_utf8() {
 # running java -version takes as long as a whole command.
 find_java() {
   use_utf8
-  if [ -n "${JAVA_HOME:-}" ]; then
+  if [ -x "$home/runtime/bin/java" ]; then
+    java=$home/runtime/bin/java
+  elif [ -n "${JAVA_HOME:-}" ]; then
     java=$JAVA_HOME/bin/java
     [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, but it does not contain an executable bin/java." \
       "Set JAVA_HOME to an installation of Java 17 or newer, or unset it to use the java on PATH."

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -51,6 +54,23 @@ class UpstreamTest {
                             component.name())
                     .anyMatch(image -> image.endsWith(":" + upstream.version()));
         }
+    }
+
+    @Test
+    void theNoticeFileListsEveryUpstream() throws IOException {
+        var listed = Files.readAllLines(Path.of("../NOTICE")).stream()
+                .filter(line -> line.contains("https://"))
+                .map(line -> line.replaceAll(" +", " "));
+
+        assertThat(listed)
+                .containsExactlyInAnyOrderElementsOf(withUpstream()
+                        .map(Named::getPayload)
+                        .map(component -> String.join(
+                                " ",
+                                component.name(),
+                                component.upstream().license(),
+                                component.upstream().project()))
+                        .toList());
     }
 
     @Test

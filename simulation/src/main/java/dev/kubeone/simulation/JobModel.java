@@ -149,6 +149,13 @@ record JobModel(
                         environment -> List.of("kubeone: changed 8 files recorded"),
                         HostModel::recordFiles));
         BY_NAME.put(
+                "HardenHost",
+                new JobModel(
+                        Duration.ofMillis(300),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed mode of /var/lib/kubelet/config.yaml 600"),
+                        NOTHING));
+        BY_NAME.put(
                 "InheritSettings",
                 new JobModel(
                         Duration.ofMillis(500),

@@ -36,6 +36,7 @@ class StepHarnessTest {
             "DisarmEtcd",
             "EncryptSecrets",
             "FollowCa",
+            "HardenHost",
             "InheritSettings",
             "InstallKeys",
             "MoveKubeconfigs",

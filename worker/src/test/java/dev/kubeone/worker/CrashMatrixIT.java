@@ -94,6 +94,7 @@ class CrashMatrixIT {
             "ConfigureComponents",
             "DecryptSecrets",
             "EncryptSecrets",
+            "HardenHost",
             "CheckControlPlane");
 
     @Test

@@ -16,7 +16,8 @@ public record Features(
         OpenIdConnect openidConnect,
         EncryptionProviders encryptionProviders,
         PodSecurity podSecurity,
-        NodeLocalDns nodeLocalDNS) {
+        NodeLocalDns nodeLocalDNS,
+        Toggle cisHardening) {
     public Features {
         // Manifests in histories of older versions have only metrics-server.
         coreDNS = coreDNS == null ? CoreDns.DEFAULTS : coreDNS;
@@ -30,6 +31,7 @@ public record Features(
         encryptionProviders = encryptionProviders == null ? EncryptionProviders.OFF : encryptionProviders;
         podSecurity = podSecurity == null ? PodSecurity.OFF : podSecurity;
         nodeLocalDNS = nodeLocalDNS == null ? new NodeLocalDns(true) : nodeLocalDNS;
+        cisHardening = cisHardening == null ? Toggle.OFF : cisHardening;
     }
 
     public FeaturesBuilder toBuilder() {

@@ -10,6 +10,7 @@ import dev.kubeone.steps.encryption.SecretsEncryption;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.OnHost;
 import dev.kubeone.steps.feature.Phase;
+import dev.kubeone.steps.hardening.CisHardening;
 import dev.kubeone.steps.helm.HelmReleases;
 import dev.kubeone.steps.kubelet.FileRecord;
 import dev.kubeone.steps.kubelet.HostKubelet;
@@ -46,6 +47,7 @@ public final class Features {
             new ApiServer(),
             new Certificates(),
             new SecretsEncryption(),
+            new CisHardening(),
             new FileRecord(),
             new NodeMetadata(),
             new DefaultAddons(),

@@ -48,7 +48,7 @@ public final class RecordFiles implements HostStep<RecordFiles.Inputs>, ScriptSt
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("kubelet/record.sh");
+        return Script.of(getClass()).with("kubelet/record.sh", "kubelet/modes.sh");
     }
 
     @Override

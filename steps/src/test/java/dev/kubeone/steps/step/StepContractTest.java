@@ -62,6 +62,7 @@ class StepContractTest {
                         "EncryptSecrets",
                         "FindVersion",
                         "FollowCa",
+                        "HardenHost",
                         "InheritSettings",
                         "InstallContainerd",
                         "InstallKeys",

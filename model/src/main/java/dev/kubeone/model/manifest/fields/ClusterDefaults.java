@@ -8,6 +8,7 @@ import dev.kubeone.model.manifest.ClusterNetwork;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.ContainerRuntime;
 import dev.kubeone.model.manifest.Containerd;
+import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.MachineController;
@@ -42,11 +43,29 @@ public final class ClusterDefaults {
                 .cloudProvider(provider)
                 .containerRuntime(new ContainerRuntime(containerd(cluster, releases)))
                 .clusterNetwork(network)
+                .features(hardened(cluster.features()))
                 .proxy(proxy(cluster.proxy(), network))
                 .machineController(new MachineController(machines))
                 .operatingSystemManager(new OperatingSystemManager(
                         deployed(manager.deploy(), machines), manager.enableNonRootDeviceOwnership()))
                 .certificateAuthority(authority(cluster.certificateAuthority(), cluster.caBundle()))
+                .build();
+    }
+
+    /** The CIS benchmark requires an audit log with this minimum retention. */
+    private static Features hardened(Features features) {
+        if (!features.cisHardening().enable()) {
+            return features;
+        }
+        var log = features.staticAuditLog().config();
+        var retained = new Features.AuditLogConfig(
+                log.policyFilePath(),
+                log.logPath(),
+                Math.max(log.logMaxAge(), 30),
+                Math.max(log.logMaxBackup(), 10),
+                Math.max(log.logMaxSize(), 100));
+        return features.toBuilder()
+                .staticAuditLog(new Features.StaticAuditLog(true, retained))
                 .build();
     }
 

@@ -108,6 +108,11 @@ final class FeatureFields {
     static final Field<Features.PodSecurity> POD_SECURITY = Field.of(
             "podSecurity", PodSecurityFields.SHAPE, "Pod Security levels for namespaces without Pod Security labels.");
 
+    static final Field<Features.Toggle> CIS_HARDENING = toggle(
+            "cisHardening",
+            "Apply the CIS Kubernetes Benchmark: an audit log of at least 30 days and 10 files of 100 MB, one-hour"
+                    + " service account tokens, and an owner for etcd's data directory.");
+
     static final Shape<Features> SHAPE = Kinds.shape(
             "features",
             v -> FeaturesBuilder.builder()
@@ -122,6 +127,7 @@ final class FeatureFields {
                     .encryptionProviders(v.get(ENCRYPTION))
                     .podSecurity(v.get(POD_SECURITY))
                     .nodeLocalDNS(v.get(NODE_LOCAL_DNS))
+                    .cisHardening(v.get(CIS_HARDENING))
                     .build(),
             CORE_DNS,
             ALWAYS_PULL,
@@ -133,7 +139,8 @@ final class FeatureFields {
             OPENID,
             ENCRYPTION,
             POD_SECURITY,
-            NODE_LOCAL_DNS);
+            NODE_LOCAL_DNS,
+            CIS_HARDENING);
 
     private static Field<Features.Toggle> toggle(String name, String meaning) {
         Field<Boolean> enable = flag("enable", "Enable the feature.");

@@ -32,6 +32,7 @@ class FieldTablesTest {
             "upgrade.",
             "hostPolicy.",
             "features.podSecurity.",
+            "features.cisHardening.",
             "clusterNetwork.cni.flannel.",
             "clusterNetwork.kubeProxy.nftables");
 

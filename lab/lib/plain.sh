@@ -117,7 +117,8 @@ upgrade_host() { # HOST KUBEADM_COMMAND…
 export DEBIAN_FRONTEND=noninteractive
 apt-get update -qq
 apt-get install -y -qq kubeadm=$number
-$*
+# The script has no gates, so the previous host's API server may still be restarting.
+$* || $*
 SH
   kubectl drain "$host" --ignore-daemonsets --delete-emptydir-data --force --timeout=120s
   root_on "$host" <<SH

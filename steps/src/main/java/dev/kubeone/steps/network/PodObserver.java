@@ -40,7 +40,7 @@ public final class PodObserver {
     private static final String SCRIPT = Script.file("network/pod.sh")
             .with("firewall/forwarding.sh", "network/in-pod.sh")
             .text();
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int MOST_AT_ONCE = 100;
     /** Limits the size of the facts, which are stored in histories. */
     private static final int MOST = 20;

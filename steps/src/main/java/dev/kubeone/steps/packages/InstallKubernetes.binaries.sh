@@ -43,8 +43,11 @@ if [[ ! -x /opt/cni/bin/loopback ]]; then
   changed "CNI plugins $CNI_VERSION"
 fi
 
+# write_unit <path> <content>: keeps the mode of an existing file, which kubelet/modes.sh restricts and the record tracks.
+write_unit() { write_file "$1" "$(stat -c 0%a "$1" 2>/dev/null || echo 0644)" "$2"; }
+
 unit=false
-if write_file /etc/systemd/system/kubelet.service 0644 "$KUBELET_UNIT"; then unit=true; fi
-if write_file /etc/systemd/system/kubelet.service.d/10-kubeadm.conf 0644 "$KUBELET_DROPIN"; then unit=true; fi
+if write_unit /etc/systemd/system/kubelet.service "$KUBELET_UNIT"; then unit=true; fi
+if write_unit /etc/systemd/system/kubelet.service.d/10-kubeadm.conf "$KUBELET_DROPIN"; then unit=true; fi
 if [[ $unit == true ]]; then systemctl daemon-reload; fi
 kubelet_on

@@ -65,7 +65,7 @@ current() { # BINARY
 }
 
 bring_program() { # PATH [quick]
-  if current "$1" || [[ $2 == quick && -x $1 ]]; then return; fi
+  if current "$1"; then return; fi
   download "$(version_of github.com/temporalio/cli)" 2>/dev/null ||
     { [[ $2 == quick ]] && packaged; } ||
     build temporal github.com/temporalio/cli/cmd/temporal ||

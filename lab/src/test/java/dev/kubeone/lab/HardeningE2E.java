@@ -28,7 +28,7 @@ class HardeningE2E {
                     .startsWith("root")
                     .doesNotContain("--audit-log-path", "extend-token");
 
-            // As an earlier release installed and recorded them.
+            // A node whose files and record have the modes of kubeadm and the packages.
             hosts.onHost(
                     hosts.worker(1),
                     "chmod 644 " + KUBELET_FILES + "; sed -i '/config.yaml/s/^600/644/' /var/lib/kubeone/record/modes");

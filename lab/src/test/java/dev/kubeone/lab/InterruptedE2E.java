@@ -30,6 +30,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class InterruptedE2E {
     private static final String FROM = "1.33.4";
     private static final String TO = "1.34.3";
+    private static final Duration PHASE_LIMIT = Duration.ofMinutes(4);
     private static final String KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
 
     /** Kills dpkg repeatedly until the package is half-installed: registered, but without its files. */
@@ -174,12 +175,12 @@ class InterruptedE2E {
         hosts.onHost(hosts.worker(1), OLD_KUBELET);
 
         try (var client = cluster.startInstall(manifest)) {
-            await(client, "packages on the worker", () -> hosts.runsSoon(hosts.worker(1), "dpkg"));
+            await(client, "packages on the worker", PHASE_LIMIT, () -> hosts.runsSoon(hosts.worker(1), "dpkg"));
             hosts.lab("reboot", hosts.worker(1));
-            await(client, "kubeadm init", () -> hosts.runsSoon(hosts.controlPlane(1), "kubeadm"));
+            await(client, "kubeadm init", PHASE_LIMIT, () -> hosts.runsSoon(hosts.controlPlane(1), "kubeadm"));
             replaceWorker();
             hosts.lab("net", "cut", hosts.controlPlane(1), "30");
-            await(client, "kubeadm join", () -> hosts.runsSoon(hosts.controlPlane(2), "kubeadm"));
+            await(client, "kubeadm join", PHASE_LIMIT, () -> hosts.runsSoon(hosts.controlPlane(2), "kubeadm"));
             replaceWorker();
             client.await(Duration.ofMinutes(8)).mustSucceed();
         }

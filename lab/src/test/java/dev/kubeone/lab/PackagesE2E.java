@@ -29,9 +29,9 @@ class PackagesE2E {
     private static final String START_SERVICE = """
             set -e
             systemd-run --quiet temporal server start-dev --headless
-            apt-get -qq -y install /root/release/kubeone-temporal_*.deb
+            apt-get -qq -y install /srv/release/kubeone-temporal_*.deb
             kubeone-client key >>/etc/kubeone/allowed_signers
-            install -o kubeone -m 600 /root/key /etc/kubeone/id_ed25519
+            install -o kubeone -m 600 /srv/key /etc/kubeone/id_ed25519
             echo TEMPORAL_ADDRESS=127.0.0.1:7233 >>/etc/kubeone/worker.env
             systemctl enable --now kubeone-worker
             """;
@@ -86,7 +86,7 @@ class PackagesE2E {
             assertInstalls(hosts, "TEMPORAL_ADDRESS=127.0.0.1:7233 kubeone-client");
 
             var before = hosts.onHost(operator, WORKER);
-            hosts.onHost(operator, "dpkg -i /root/release/*.deb && systemctl is-active kubeone-worker");
+            hosts.onHost(operator, "dpkg -i /srv/release/*.deb && systemctl is-active kubeone-worker");
             assertThat(hosts.onHost(operator, WORKER)).isNotEqualTo(before);
             assertThat(hosts.onHost(operator, "dpkg -L kubeone-temporal"))
                     .contains("man1/kubeone-client.1.gz", "completions/kubeone-client", "NOTICE", "bom.cdx.json");
@@ -99,8 +99,8 @@ class PackagesE2E {
     @Test
     void theBundledArchiveInstallsAClusterInLocalMode() {
         try (var hosts = new LabHosts(1, 1)) {
-            var operator = prepare(hosts, "/root/key");
-            hosts.onHost(operator, "tar -C /opt -xzf /root/release/kubeone-*-linux-*.tar.gz");
+            var operator = prepare(hosts, "/srv/key");
+            hosts.onHost(operator, "tar -C /opt -xzf /srv/release/kubeone-*-linux-*.tar.gz");
 
             assertInstalls(hosts, "/opt/kubeone-*/bin/kubeone-client");
         }
@@ -115,20 +115,20 @@ class PackagesE2E {
         var file = LabCluster.write(directory.resolve("kubeone.yaml"), manifest.replace(key, keyOnHost));
         Map.of(
                         release.toString(),
-                        "/root/release",
+                        "/srv/release",
                         Checkout.temporal().toString(),
                         "/usr/local/bin/temporal",
                         key,
-                        "/root/key",
+                        "/srv/key",
                         file.toString(),
-                        "/root/kubeone.yaml")
+                        "/srv/kubeone.yaml")
                 .forEach((from, to) -> Program.run(Map.of(), "docker", "cp", "-L", from, operator + ":" + to)
                         .mustSucceed());
         return operator;
     }
 
     private static void assertInstalls(LabHosts hosts, String client) {
-        hosts.onHost(hosts.worker(1), client + " apply -y -m /root/kubeone.yaml");
+        hosts.onHost(hosts.worker(1), client + " apply -y -m /srv/kubeone.yaml");
 
         assertThat(hosts.onHost(
                         hosts.controlPlane(1),

@@ -18,7 +18,7 @@ final class UpgradedCluster {
     private UpgradedCluster() {}
 
     /**
-     * Makes etcd write its first snapshot, as it has in any cluster that is older than about half an hour. Without one,
+     * Makes etcd write its first snapshot, as it has in any cluster after 10,000 writes. Without one,
      * restarts after an upgrade to etcd 3.6 can leave a member with an incomplete list of voters; see docs/reliability.md.
      */
     static void age(LabHosts hosts) {
@@ -37,9 +37,13 @@ final class UpgradedCluster {
     }
 
     static void await(Program client, String what, Callable<Boolean> condition) {
+        await(client, what, Duration.ofMinutes(15), condition);
+    }
+
+    static void await(Program client, String what, Duration limit, Callable<Boolean> condition) {
         Awaitility.await(what)
-                .atMost(Duration.ofMinutes(15))
-                .pollInterval(Duration.ofMillis(300))
+                .atMost(limit)
+                .pollInterval(Duration.ofMillis(100))
                 .failFast(() -> assertThat(client.alive())
                         .withFailMessage(() -> "the client exited before " + what + ":\n" + client.text())
                         .isTrue())

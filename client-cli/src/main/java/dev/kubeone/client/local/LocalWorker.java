@@ -72,11 +72,11 @@ final class LocalWorker {
     /** Open runs may need the environment of the running worker, such as its SSH agent and referenced variables. */
     private void stopIfIdle(Server server, ProcessRecord worker) {
         if (server.complete() && server.client().countWorkflows(OPEN).getCount() == 0) {
-            around.err().println("Stopping the local worker of an earlier build");
+            around.err().println("Stopping the local worker, which is outdated");
             worker.stop();
         } else {
             around.err()
-                    .println("warning: the local worker is from an earlier build, and is kept while runs may be open;"
+                    .println("warning: the local worker is outdated, but is kept while runs may be open;"
                             + " to replace it now, run: kubeone-client local stop");
         }
     }

@@ -7,9 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -50,7 +47,7 @@ class LocalWorkerUpgradeIT {
         Files.writeString(fault, "failing: {KubeadmInit: {}}\n");
         assertThat(client("apply", "-y", "-m", manifest.toString()).output()).contains("an injected fault");
         var first = worker();
-        // Earlier releases did not record their build.
+        // A worker without a recorded build counts as outdated.
         recordBuild("");
 
         assertThat(client("local", "start").mustSucceed().output()).contains("is kept while runs may be open");
@@ -87,17 +84,6 @@ class LocalWorkerUpgradeIT {
     }
 
     private Program.Ended client(String... arguments) {
-        var command = new ArrayList<>(List.of(Checkout.CLIENT.toString()));
-        command.addAll(List.of(arguments));
-        var environment = Map.of(
-                "XDG_STATE_HOME",
-                directory.toString(),
-                "XDG_CONFIG_HOME",
-                directory.resolve("config").toString(),
-                "KUBEONE_HOSTS",
-                "simulated",
-                "KUBEONE_SIMULATION_SPEED",
-                "100");
-        return Program.run(environment, command.toArray(String[]::new));
+        return new LocalMode(directory).client(arguments);
     }
 }

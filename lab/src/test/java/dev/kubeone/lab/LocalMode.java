@@ -1,0 +1,41 @@
+package dev.kubeone.lab;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The shipped client in local mode, with simulated hosts. The directory is its working directory and state home. */
+record LocalMode(Path directory) implements AutoCloseable {
+
+    Program.Ended client(String... arguments) {
+        var command = new ArrayList<>(List.of("env", "-C", directory.toString(), Checkout.CLIENT.toString()));
+        command.addAll(List.of(arguments));
+        var environment = Map.of(
+                "XDG_STATE_HOME",
+                directory.toString(),
+                "XDG_CONFIG_HOME",
+                directory.resolve("config").toString(),
+                "KUBEONE_HOSTS",
+                "simulated",
+                "KUBEONE_SIMULATION_SPEED",
+                "100");
+        return Program.run(environment, command.toArray(String[]::new));
+    }
+
+    /** Runs the client with {@code -o json} and parses the output. */
+    JsonNode json(String... arguments) throws IOException {
+        var command = new ArrayList<>(List.of(arguments));
+        command.addAll(List.of("-o", "json"));
+        return new ObjectMapper()
+                .readTree(client(command.toArray(String[]::new)).output());
+    }
+
+    @Override
+    public void close() {
+        client("local", "stop").mustSucceed();
+    }
+}

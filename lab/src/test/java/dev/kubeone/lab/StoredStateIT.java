@@ -1,0 +1,83 @@
+package dev.kubeone.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Opens the state directory of each released format, as recorded by lab/lib/record-state.sh. */
+@EnabledIfEnvironmentVariable(
+        named = "KUBEONE_LAB",
+        matches = "1",
+        disabledReason = "SKIPPED: only the lab provides the Temporal server")
+@ResourceLock(LabHosts.USUAL)
+class StoredStateIT {
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"6803070, false", "2f2b66ef, true"})
+    void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed) throws IOException {
+        var archive = Checkout.ROOT.resolve("lab/src/test/resources/stored-state/" + release + ".tar.gz");
+        Program.run(Map.of(), "tar", "-C", directory.toString(), "-xzf", archive.toString())
+                .mustSucceed();
+        var keyFile = directory.resolve("kubeone/worker-key.json");
+        var key = Files.readString(keyFile);
+
+        try (var local = new LocalMode(directory)) {
+            local.client("local", "start").mustSucceed();
+            SimulatedSite.patiently("the worker to replay the open run")
+                    .until(() -> local.client("status", "prod").output().contains("an injected fault"));
+
+            var runs = local.json("history", "prod").path("runs");
+            assertThat(runs).hasSize(2);
+            var install =
+                    local.json("history", "prod", "--run", runs.at("/1/runId").asText());
+            assertThat(install.at("/run/state").asText()).isEqualTo("DONE");
+            assertThat(install.at("/run/steps").findValuesAsText("name")).contains("KubeadmInit");
+            assertThat(local.client("backup", "list", "prod").mustSucceed().output())
+                    .containsPattern("snapshot .* 1\\.33\\.13");
+
+            if (!signed) {
+                local.client("sign", "-y").mustSucceed();
+            }
+            continueUpgrade(local);
+            fireSchedule(local);
+
+            local.client("apply", "-y").mustSucceed();
+            local.client("drift", "prod").mustSucceed();
+            assertThat(keyFile).hasContent(key);
+        }
+    }
+
+    private static void continueUpgrade(LocalMode local) throws IOException {
+        local.client("retry", "prod").mustSucceed();
+        var watched = local.client("watch", "prod");
+
+        var steps = local.json("history", "prod").at("/run/steps");
+        assertThat(steps.findValuesAsText("name")).contains("KubeadmUpgradeApply");
+        assertThat(steps.findValuesAsText("state")).as(watched.output()).containsOnly("DONE");
+        // The stored plan lacks what this release adds to hosts, which the final observation reports.
+        if (watched.code() != 0) {
+            assertThat(watched.output()).contains("the cluster still differs from the manifest");
+        }
+    }
+
+    private static void fireSchedule(LocalMode local) {
+        local.client("schedule", "trigger", "prod").mustSucceed();
+        var outcome = SimulatedSite.patiently("the schedule's run to finish")
+                .until(
+                        () -> local.json("schedule", "describe", "prod")
+                                .at("/lastFiring/outcome")
+                                .asText(),
+                        text -> !text.isEmpty() && !text.equals("RUNNING"));
+        assertThat(outcome).isIn("NOTHING_TO_DO", "DRIFT_FOUND");
+    }
+}

@@ -2,6 +2,8 @@ package dev.kubeone.worker;
 
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.SealingException;
+import dev.kubeone.sealing.WorkerKey;
+import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,12 +16,19 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        if (arguments.length > 0) {
-            System.err.println(
-                    "kubeone-worker takes no arguments; configure it with environment variables (see the documentation)");
+        var generateKey = arguments.length == 2 && arguments[0].equals("--generate-key");
+        if (arguments.length > 0 && !generateKey) {
+            System.err.println("""
+                    usage: kubeone-worker [--generate-key DIRECTORY]
+                    Configure the worker with environment variables; see docs/production.md.""");
             System.exit(2);
         }
         try {
+            if (generateKey) {
+                WorkerKey.in(Path.of(arguments[1]));
+                System.out.println("The worker key is in " + arguments[1]);
+                return;
+            }
             var config = WorkerConfig.from(System.getenv());
             var wiring = Wiring.from(config, System.getenv());
             wiring.start(config);

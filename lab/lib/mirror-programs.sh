@@ -5,6 +5,23 @@
 # shellcheck disable=SC2154 # assigned in mirror.sh
 set -euo pipefail
 
+# part <title> <command…>: runs the command and records its duration. Do not call it in a condition, which disables errexit.
+part() {
+  local title=$1 start=$SECONDS took
+  # shellcheck disable=SC2064 # the title is local
+  trap "say $(printf %q "lab: could not build $title. The logs are in $mirror/log") >&2" EXIT
+  "${@:2}"
+  trap - EXIT
+  took=$((SECONDS - start))
+  if ((took > 0)); then printf '  %-44s %4d s\n' "$title" "$took" | tee -a "$mirror/log/times.txt"; fi
+}
+
+use_go() {
+  if [[ -n ${go_binary:-} ]]; then return; fi
+  go_binary=$("$lab/lib/machine.sh" go)
+  export PATH=${go_binary%/*}:$PATH GOFLAGS="${GOFLAGS:-} -p=${LAB_JOBS:-$(nproc)}"
+}
+
 with_sha256() { # <file>: writes only the digest, like the official .sha256 files
   sha256sum "$1" | cut -d' ' -f1 | tr -d '\n' >"$1.sha256"
 }

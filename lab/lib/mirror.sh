@@ -8,6 +8,7 @@
 #          mirror.sh cloud               add the parts for the emulated AWS and Hetzner Cloud
 #          mirror.sh systems [VERSION…]  add packages for operating systems other than Debian 12
 #          mirror.sh cluster-api         add the Cluster API controllers
+#          mirror.sh conformance         add the conformance suite of the newest default version, and its images
 #          mirror.sh servers VERSION…    add only the API server binaries of these versions
 # Inputs:  see settings.sh; LAB_JOBS: parallel compilations (default: all cores);
 #          LAB_BUILD=1: build from source even if a download is available
@@ -25,6 +26,8 @@ set -euo pipefail
 . "$lab/lib/mirror-rpms.sh"
 # shellcheck source=lab/lib/mirror-images.sh
 . "$lab/lib/mirror-images.sh"
+# shellcheck source=lab/lib/mirror-conformance.sh
+. "$lab/lib/mirror-conformance.sh"
 
 mirror=$cache
 # shellcheck disable=SC2034 # these are used by the files sourced above
@@ -56,23 +59,10 @@ mirror=$cache
   control_plane_binaries=(kube-apiserver kube-controller-manager kube-scheduler kube-proxy)
 }
 
-# part <title> <command…>: runs the command and records its duration. Do not call it in a condition, which disables errexit.
-part() {
-  local title=$1 start=$SECONDS took
-  shift
-  "$@"
-  took=$((SECONDS - start))
-  if ((took > 0)); then printf '  %-44s %4d s\n' "$title" "$took" | tee -a "$mirror/log/times.txt"; fi
-}
-
 build() {
-  local go
   mkdir -p "$mirror"/{release,deb,images,build,src,log,gnupg}
   chmod 700 "$mirror/gnupg"
-  if ! check >/dev/null; then
-    go=$("$lab/lib/machine.sh" go)
-    export PATH=${go%/*}:$PATH GOFLAGS="${GOFLAGS:-} -p=${LAB_JOBS:-$(nproc)}"
-  fi
+  if ! check >/dev/null; then use_go; fi
   for version in "${versions[@]}"; do part "Kubernetes $version, 7 binaries" kubernetes_binaries "$version"; done
   part "CNI plugins $cni_version" cni_plugins
   part "pause" pause
@@ -110,13 +100,9 @@ other_systems() {
 
 # go_for <image…>: sets up Go if any of the images still needs to be built.
 go_for() {
-  local go image
+  local image
   for image in "$@"; do
-    if [[ ! -s $(archive_of "$image") ]]; then
-      go=$("$lab/lib/machine.sh" go)
-      export PATH=${go%/*}:$PATH GOFLAGS="${GOFLAGS:-} -p=${LAB_JOBS:-$(nproc)}"
-      break
-    fi
+    if [[ ! -s $(archive_of "$image") ]]; then use_go; fi
   done
 }
 
@@ -135,18 +121,24 @@ cloud() {
 }
 
 controllers() {
-  local go
   mkdir -p "$mirror"/{build,src,log}
-  go=$("$lab/lib/machine.sh" go)
-  export PATH=${go%/*}:$PATH GOFLAGS="${GOFLAGS:-} -p=${LAB_JOBS:-$(nproc)}"
+  use_go
   part "Cluster API $cluster_api_version" cluster_api
 }
 
+conformance() {
+  local version=${versions[-1]}
+  use_go
+  part "conformance suite $version" conformance_binaries "$version"
+  part "base image of the conformance tests" conformance_base
+  part "images of the conformance tests" conformance_images "$version"
+  ln -sfn "conformance-$version" "$mirror/build/conformance"
+}
+
 servers() {
-  local go version
+  local version
   mkdir -p "$mirror"/{release,src,log}
-  go=$("$lab/lib/machine.sh" go)
-  export PATH=${go%/*}:$PATH GOFLAGS="${GOFLAGS:-} -p=${LAB_JOBS:-$(nproc)}"
+  use_go
   node_binaries=() control_plane_binaries=(kube-apiserver)
   for version in "${versions[@]}"; do part "API server $version" kubernetes_binaries "$version"; done
 }
@@ -188,6 +180,7 @@ case ${1:-} in
   aws) locked mirror aws ;;
   cloud) locked mirror cloud ;;
   cluster-api) locked mirror controllers ;;
+  conformance) locked mirror conformance ;;
   servers) locked mirror servers ;;
   *)
     sed -n '5,12p' "$0" >&2

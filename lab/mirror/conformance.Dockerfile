@@ -1,0 +1,41 @@
+# Images for the Kubernetes conformance tests, built by lib/mirror-conformance.sh. A stage has the name of the image that it replaces.
+FROM lab/conformance:1 AS jessie-dnsutils
+
+# Debian's BusyBox shell drops environment variables with a dash in their name, which tests expect to see.
+FROM lab/conformance:1 AS busybox
+RUN rm /busybox/sh && ln -sf bash /bin/sh && busybox --install -s /bin
+ENV PATH=/busybox:/bin
+CMD ["sh"]
+
+FROM lab/conformance:1 AS nonroot
+USER 1234
+
+FROM lab/conformance:1 AS nonewprivs
+COPY nonewprivs /usr/local/bin/
+RUN chmod u+s /usr/local/bin/nonewprivs
+CMD ["nonewprivs"]
+
+FROM lab/conformance:1 AS sample-apiserver
+COPY sample-apiserver /
+ENTRYPOINT ["/sample-apiserver"]
+
+FROM lab/conformance:1 AS agnhost
+COPY agnhost localhost.crt localhost.key /
+RUN mkdir /uploads && ln -s agnhost /agnhost-2 \
+ && groupadd --gid 50000 group-defined-in-image \
+ && useradd --uid 1000 --groups group-defined-in-image user-defined-in-image
+ENTRYPOINT ["/agnhost"]
+CMD ["pause"]
+
+FROM agnhost AS nautilus
+COPY data.json nautilus.jpg /
+CMD ["test-webserver"]
+
+# Tests update pods from one tag to another, so the tags must be different images.
+FROM lab/conformance:1 AS httpd
+ARG TAG
+WORKDIR /usr/local/apache2/htdocs
+RUN echo "It works! $TAG" >index.html
+CMD ["sh", "-c", "trap exit TERM; httpd -f & wait"]
+
+FROM httpd AS nginx

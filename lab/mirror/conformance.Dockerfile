@@ -1,9 +1,10 @@
 # Images for the Kubernetes conformance tests, built by lib/mirror-conformance.sh. A stage has the name of the image that it replaces.
 FROM lab/conformance:1 AS jessie-dnsutils
 
-# Debian's BusyBox shell drops environment variables with a dash in their name, which tests expect to see.
+# Debian's BusyBox shell drops environment variables with a dash in their name, which tests read with `sh -c env`, so sh on PATH is
+# bash. /bin/sh remains BusyBox, whose error messages another test compares.
 FROM lab/conformance:1 AS busybox
-RUN rm /busybox/sh && ln -sf bash /bin/sh && busybox --install -s /bin
+RUN ln -sf /bin/bash /busybox/sh && busybox --install -s /bin
 ENV PATH=/busybox:/bin
 CMD ["sh"]
 

@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Runs Kubernetes' conformance tests against a cluster with default settings. Needs {@code lab mirror-conformance}. */
 @OnLabHosts
@@ -24,6 +26,7 @@ class ConformanceE2E {
     private static final int TESTS = 424;
 
     @Test
+    @Timeout(value = 140, unit = TimeUnit.MINUTES)
     void aDefaultClusterPassesTheConformanceTests() throws IOException {
         assertThat(SUITE.resolve("e2e.test"))
                 .as("the suite; to build it, run: lab/lab mirror-conformance")

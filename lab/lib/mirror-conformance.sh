@@ -7,15 +7,11 @@
 set -euo pipefail
 
 conformance_binaries() { # <version>
-  local source=$mirror/src/kubernetes-$1 out=$mirror/build/conformance-$1 package
+  local out=$mirror/build/conformance-$1 package
   if [[ -e $out/ready ]]; then return; fi
-  mkdir -p "$source" "$out"
+  mkdir -p "$out"
   (
-    cd "$source"
-    if [[ ! -e ready ]]; then
-      kubernetes_module "$1"
-      touch ready
-    fi
+    enter_kubernetes_module "$1"
     export CGO_ENABLED=0
     go test -c -vet=off -mod=mod -trimpath -ldflags "-s -w $(kubernetes_flags "$1")" -o "$out/e2e.test" k8s.io/kubernetes/test/e2e
     for package in github.com/onsi/ginkgo/v2/ginkgo k8s.io/sample-apiserver k8s.io/kubernetes/test/images/{agnhost,nonewprivs}; do
@@ -44,8 +40,9 @@ conformance_base() {
 }
 
 conformance_images() { # <version>
-  local out=$mirror/build/conformance-$1 reference name cluster_etcd
-  for reference in $("$out/e2e.test" --list-images 2>/dev/null | grep -E '/e2e-test-images/|/etcd:'); do
+  local out=$mirror/build/conformance-$1 references reference name cluster_etcd
+  references=$("$out/e2e.test" --list-images 2>>"$mirror/log/go-conformance-$1.log" | grep -E '/e2e-test-images/|/etcd:')
+  for reference in $references; do
     name=${reference##*/}
     name=${name%:*}
     if [[ -s $(archive_of "$reference") ]]; then continue; fi

@@ -63,15 +63,19 @@ packaged_programs() { # <version> <folder>
   rm -rf "$place"
 }
 
+enter_kubernetes_module() { # <version>
+  mkdir -p "$mirror/src/kubernetes-$1"
+  cd "$mirror/src/kubernetes-$1"
+  if [[ ! -e ready ]]; then
+    kubernetes_module "$1"
+    touch ready
+  fi
+}
+
 build_program() { # <version> <name> <file>
   local source=$mirror/src/kubernetes-$1
-  mkdir -p "$source"
   (
-    cd "$source"
-    if [[ ! -e ready ]]; then
-      kubernetes_module "$1"
-      touch ready
-    fi
+    enter_kubernetes_module "$1"
     CGO_ENABLED=0 go build -mod=mod -trimpath -ldflags "-s -w $(kubernetes_flags "$1")" -o "$source/$2" "k8s.io/kubernetes/cmd/$2"
   ) >>"$mirror/log/go-kubernetes-$1.log" 2>&1
   mv "$source/$2" "$3"

@@ -31,7 +31,8 @@ printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: large, namespace: defa
 # The server would otherwise delete the finished run when a test starts it.
 "$temporal" operator namespace update --namespace default --retention 876000h \
   --address "$("$client" local status | grep -oE '127\.0\.0\.1:[0-9]+' | head -n 1)"
-sleep 15 # until the server's namespace cache is refreshed
+# The server caches namespaces. The next command starts it again.
+"$client" local stop
 
 "$client" apply -y
 sed -i 's/kubernetes: .*/kubernetes: 1.34.4/' kubeone.yaml

@@ -66,6 +66,7 @@ class StoredStateIT {
         assertThat(steps.findValuesAsText("state")).as(watched.output()).containsOnly("DONE");
         // The stored plan lacks what this release adds to hosts, which the final observation reports.
         if (watched.code() != 0) {
+            assertThat(watched.code()).as(watched.output()).isEqualTo(10);
             assertThat(watched.output()).contains("the cluster still differs from the manifest");
         }
     }

@@ -84,6 +84,6 @@ class LocalWorkerUpgradeIT {
     }
 
     private Program.Ended client(String... arguments) {
-        return new LocalMode(directory).client(arguments);
+        return new LocalClient(directory).client(arguments);
     }
 }

@@ -31,7 +31,7 @@ class StoredStateIT {
         var keyFile = directory.resolve("kubeone/worker-key.json");
         var key = Files.readString(keyFile);
 
-        try (var local = new LocalMode(directory)) {
+        try (var local = new LocalClient(directory)) {
             local.client("local", "start").mustSucceed();
             SimulatedSite.patiently("the worker to replay the open run")
                     .until(() -> local.client("status", "prod").output().contains("an injected fault"));
@@ -57,7 +57,7 @@ class StoredStateIT {
         }
     }
 
-    private static void continueUpgrade(LocalMode local) throws IOException {
+    private static void continueUpgrade(LocalClient local) throws IOException {
         local.client("retry", "prod").mustSucceed();
         var watched = local.client("watch", "prod");
 
@@ -71,7 +71,7 @@ class StoredStateIT {
         }
     }
 
-    private static void fireSchedule(LocalMode local) {
+    private static void fireSchedule(LocalClient local) {
         local.client("schedule", "trigger", "prod").mustSucceed();
         var outcome = SimulatedSite.patiently("the schedule's run to finish")
                 .until(

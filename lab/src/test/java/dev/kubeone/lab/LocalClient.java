@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The shipped client in local mode, with simulated hosts. The directory is its working directory and state home. */
-record LocalMode(Path directory) implements AutoCloseable {
+record LocalClient(Path directory) implements AutoCloseable {
 
     Program.Ended client(String... arguments) {
         var command = new ArrayList<>(List.of("env", "-C", directory.toString(), Checkout.CLIENT.toString()));

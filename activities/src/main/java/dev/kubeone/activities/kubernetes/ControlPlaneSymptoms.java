@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.model.facts.Symptom;
-import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import java.time.Duration;
@@ -30,15 +30,22 @@ record ControlPlaneSymptoms(KubernetesClient client) {
     }
 
     private Optional<Symptom> pods() {
-        var selector = new LabelSelectorBuilder()
-                .addToMatchLabels("tier", "control-plane")
-                .build();
+        var pods = client.pods()
+                .inNamespace(Fabric8ClusterApi.SYSTEM)
+                .withLabel("tier", "control-plane")
+                .list();
         return new PodDiagnosis(client, STARTS)
-                .of(Fabric8ClusterApi.SYSTEM, selector)
+                .first(pods.getItems().stream().filter(pod -> !PodDiagnosis.ready(pod) && !orphaned(pod)))
                 .map(why -> new Symptom(
                         "control-plane",
                         "a control plane pod is not ready: " + why,
                         "fix the reported error on the pod's host; its log is in /var/log/pods on that host"));
+    }
+
+    /** The pods of a removed node remain until the controller manager collects them, which can take minutes. */
+    private boolean orphaned(Pod pod) {
+        var node = pod.getSpec().getNodeName();
+        return node != null && client.nodes().withName(node).get() == null;
     }
 
     private Optional<Symptom> leader(String component, String effect) {

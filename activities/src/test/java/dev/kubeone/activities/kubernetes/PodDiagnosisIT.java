@@ -194,6 +194,29 @@ class PodDiagnosisIT {
     }
 
     @Test
+    void aCrashedControlPlanePodIsReportedUntilItsNodeIsRemoved() {
+        var node = client.resource(yaml("{metadata: {name: leaving}}", Node.class));
+        node.create();
+        var pod = client.resource(yaml(
+                        "{metadata: {name: etcd-leaving, namespace: kube-system, labels: {tier: control-plane}},"
+                                + " spec: {nodeName: leaving, containers: [{name: main, image: x}]}}",
+                        Pod.class))
+                .create();
+        pod.setStatus(yaml(
+                "{conditions: [{type: Ready, status: 'False', lastTransitionTime: '2020-01-01T00:00:00Z'}], "
+                        + ENDED.substring(1),
+                PodStatus.class));
+        client.resource(pod).updateStatus();
+
+        var before = new ControlPlaneSymptoms(client).all();
+        node.delete();
+
+        assertThat(before).anyMatch(symptom -> symptom.what().contains("etcd-leaving has exited"));
+        assertThat(new ControlPlaneSymptoms(client).all())
+                .noneMatch(symptom -> symptom.what().contains("etcd-leaving"));
+    }
+
+    @Test
     void anApiThatNobodyServesIsTold() {
         client.resource(yaml(
                         "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.gone.example.com},"

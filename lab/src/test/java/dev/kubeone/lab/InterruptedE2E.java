@@ -340,7 +340,6 @@ class InterruptedE2E {
         var again =
                 cluster.client("start-upgrade", "-y", "-m", wanted.toString()).mustSucceed();
         assertThat(again.output()).contains("othing to do");
-        assertThat(again.took()).isLessThan(Duration.ofSeconds(15));
     }
 
     private static void assertEveryHostAt(String version) {

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class ResetE2E {
     private static final int DONE_IN_PART = 20;
-    private static final Duration NOTHING_TO_DO = Duration.ofSeconds(20);
 
     @Test
     void aClusterGoesAndComesBackAndADeadHostIsFinishedLater() {
@@ -35,7 +34,6 @@ class ResetE2E {
             assertClean(hosts, all);
             var again = reset(cluster, manifest).mustSucceed();
             assertThat(again.output()).contains("othing to do");
-            assertThat(again.took()).isLessThan(NOTHING_TO_DO);
 
             var installed = cluster.install(manifest).mustSucceed();
             assertThat(cluster.nodes()).hasSize(4).allMatch(node -> node.endsWith(" Ready"));

@@ -24,9 +24,16 @@ public final class RunLogs {
     private static final long MAX_BYTES = 10_000_000;
 
     private final Path folder;
+    private final long maxBytes;
 
     public RunLogs(Path folder) {
+        this(folder, MAX_BYTES);
+    }
+
+    /** @param maxBytes the size at which a step's log is rotated */
+    RunLogs(Path folder, long maxBytes) {
         this.folder = folder;
+        this.maxBytes = maxBytes;
     }
 
     /** Opens a step's log and appends to the output of earlier attempts. */
@@ -42,7 +49,7 @@ public final class RunLogs {
                 Files.createDirectories(run);
                 forgetOld(cluster);
             }
-            return new Log(run.resolve(safe(step) + ".log"));
+            return new Log(run.resolve(safe(step) + ".log"), maxBytes);
         } catch (IOException e) {
             throw new UncheckedIOException("run log " + run, e);
         }
@@ -82,12 +89,14 @@ public final class RunLogs {
     static final class Log implements AutoCloseable {
         private final Redactor.Lines redactor = Redactor.ofPatterns().lines();
         private final Path file;
+        private final long maxBytes;
         private BufferedWriter writer;
         private long left;
 
-        private Log(Path file) throws IOException {
+        private Log(Path file, long maxBytes) throws IOException {
             this.file = file;
-            left = MAX_BYTES - (Files.exists(file) ? Files.size(file) : 0);
+            this.maxBytes = maxBytes;
+            left = maxBytes - (Files.exists(file) ? Files.size(file) : 0);
             writer = writer(file);
         }
 
@@ -118,7 +127,7 @@ public final class RunLogs {
             Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
             writer = writer(file);
             writer.write("(earlier output is in " + aside.getFileName() + "; older lines are not kept)\n");
-            left = MAX_BYTES;
+            left = maxBytes;
         }
 
         private static BufferedWriter writer(Path file) throws IOException {

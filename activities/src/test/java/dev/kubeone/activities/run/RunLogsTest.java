@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunLogsTest {
-    private static final int LARGE = 1_000_000;
+    private static final int LARGE = 1_000;
 
     @TempDir
     private Path folder;
@@ -18,7 +18,7 @@ class RunLogsTest {
     @Test
     void aStepThatPrintsWithoutEndKeepsItsNewestLinesInBoundedFiles() throws IOException {
         var line = "x".repeat(LARGE);
-        try (var log = new RunLogs(folder).open("demo", "run", "cp-1/PrepareOs")) {
+        try (var log = new RunLogs(folder, 10L * LARGE).open("demo", "run", "cp-1/PrepareOs")) {
             IntStream.range(0, 35).forEach(number -> log.line(number + line));
             log.line("the last one");
         }

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -177,11 +178,12 @@ class ScriptTest {
 
     private static List<Path> together(Path folder) throws IOException {
         var scripts = new ArrayList<Path>();
-        for (var step : names().distinct().toList()) {
+        var seen = new HashSet<String>(); // most scripts are the same for several families
+        for (var step : names().toList()) {
             for (var family : families()) {
                 var script = Script.of(Operations.step(step).getClass(), family.name());
                 // The parts of ResetHost share variables, so it is checked as a whole below.
-                if (script.exists() && !step.equals("ResetHost")) {
+                if (script.exists() && !step.equals("ResetHost") && seen.add(script.text())) {
                     var file = folder.resolve(step + "-" + family.name() + ".sh");
                     scripts.add(Files.writeString(file, script.text()));
                 }

@@ -13,6 +13,7 @@ import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1", disabledReason = "SKIPPED: needs the lab's Docker")
 @ResourceLock(LabHosts.USUAL)
+@Tag("long")
 class ComposeIT {
     private static final String STAND_INS = """
             services:

@@ -51,6 +51,20 @@ public record EtcdCluster(List<HostView> hosts) {
         return current.size() == 1 ? Optional.of(current.get(0)) : Optional.empty();
     }
 
+    /**
+     * Whether the host's member is running. Its own response also counts, because the status of its mirror pod can lag
+     * behind a restart by a minute or more.
+     */
+    public static boolean runsOn(ClusterView view, HostView host) {
+        return view.facts().api().etcdMembers().contains(host.nodeName())
+                || (ETCD.of(host).alarm().isEmpty()
+                        && current(view)
+                                .filter(cluster -> cluster.contains(host))
+                                .flatMap(cluster -> cluster.member(host))
+                                .filter(Member::votes)
+                                .isPresent());
+    }
+
     /** The hosts that can have a member. */
     public static List<HostView> candidates(ClusterView view) {
         return Stream.concat(

@@ -8,6 +8,7 @@ import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.adoption.Ownership;
+import dev.kubeone.steps.etcd.EtcdCluster;
 import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.etcd.EtcdQuorum;
 import dev.kubeone.steps.etcd.space.EtcdQuota;
@@ -156,7 +157,7 @@ public final class ClusterFindings {
 
     private void etcd(HostView host) {
         // Deleting a Node also deletes the mirror pod that represents its etcd member.
-        if (host.node() != null && !view.facts().api().etcdMembers().contains(host.nodeName())) {
+        if (host.node() != null && !EtcdCluster.runsOn(view, host)) {
             var whole = view.controlPlanes().size();
             found(
                     "etcd",

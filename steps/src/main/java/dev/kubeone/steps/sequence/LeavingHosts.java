@@ -134,7 +134,7 @@ public final class LeavingHosts {
         }
         var leaving = view.leaving().stream().filter(HostView::controlPlane).filter(other -> !hasLeftEtcd(view, other));
         var ill = Stream.concat(view.controlPlanes().stream(), leaving)
-                .filter(other -> !view.facts().api().etcdMembers().contains(other.nodeName()))
+                .filter(other -> !EtcdCluster.runsOn(view, other))
                 .findFirst();
         return ill.flatMap(other -> Problem.of(
                 " and is kept because no etcd member can be removed while the member on " + other.name()

@@ -19,6 +19,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
+import dev.kubeone.steps.etcd.EtcdCluster;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
@@ -258,6 +259,23 @@ class RepairTest {
         assertThat(findings()).isNotEmpty().noneMatch(text -> text.contains("quorum"));
     }
 
+    @Test
+    void aMemberWhosePodIsNotReadyRunsOnlyIfItRespondsWithoutAnAlarm() {
+        var stopped = "its etcd member is not running";
+        api = api.toBuilder().etcdMembers(List.of("cp-1", "cp-2")).build();
+        assertThat(findings()).as("just restarted").noneMatch(text -> text.contains(stopped));
+
+        add("cp-3", CheckFact.of("etcd.alarm", "CORRUPT"));
+        var view = view(false);
+        assertThat(EtcdCluster.runsOn(view, view.controlPlanes().get(2)))
+                .as("with an alarm")
+                .isFalse();
+
+        without("cp-3");
+        checks("cp-3");
+        assertThat(findings()).as("stopped").anyMatch(text -> text.contains(stopped));
+    }
+
     /** The other two members continue without the host's. */
     private void without(String host) {
         var rest = ALL.stream().filter(name -> !name.equals(host)).toList();
@@ -303,13 +321,15 @@ class RepairTest {
     }
 
     private Plan plan(RunKind kind, boolean removeHosts) {
+        return Planner.plan(kind, view(removeHosts));
+    }
+
+    private ClusterView view(boolean removeHosts) {
         var options = RunOptions.of(new RunKind.ApplyOptions(Set.of(), removeHosts));
-        return Planner.plan(
-                kind,
-                ClusterView.of(
-                        new DesiredCluster(manifest, Example.COMPONENTS, FileBundle.EMPTY, options),
-                        new ClusterFacts(List.copyOf(hosts.values()), api),
-                        OsCatalog.shipped()));
+        return ClusterView.of(
+                new DesiredCluster(manifest, Example.COMPONENTS, FileBundle.EMPTY, options),
+                new ClusterFacts(List.copyOf(hosts.values()), api),
+                OsCatalog.shipped());
     }
 
     private List<String> repairs(boolean removeHosts) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -66,15 +67,20 @@ class UpgradeE2E {
 
     /**
      * An unreachable host takes down an etcd member and an API server. The etcd client in the remaining API servers
-     * needs ten seconds to drop the connection, and requests may be delayed until then.
+     * needs ten seconds to drop the connection. When the host is back, its member lags until TCP retransmits on the old
+     * peer connections, about 105 seconds after the cut. Requests to that member fail in both periods (decision 0007).
      */
     @Test
     void aHostIsCutOffForAMinute() throws Exception {
-        upgrade((cluster, client) -> {
+        var outages = new ArrayList<Outage>();
+        upgrade(outages, (cluster, client) -> {
             var hosts = cluster.hosts();
             var host = hosts.controlPlane(3);
             UpgradedCluster.awaitStep(hosts, client, host, "KubeadmUpgrade");
-            System.out.println(host + " is cut off for a minute, at " + Instant.now());
+            var cut = Instant.now();
+            outages.add(new Outage(cut, cut.plusSeconds(15)));
+            outages.add(new Outage(cut.plusSeconds(60), cut.plusSeconds(115)));
+            System.out.println(host + " is cut off for a minute, at " + cut);
             hosts.lab("net", "cut", host, "60");
         });
     }
@@ -84,7 +90,18 @@ class UpgradeE2E {
         void passes(LabCluster cluster, Program client) throws Exception;
     }
 
+    /** A period in which one etcd member is expected to accept requests without serving them. */
+    private record Outage(Instant from, Instant until) {
+        boolean explains(ApiProbe.Bad request) {
+            return request.sent().isAfter(from) && request.sent().isBefore(until);
+        }
+    }
+
     private static void upgrade(Day day) throws Exception {
+        upgrade(List.of(), day);
+    }
+
+    private static void upgrade(List<Outage> outages, Day day) throws Exception {
         try (var cluster = new LabCluster(3, 1, Map.of())) {
             var old = cluster.write("old", cluster.hosts().manifest("upgraded").replace(TO, FROM));
             var manifest = cluster.manifest("upgraded");
@@ -97,6 +114,10 @@ class UpgradeE2E {
                 var ended = client.await(Duration.ofMinutes(20)).mustSucceed();
                 var bad = probe.bad();
                 var sent = probe.sent();
+                var gap = probe.longestGap();
+                var unexplained = bad.stream()
+                        .filter(request -> outages.stream().noneMatch(outage -> outage.explains(request)))
+                        .toList();
                 var breaches = workload.breaches();
                 System.out.printf(
                         "install %d s, upgrade %d s; API: %d of %d requests failed or took over 3 s; workload below its"
@@ -107,7 +128,10 @@ class UpgradeE2E {
                         sent,
                         breaches.size(),
                         workload.looks());
-                bad.stream().limit(40).forEach(System.out::println);
+                System.out.printf(
+                        "no write for %d ms; %d bad requests outside expected outages%n",
+                        gap.toMillis(), unexplained.size());
+                unexplained.stream().limit(40).forEach(System.out::println);
                 System.out.println(cluster.client("history", "upgraded").output());
                 var hosts = cluster.hosts();
                 UpgradedCluster.assertEveryHostAt(
@@ -119,7 +143,8 @@ class UpgradeE2E {
                 var again = cluster.client("start-upgrade", "-y", "-m", manifest.toString())
                         .mustSucceed();
                 assertThat(again.output()).contains("othing to do");
-                assertThat(bad).as("of " + sent).hasSizeLessThan((int) (MOST_BAD * sent) + 1);
+                assertThat(unexplained).as("of " + sent).hasSizeLessThan((int) (MOST_BAD * sent) + 1);
+                assertThat(gap).as("longest time without a write").isLessThan(Duration.ofSeconds(15));
             }
         }
     }

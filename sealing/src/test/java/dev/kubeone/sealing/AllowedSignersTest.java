@@ -3,6 +3,7 @@ package dev.kubeone.sealing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -187,6 +188,7 @@ class AllowedSignersTest {
     }
 
     private String run(String... command) throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/ssh-keygen")), "SKIPPED: needs ssh-keygen");
         var words = new ArrayList<>(List.of(command));
         var process = new ProcessBuilder(words)
                 .directory(folder.toFile())

@@ -16,14 +16,20 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Runs the proxy with the system's ssh against real SSH servers. The destination is one of them. */
+@EnabledIf(value = "hasOpenSsh", disabledReason = "SKIPPED: needs the OpenSSH client and server")
 final class ProxyIT extends CommandCase {
     private static final String KEY = "key %d ${x} \"y\"";
 
     private LoopbackSshd first;
     private LoopbackSshd second;
     private final Thread proxy = new Thread(() -> run("proxy", "--listen", "127.0.0.1:0"));
+
+    static boolean hasOpenSsh() {
+        return Files.isExecutable(Path.of("/usr/sbin/sshd")) && Files.isExecutable(Path.of("/usr/bin/ssh"));
+    }
 
     @BeforeEach
     void startServers() throws Exception {

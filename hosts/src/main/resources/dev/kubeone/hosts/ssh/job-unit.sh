@@ -39,6 +39,17 @@ redact() {
     "${rules[@]}" >>"$job/output.log"
 }
 
+# A power failure must not leave a successful job without its files. Other filesystems are left out, because an unreachable
+# network mount would block.
+flush() {
+  local path
+  local -A filesystems
+  for path in /etc /etc/kubernetes /usr /usr/local /opt /var/lib /var/lib/{containerd,kubelet,etcd} "$ledger"; do
+    if [[ -d $path ]]; then filesystems[$(stat -Lc %d "$path")]=$path; fi
+  done
+  sync -f "${filesystems[@]}"
+}
+
 run() {
   local code=0 pipe
   # The redactor keeps file descriptor 5 open until it exits, so reading the other end waits for it.
@@ -67,6 +78,7 @@ run() {
   # Background processes of the script can keep the pipe open, so use a timeout.
   read -r -t 2 -u 6 _ || true
   rm -rf "$memory"
+  if ((code == 0)); then flush 2>>"$job/output.log" || code=$?; fi
   record "$code" exited
 }
 

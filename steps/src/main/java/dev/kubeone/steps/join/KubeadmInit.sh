@@ -64,5 +64,6 @@ changed "control plane initialized"
 endpoint_rules -D
 # No other host can join until the endpoint forwards here. If the endpoint is changed, this host is reset and initialized again.
 await_endpoint
+flush_node
 touch "$KUBEONE_STATE/initialized"
 rm -f "$KUBEONE_STATE/init-started"

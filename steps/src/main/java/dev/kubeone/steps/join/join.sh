@@ -68,6 +68,7 @@ if ! wait "$joining"; then
   exit 1
 fi
 if [[ -n $API_SERVER ]]; then follow_bundle; fi
+flush_node
 touch "$KUBEONE_STATE/joined"
 rm -f "$KUBEONE_STATE/join-started" "$KUBEONE_STATE/joins-again"
 changed "joined the cluster"

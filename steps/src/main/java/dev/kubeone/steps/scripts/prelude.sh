@@ -42,6 +42,7 @@ write_file() {
   install -d -m 755 "${path%/*}" || exit 1
   (umask 077 && printf '%s' "$content" >"$path.kubeone-new") || exit 1
   chmod "$mode" "$path.kubeone-new" || exit 1
+  sync "$path.kubeone-new" || exit 1
   mv -f "$path.kubeone-new" "$path" || exit 1
   if [[ $content != "$template" ]]; then
     install -d -m 700 "$KUBEONE_STATE/templates" || exit 1
@@ -82,6 +83,9 @@ spare_kube_system() {
   "${kubectl[@]}" -n kube-system delete pods --field-selector status.phase=Pending --wait=false >/dev/null
   changed "kube-system exempted from node selectors"
 }
+
+# flush_node: call it before writing a marker with which a retry skips the work. kubeadm does not sync its files.
+flush_node() { sync -f /etc/kubernetes /var/lib/kubelet; }
 
 # remove_file <path>: succeeds if the file existed.
 remove_file() {

@@ -30,6 +30,7 @@ mark_started() {
   echo "$KUBERNETES_VERSION" >"$started"
 }
 mark_done() {
+  flush_node
   echo "$KUBERNETES_VERSION" >"$KUBEONE_STATE/upgraded"
   rm -f "$started"
 }

@@ -50,7 +50,7 @@ record ServingRequests(KubernetesClient client) {
         client.certificates()
                 .v1()
                 .certificateSigningRequests()
-                .withName(request.request().getMetadata().getName())
+                .resource(request.request())
                 .approve(new CertificateSigningRequestConditionBuilder()
                         .withType("Approved")
                         .withStatus("True")

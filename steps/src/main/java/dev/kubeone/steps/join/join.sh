@@ -26,8 +26,7 @@ remove_earlier_node
 rm -rf "$KUBEONE_STATE/record" # left by a previous node
 touch "$KUBEONE_STATE/join-started"
 if [[ -n ${PKI_ARCHIVE:-} ]]; then
-  install -d -m 755 /etc/kubernetes/pki
-  base64 -d <<<"$PKI_ARCHIVE" | tar -C /etc/kubernetes/pki -xf -
+  unpack_pki "$PKI_ARCHIVE"
   rm -f "$KUBEONE_STATE/etcd-generation"
   if [[ -e /etc/kubernetes/pki/etcd-generation ]]; then mv /etc/kubernetes/pki/etcd-generation "$KUBEONE_STATE/"; fi
 fi

@@ -33,18 +33,15 @@ keep_static_pods() {
   done < <(other_static_pods)
 }
 
-# clear_attempt: cleans up after an unfinished kubeadm init or join that kubeone started
+# clear_attempt: cleans up after an unfinished kubeadm init or join that kubeone started. Needs pki/user-files.sh.
 clear_attempt() {
-  local kept=$KUBEONE_STATE/others/manifests
   echo "kubeone: cleaning up after an unfinished attempt"
   spare_others_in_etcd
-  keep_static_pods "$kept"
+  keep_static_pods "$KUBEONE_STATE/others/manifests"
+  keep_user_files
   timeout 120 kubeadm reset --force --cleanup-tmp-dir --cri-socket unix:///run/containerd/containerd.sock >/dev/null 2>&1 || true
   rm -rf /var/lib/etcd/member
-  if [[ -d $kept ]]; then
-    cp -a "$kept" /etc/kubernetes/
-    rm -rf "$kept"
-  fi
+  return_user_files
 }
 
 # last_error <control plane component>: prints the last error in its newest log, if any

@@ -10,8 +10,7 @@ etcd='^etcd .*--peer-trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt'
 no_etcd() { ! pgrep -f "$etcd" >/dev/null; }
 no_api_server() { ! pgrep -x kube-apiserver >/dev/null; }
 
-# The API servers of the other hosts also use this member, which may serve wrong data. The local API server then stops
-# gracefully, so that load balancers remove it first.
+# This member may serve wrong data, so it stops first. The API server then stops gracefully, so that load balancers remove it.
 remove_file "$manifests/etcd.yaml" || true
 pkill -KILL -f "$etcd" || true
 if remove_file "$manifests/kube-apiserver.yaml" && systemctl is-active --quiet kubelet; then
@@ -39,27 +38,11 @@ done
 
 # kubeadm empties both directories.
 keep_static_pods "$others/manifests"
-for path in /etc/kubernetes/pki/* /etc/kubernetes/pki/kubeone/*; do
-  name=${path#/etc/kubernetes/}
-  case $name in
-    pki/ca.crt | pki/ca.key | pki/sa.key | pki/sa.pub | pki/apiserver*.crt | pki/apiserver*.key) ;;
-    pki/front-proxy-*.crt | pki/front-proxy-*.key | pki/etcd | pki/kubeone | pki/kubeone/encryption.yaml | *'*') ;;
-    pki/kubeone/rotation | pki/kubeone/signing-ca.crt) ;;
-    *)
-      install -d -m 700 "$others/${name%/*}"
-      cp -aT "$path" "$others/$name"
-      ;;
-  esac
-done
+keep_user_files
 if [[ -e /etc/kubernetes/kubelet.conf || -e /etc/kubernetes/pki/ca.crt ]]; then
   unit_on containerd
   timeout 300 kubeadm reset phase cleanup-node --cleanup-tmp-dir --cri-socket unix:///run/containerd/containerd.sock </dev/null
   changed "node $NODE reset"
 fi
-for name in manifests pki; do
-  if [[ -d $others/$name ]]; then
-    cp -a "$others/$name/"* "/etc/kubernetes/$name/"
-    rm -rf "${others:?}/$name"
-  fi
-done
+return_user_files
 rm -rf "$KUBEONE_STATE"/{initialized,joined,record,upgraded,upgrade-started,etcd-generation,secrets-to-rewrite,api-server-before}

@@ -7,6 +7,9 @@ programs: {containerd: "2.2", cniPlugins: v1.9.1}
 # operating-system-manager's docs/compatibility-matrix.md. New clusters get this release by default.
 machineSupport: {newestMinor: "1.36", machineController: v1.66.2, operatingSystemManager: v1.11.3}
 
+# The patch versions that etcd's upgrade guides require before the next minor release: https://etcd.io/docs/v3.7/upgrades/
+etcdUpgradesFrom: [3.5.32, 3.6.11]
+
 # Oldest first. imageTags has the output of "kubeadm config images list" by range of patch versions, in ascending order.
 # Extend a range only after checking the new patch version's own kubeadm; the tags change within a release.
 releases:

@@ -72,7 +72,6 @@ class BuiltInEndpointE2E {
     @Test
     @Order(3)
     void anUpgradeLosesNoRequest() {
-        UpgradedCluster.age(hosts);
         cluster.version("1.34.3");
 
         var term = raftTerm();

@@ -145,13 +145,6 @@ final class ChangingCluster {
                 .containsExactlyInAnyOrderElementsOf(Stream.concat(controlPlanes.stream(), workers.stream())
                         .map(host -> host + " Ready")
                         .toList());
-        var endpoints = Stream.concat(
-                        Stream.of("127.0.0.1"),
-                        controlPlanes.stream()
-                                .filter(any -> controlPlanes.size() > 1)
-                                .map(this::addressOf))
-                .map(address -> "https://" + address + ":2379")
-                .toList();
         for (var host : controlPlanes) {
             assertThat(members(host)).as("members on " + host).containsExactlyInAnyOrderElementsOf(controlPlanes);
             assertThat(hosts.onHost(
@@ -160,7 +153,7 @@ final class ChangingCluster {
                             .strip()
                             .split(","))
                     .as("--etcd-servers on " + host)
-                    .containsExactlyInAnyOrderElementsOf(endpoints);
+                    .containsExactly("https://127.0.0.1:2379");
             assertThat(hosts.onHost(
                             host,
                             KUBECTL + "--server https://" + addressOf(host)

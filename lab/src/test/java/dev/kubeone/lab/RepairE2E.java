@@ -128,7 +128,7 @@ class RepairE2E {
         assertThat(hosts.onHost(host, "ls /var/lib/etcd-kept/*/member/snap/db")).isNotBlank();
     }
 
-    /** The manifest of the first control plane, and of any after an upgrade, names only its own member. */
+    /** A manifest that kubeadm or an older release rendered allows this. */
     @Test
     @Order(6)
     void aMemberFoundsAnotherEtcdCluster() {

@@ -26,7 +26,6 @@ class TwoReleasesE2E {
             var path = "upgrade: {through: [" + THROUGH + "]}\n";
             var wanted = cluster.write("wanted", hosts.manifest("chained").replace(THROUGH, TO) + path);
             cluster.install(old).mustSucceed();
-            UpgradedCluster.age(hosts);
 
             var plan = cluster.client("plan", "--upgrade", "-m", wanted.toString());
             assertThat(plan.output()).contains("the control plane is upgraded through " + THROUGH + ", " + TO);

@@ -66,9 +66,8 @@ class UpgradeE2E {
     }
 
     /**
-     * An unreachable host takes down an etcd member and an API server. The etcd client in the remaining API servers
-     * needs ten seconds to drop the connection. When the host is back, its member lags until TCP retransmits on the old
-     * peer connections, about 105 seconds after the cut. Requests to that member fail in both periods (decision 0007).
+     * An unreachable host takes down an etcd member and an API server. Requests that are on their way to it
+     * fail until the load balancer notices, and etcd may have to elect a leader.
      */
     @Test
     void aHostIsCutOffForAMinute() throws Exception {
@@ -79,7 +78,6 @@ class UpgradeE2E {
             UpgradedCluster.awaitStep(hosts, client, host, "KubeadmUpgrade");
             var cut = Instant.now();
             outages.add(new Outage(cut, cut.plusSeconds(15)));
-            outages.add(new Outage(cut.plusSeconds(60), cut.plusSeconds(115)));
             System.out.println(host + " is cut off for a minute, at " + cut);
             hosts.lab("net", "cut", host, "60");
         });
@@ -90,7 +88,7 @@ class UpgradeE2E {
         void passes(LabCluster cluster, Program client) throws Exception;
     }
 
-    /** A period in which one etcd member is expected to accept requests without serving them. */
+    /** A period in which requests are expected to fail. */
     private record Outage(Instant from, Instant until) {
         boolean explains(ApiProbe.Bad request) {
             return request.sent().isAfter(from) && request.sent().isBefore(until);
@@ -106,7 +104,6 @@ class UpgradeE2E {
             var old = cluster.write("old", cluster.hosts().manifest("upgraded").replace(TO, FROM));
             var manifest = cluster.manifest("upgraded");
             var installed = cluster.install(old).mustSucceed().took();
-            UpgradedCluster.age(cluster.hosts());
             try (var probe = new ApiProbe(cluster.hosts(), 10);
                     var workload = new GuardedWorkload(cluster.hosts(), probe);
                     var client = cluster.startUpgrade(manifest)) {

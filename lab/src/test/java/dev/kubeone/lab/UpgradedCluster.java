@@ -9,24 +9,7 @@ import org.awaitility.Awaitility;
 
 /** Waits and assertions for hosts during and after an upgrade. */
 final class UpgradedCluster {
-    private static final String FILL_RAFT_LOG = """
-            cd /etc/kubernetes/pki/etcd
-            curl -fs --parallel --cacert ca.crt --cert healthcheck-client.crt --key healthcheck-client.key \
-              -d '{"key":"YWdl"}' 'https://127.0.0.1:2379/v3/kv/deleterange?[1-10000]' >/dev/null
-            """;
-
     private UpgradedCluster() {}
-
-    /**
-     * Makes etcd write its first snapshot, as it has in any cluster after 10,000 writes. Without one,
-     * restarts after an upgrade to etcd 3.6 can leave a member with an incomplete list of voters; see docs/reliability.md.
-     */
-    static void age(LabHosts hosts) {
-        hosts.onHost(hosts.controlPlane(1), FILL_RAFT_LOG);
-        assertThat(hosts.soon(hosts.controlPlane(1), "ls /var/lib/etcd/member/snap/*.snap"))
-                .as("etcd has written a snapshot")
-                .isTrue();
-    }
 
     /** Waits until the host's job journal shows that the given step has started. */
     static void awaitStep(LabHosts hosts, Program client, String host, String step) {

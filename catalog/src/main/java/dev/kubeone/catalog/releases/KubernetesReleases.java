@@ -8,13 +8,15 @@ import java.util.Optional;
  *
  * @param programs the versions of other software installed with Kubernetes
  * @param machineSupport the releases that the bundled machine controllers support
+ * @param etcdUpgradesFrom for each minor release of etcd, the oldest patch version from which upstream supports the next
  * @param releases oldest first
  */
-public record KubernetesReleases(Programs programs, MachineSupport machineSupport, List<KubernetesRelease> releases) {
+public record KubernetesReleases(Programs programs, MachineSupport machineSupport, List<String> etcdUpgradesFrom, List<KubernetesRelease> releases) {
     /** Where Kubernetes publishes its images. */
     public static final String REGISTRY = "registry.k8s.io";
 
     public KubernetesReleases {
+        etcdUpgradesFrom = List.copyOf(etcdUpgradesFrom);
         releases = List.copyOf(releases);
     }
 

@@ -27,6 +27,7 @@ public final class ClusterImages {
         var registry = cluster.registryConfiguration().overwriteRegistry();
         var images = new ArrayList<>(base(cluster.versions().kubernetes(), registry));
         images.add(new ClusterImage(cluster.containerRuntime().containerd().sandboxImage(), Part.base));
+        images.addAll(selectedEtcd(cluster, registry));
         WantedComponents.of(cluster).stream()
                 .flatMap(component -> images(component, cluster.versions().kubernetes(), registry))
                 .forEach(images::add);
@@ -67,7 +68,15 @@ public final class ClusterImages {
 
     /** Returns the images to copy to a registry before the manifest can use it as {@code overwriteRegistry}. */
     public static List<ImageCopy> copies(KubeOneCluster cluster, String registry) {
-        return copies(cluster.versions().kubernetes(), WantedComponents.of(cluster), registry);
+        return Stream.concat(copies(cluster.versions().kubernetes(), WantedComponents.of(cluster), registry).stream(),
+                ImageCopy.between(selectedEtcd(cluster, ""), selectedEtcd(cluster, registry))).distinct().toList();
+    }
+
+    private static List<ClusterImage> selectedEtcd(KubeOneCluster cluster, String registry) {
+        var from = registry.isEmpty() ? KubernetesReleases.REGISTRY : registry;
+        return cluster.controlPlaneComponents().etcd().imageTag(cluster.versions().kubernetes()).stream()
+                .map(tag -> new ClusterImage(from + "/etcd:" + tag, Part.base))
+                .toList();
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.kubeone.model.manifest;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import java.util.Optional;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +31,23 @@ public record ControlPlaneComponents(Component controllerManager, Component sche
      * @param quotaBackendBytes the maximum database size, or null for the etcd default
      * @param autoCompactionRetention how much history to retain, or "" to rely on compaction by the API server
      * @param autoCompactionMode {@code periodic}, {@code revision}, or ""
+     * @param version such as {@code 3.6.11}, or "" for the one that kubeadm selects
      */
-    public record Etcd(@Nullable Long quotaBackendBytes, String autoCompactionRetention, String autoCompactionMode) {
-        static final Etcd DEFAULTS = new Etcd(null, "", "");
+    public record Etcd(@Nullable Long quotaBackendBytes, String autoCompactionRetention, String autoCompactionMode, String version) {
+        static final Etcd DEFAULTS = new Etcd(null, "", "", "");
+
+        public Etcd {
+            version = version == null ? "" : version;
+        }
+
+        /** The image tag of {@link #version}, if that Kubernetes version ships the same minor release of etcd. */
+        public Optional<String> imageTag(String kubernetes) {
+            var plain = version.replaceFirst("^v", "");
+            return KubernetesReleases.bundled()
+                    .of(kubernetes)
+                    .map(release -> release.etcd().substring(0, release.etcd().lastIndexOf('.') + 1))
+                    .filter(plain::startsWith)
+                    .map(minor -> plain.contains("-") ? plain : plain + "-0");
+        }
     }
 }

@@ -1,16 +1,27 @@
 #!/usr/bin/env bash
-# Purpose: functions that find the files named by the API server's flags.
+# Purpose: functions that find the files named by the flags of the API server and other static pods.
 # Inputs:  none
 # Effect:  none
 
 # api_server_file <flag>: prints the host path of the flag's file, or nothing if the flag is not set.
-api_server_file() {
-  local manifest=/etc/kubernetes/manifests/kube-apiserver.yaml path
-  [[ -e $manifest ]] || return 0
-  path=$(sed -nE "s/^ *- ['\"]?--$1=([^'\"]*).*/\1/p" "$manifest" | tail -1)
+api_server_file() { pod_file kube-apiserver "$1"; }
+
+# pod_flag <component> <flag>: prints its value, if any
+pod_flag() {
+  local manifest=/etc/kubernetes/manifests/$1.yaml
+  if [[ -e $manifest ]]; then sed -nE "s/^ *- ['\"]?--$2=([^'\"]*).*/\1/p" "$manifest" | tail -1; fi
+}
+
+# pod_file <component> <flag>: like api_server_file
+pod_file() { host_path "/etc/kubernetes/manifests/$1.yaml" "$(pod_flag "$1" "$2")"; }
+
+# host_path <manifest> <path in the container>
+host_path() {
+  local manifest=$1 path=$2
   [[ -n $path ]] || return 0
   # The flag has the path in the container, which may be mounted from another path on the host.
   awk -v path="$path" '
+    {gsub(/["\047]/, "")}
     $1 == "-" {sub(/- /, "")}
     $1 == "mountPath:" {mount = $2}
     $1 == "path:" {host = $2}

@@ -1,5 +1,9 @@
 package dev.kubeone.steps.controlplane;
 
+import dev.kubeone.steps.etcd.storage.EtcdVersion;
+import dev.kubeone.steps.etcd.storage.MemberScripts;
+import java.util.Map;
+import java.util.stream.Stream;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
@@ -39,17 +43,8 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
      */
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        if (!host.controlPlane() || !host.member() || NodeVersion.controlPlaneDiffers(view, host)) {
-            return Optional.empty();
-        }
         var seen = host.facts().components();
-        var differing = new TreeMap<String, List<Difference>>();
-        seen.flags().forEach((part, flags) -> {
-            var differences = ComponentFlags.differences(part, flags, view.manifest());
-            if (seen.versions().containsKey(part) && !differences.isEmpty() && !changedByHand(host, part)) {
-                differing.put(part, differences);
-            }
-        });
+        var differing = differences(view, host);
         return differing.isEmpty()
                 ? Optional.empty()
                 : Need.of(
@@ -68,6 +63,32 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
                         .planned();
     }
 
+    /** Returns the differences by component. */
+    static Map<String, List<Difference>> differences(ClusterView view, HostView host) {
+        var differing = new TreeMap<String, List<Difference>>();
+        if (!host.controlPlane() || !host.member() || NodeVersion.controlPlaneDiffers(view, host)) {
+            return differing;
+        }
+        var seen = host.facts().components();
+        seen.flags().forEach((part, flags) -> {
+            var differences = part.equals(ComponentFlags.ETCD)
+                    ? etcd(view, flags, seen.version(part))
+                    : ComponentFlags.differences(part, flags, view.manifest());
+            if (seen.versions().containsKey(part) && !differences.isEmpty() && !changedByHand(host, part)) {
+                differing.put(part, differences);
+            }
+        });
+        return differing;
+    }
+
+    /** The flag that {@link ProtectEtcd} sets is not a reason for this step. */
+    private static List<Difference> etcd(ClusterView view, Map<String, String> seen, String version) {
+        var flags = new TreeMap<>(seen);
+        flags.put(ComponentFlags.CLUSTER_STATE, ComponentFlags.EXISTING);
+        var image = EtcdVersion.selected(view).flatMap(tag -> NodeVersion.program(ComponentFlags.ETCD, version, tag));
+        return Stream.concat(image.stream(), ComponentFlags.differences(ComponentFlags.ETCD, flags, view.manifest()).stream()).toList();
+    }
+
     private static boolean changedByHand(HostView host, String part) {
         return host.facts().record().drifts().stream()
                 .anyMatch(drift -> drift.path().equals("/etc/kubernetes/manifests/" + part + ".yaml"));
@@ -75,8 +96,8 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass())
-                .with("kubelet/record.sh", "pki/bundle.sh", "controlplane/health.sh", "kubeadm/program-flags.sh");
+        return MemberScripts.replacing(Script.of(getClass()))
+                .with("kubeadm/render.sh", "pki/bundle.sh", "controlplane/health.sh", "kubeadm/program-flags.sh");
     }
 
     @Override

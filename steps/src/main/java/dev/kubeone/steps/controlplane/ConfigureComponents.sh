@@ -18,7 +18,21 @@ runs_as_written() {
   [[ $(tr '\0' '\n' <"/proc/$process/cmdline" | grep '^--' | sort) == "$written" ]] && healthy "$1"
 }
 
+configure_etcd() {
+  local rendered=$KUBEONE_STATE/etcd-manifest
+  return_withdrawn
+  render_phase "$config" "$rendered" etcd local
+  keep_newer_etcd "$rendered/etcd.yaml"
+  replace_member "$rendered/etcd.yaml"
+  record_anew /etc/kubernetes/manifests/etcd.yaml
+  rm -rf "$rendered"
+}
+
 for component in $COMPONENTS; do
+  if [[ $component == etcd ]]; then
+    configure_etcd
+    continue
+  fi
   manifest=/etc/kubernetes/manifests/$component.yaml
   # Back up the current manifest, unless an interrupted attempt already did.
   before=$KUBEONE_STATE/$component-before.yaml
@@ -26,8 +40,7 @@ for component in $COMPONENTS; do
     cp -p "$manifest" "$before.new"
     mv "$before.new" "$before"
   fi
-  if [[ $component == etcd ]]; then phase=(etcd local); else phase=(control-plane "${component#kube-}"); fi
-  kubeadm init phase "${phase[@]}" --config "$config"
+  kubeadm init phase control-plane "${component#kube-}" --config "$config"
   follow_bundle
   if ! wait_until 150 "$component with its new flags" runs_as_written "$component"; then
     cp -p "$before" "/etc/kubernetes/$component.kubeone-new"

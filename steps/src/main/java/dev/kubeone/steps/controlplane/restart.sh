@@ -10,18 +10,27 @@ all_exited() {
   done
 }
 
-# restart_components <component…>: also restarts the kubelet, because a running kubelet doubles its delay with every restart of
-# a container. The API server reports that it is not ready and finishes its requests first.
-restart_components() {
+# stop_processes <component…>
+stop_processes() {
   local name pids=()
   for name in "$@"; do mapfile -t -O "${#pids[@]}" pids < <(pgrep -f "^$name .*=/etc/kubernetes/" || true); done
-  if [[ " $* " == *" etcd "* ]]; then hand_over_leadership; fi
-  trap 'systemctl start kubelet' EXIT
-  systemctl stop kubelet
   if ((${#pids[@]})); then
     kill "${pids[@]}" 2>/dev/null || true
     wait_until 30 "$* to exit" all_exited "${pids[@]}" || kill -9 "${pids[@]}" 2>/dev/null || true
   fi
+}
+
+# restart_components <component…>: also restarts the kubelet, because a running kubelet doubles its delay with every restart of
+# a container. The API server reports that it is not ready and finishes its requests first.
+restart_components() {
+  local name
+  trap 'systemctl start kubelet' EXIT
+  systemctl stop kubelet
+  if [[ " $* " == *" etcd "* ]]; then
+    stop_processes kube-apiserver
+    hand_over_leadership
+  fi
+  stop_processes "$@"
   unit_does start kubelet
   trap - EXIT
   for name in "$@"; do

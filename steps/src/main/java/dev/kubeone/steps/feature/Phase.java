@@ -14,6 +14,8 @@ public enum Phase {
     CONTROL_PLANE,
     /** On running control plane nodes, one at a time, after all have completed {@link #CONTROL_PLANE}. */
     AFTER_CONTROL_PLANES,
+    /** On running control plane nodes, one at a time, once missing ones have joined and etcd can spare a member. */
+    AFTER_JOINS,
     /** As soon as the host is a node. */
     MEMBER
 }

@@ -13,6 +13,7 @@ public final class HostChecks {
             dev.kubeone.steps.kubelet.KubeletCheck.KUBELET,
             dev.kubeone.steps.pki.PkiCheck.PKI,
             dev.kubeone.steps.etcd.EtcdCheck.ETCD,
+            dev.kubeone.steps.etcd.storage.StorageCheck.STORAGE,
             dev.kubeone.steps.firewall.FirewallCheck.FIREWALL,
             dev.kubeone.steps.endpoint.EndpointCheck.ENDPOINT,
             dev.kubeone.steps.balancer.BalancerCheck.BALANCER,

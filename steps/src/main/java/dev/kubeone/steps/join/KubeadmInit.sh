@@ -42,6 +42,8 @@ if ((${#rest[@]} == 0)); then
     install -d -m 700 /var/lib/etcd
     cp -a "$SEED/pki" /etc/kubernetes/
     cp -a "$SEED/data/member" /var/lib/etcd/
+  else
+    found_etcd "$config"
   fi
   write_encryption key || true
 fi
@@ -49,7 +51,7 @@ endpoint_rules -D # left by a killed attempt
 said=$(mktemp)
 trap 'endpoint_rules -D; rm -f "$said"' EXIT
 endpoint_rules -I
-rest+=("--ignore-preflight-errors=$(spared_checks)" ${SEED:+--ignore-preflight-errors=DirAvailable--var-lib-etcd})
+rest+=("--ignore-preflight-errors=$(spared_checks)" --ignore-preflight-errors=DirAvailable--var-lib-etcd)
 before=$(api_server_starts)
 kubeadm init --config "$config" --skip-token-print --skip-certificate-key-print "${rest[@]}" > >(tee "$said") 2>&1 &
 initialising=$!

@@ -18,8 +18,6 @@ public final class ComponentArguments {
     static final String NODE_RESTRICTION = "NodeRestriction";
 
     private static final int USUAL_NODE_MASK = 24;
-    private static final int ETCD_PORT = 2379;
-
     /** How long a stopping API server keeps serving while it reports not ready to load balancers. */
     private static final String SHUTDOWN_DELAY = "8s";
 
@@ -46,7 +44,7 @@ public final class ComponentArguments {
                 "service-node-port-range",
                 manifest.clusterNetwork().nodePortRange(),
                 "etcd-servers",
-                String.join(",", etcdMembers()),
+                "https://127.0.0.1:2379",
                 "shutdown-delay-duration",
                 SHUTDOWN_DELAY,
                 "shutdown-watch-termination-grace-period",
@@ -58,21 +56,6 @@ public final class ComponentArguments {
                 "tls-cipher-suites",
                 String.join(",", manifest.tlsCipherSuites().apiServer()));
         return own(arguments, manifest.controlPlaneComponents().apiServer());
-    }
-
-    /**
-     * Lists the local etcd member first, then all members. This lets the API server, and the kubelet that depends on
-     * it, tolerate a restart of the local member.
-     */
-    private List<String> etcdMembers() {
-        var members = new ArrayList<String>();
-        members.add("https://127.0.0.1:" + ETCD_PORT);
-        if (manifest.controlPlane().hosts().size() > 1) {
-            manifest.controlPlane()
-                    .hosts()
-                    .forEach(host -> members.add("https://" + inUrl(host.privateAddress()) + ":" + ETCD_PORT));
-        }
-        return members;
     }
 
     public static String inUrl(String address) {
@@ -135,6 +118,7 @@ public final class ComponentArguments {
 
     List<Map<String, String>> etcd() {
         var arguments = new TreeMap<String, String>();
+        arguments.put(ComponentFlags.CLUSTER_STATE, ComponentFlags.EXISTING);
         var etcd = manifest.controlPlaneComponents().etcd();
         put(
                 arguments,

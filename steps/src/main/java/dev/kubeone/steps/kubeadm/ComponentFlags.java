@@ -22,7 +22,7 @@ public final class ComponentFlags {
 
     private static final String CONTROLLER_MANAGER = "kube-controller-manager";
     private static final String SCHEDULER = "kube-scheduler";
-    private static final String ETCD = "etcd";
+    public static final String ETCD = "etcd";
     private static final List<String> PARTS = List.of(API_SERVER, CONTROLLER_MANAGER, SCHEDULER, ETCD);
 
     /** kubeadm's defaults for commonly customized flags. */
@@ -40,8 +40,10 @@ public final class ComponentFlags {
             SCHEDULER,
             Map.of("bind-address", "127.0.0.1", "leader-elect", "true"));
 
-    /** A list whose order does not matter. */
-    private static final String MEMBERS = "etcd-servers";
+    /** The flag of etcd that, set to {@link #EXISTING}, makes a member without data exit instead of founding a cluster. */
+    public static final String CLUSTER_STATE = "initial-cluster-state";
+
+    public static final String EXISTING = "existing";
 
     private ComponentFlags() {}
 
@@ -104,17 +106,11 @@ public final class ComponentFlags {
             var is = seen.get(name);
             var should = wanted.get(name);
             // Some kubeadm releases omit flags that have the component's default value.
-            if (!same(name, is, should) && !(is == null && Objects.equals(should, usual.get(name)))) {
+            if (!Objects.equals(is, should) && !(is == null && Objects.equals(should, usual.get(name)))) {
                 differences.add(Difference.of(part + "'s flag " + name, shown(is), shown(should)));
             }
         }
         return differences;
-    }
-
-    private static boolean same(String name, @Nullable String is, @Nullable String should) {
-        return (name.equals(MEMBERS) && is != null && should != null)
-                ? new TreeSet<>(List.of(is.split(","))).equals(new TreeSet<>(List.of(should.split(","))))
-                : Objects.equals(is, should);
     }
 
     private static String shown(@Nullable String value) {

@@ -220,12 +220,11 @@ public final class KubeadmConfig {
                 .map();
     }
 
-    private static Map<String, Object> etcd(List<Map<String, String>> arguments) {
-        return arguments.isEmpty()
-                ? Map.of()
-                : Yaml.fields()
-                        .put("local", Yaml.fields().put("extraArgs", arguments))
-                        .map();
+    private Map<String, Object> etcd(List<Map<String, String>> arguments) {
+        var tag = manifest.controlPlaneComponents().etcd().imageTag(manifest.versions().kubernetes());
+        return Yaml.fields()
+                .put("local", Yaml.fields().put("imageTag", tag.orElse("")).put("extraArgs", arguments))
+                .map();
     }
 
     private static Map<String, Object> dns(String repository) {

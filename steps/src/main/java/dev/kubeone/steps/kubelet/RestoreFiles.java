@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubelet;
 
+import dev.kubeone.steps.etcd.storage.MemberScripts;
 import dev.kubeone.model.facts.RecordFacts.FileDrift;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
@@ -41,7 +42,7 @@ public final class RestoreFiles implements HostStep<RestoreFiles.Inputs>, Script
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("kubelet/record.sh");
+        return MemberScripts.replacing(Script.of(getClass()));
     }
 
     @Override

@@ -23,6 +23,17 @@ for component in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   before[${component:0:15}]=$(process_of "${component:0:15}")
 done
 
+# A member that is running leaves service in order. That needs the kubelet, whose own files may be among the damaged ones.
+etcd=/etc/kubernetes/manifests/etcd.yaml
+# shellcheck disable=SC2154 # of record.sh
+if [[ -e $record/files$etcd ]] && ! cmp -s "$record/files$etcd" $etcd; then
+  if [[ -e $etcd ]] && own_api && systemctl is-active --quiet kubelet; then
+    replace_member "$record/files$etcd"
+  else
+    before_member_restart "$record/files$etcd"
+  fi
+fi
+
 while IFS='|' read -r kind path _ was; do
   case $kind in
     missing | changed)

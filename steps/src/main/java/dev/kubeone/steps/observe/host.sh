@@ -74,7 +74,7 @@ if [[ -e $kubernetes/manifests/kube-controller-manager.yaml ]]; then
   sed -nE 's/^ *- --cluster-cidr=(.*)$/@cluster.podSubnet=\1/p; s/^ *- --service-cluster-ip-range=(.*)$/@cluster.serviceSubnet=\1/p' \
     "$kubernetes/manifests/kube-controller-manager.yaml"
 fi
-if [[ -d /var/lib/etcd/member ]]; then say cluster.etcdData true; fi
+if [[ -d /var/lib/etcd/member || -d $(pod_file etcd data-dir)/member ]]; then say cluster.etcdData true; fi
 if [[ -s $kubernetes/pki/ca.crt ]]; then
   # Ignore text around the certificate. Users add comments there, and kubeadm does not copy them.
   read -r digest _ < <(sed -n '/^-----BEGIN/,/^-----END/p' $kubernetes/pki/ca.crt | sha256sum)

@@ -22,9 +22,14 @@ public interface Operation {
         return List.of();
     }
 
+    /** Whether the run changes nothing. */
+    default boolean onlyReports(ClusterView view) {
+        return false;
+    }
+
     /** Whether the run may start on a cluster that is not adopted yet. It must then adopt it or change nothing. */
     default boolean acceptsForeignCluster(ClusterView view) {
-        return false;
+        return onlyReports(view);
     }
 
     /** Returns the workers that the run skips from the start. The other methods receive the view without them. */

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation;
 
+import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
@@ -77,9 +78,11 @@ public final class Planner {
 
     /** Other blockers would only distract from a missing adoption. */
     private static List<Guard> guards(Operation operation, ClusterView view) {
-        return Ownership.isForeign(view) && !operation.acceptsForeignCluster(view)
-                ? List.of(new Ownership())
-                : operation.guards(view);
+        if (Ownership.isForeign(view) && !operation.acceptsForeignCluster(view)) {
+            return List.of(new Ownership());
+        }
+        var common = operation.onlyReports(view) ? Stream.<Guard>of() : Stream.of(StorageCheck.STORAGE.directory());
+        return Stream.concat(common, operation.guards(view).stream()).toList();
     }
 
     private static Stream<String> outsideWindows(ClusterView view) {

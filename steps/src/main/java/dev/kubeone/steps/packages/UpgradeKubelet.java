@@ -63,7 +63,7 @@ public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, Sc
     @Override
     public Script script(String variant) {
         return InstallKubernetes.installing(variant)
-                .then(Script.of(getClass()).with("etcd/own-member.sh", "etcd/etcd.sh", "etcd/leadership.sh"));
+                .then(Script.of(getClass()).with("etcd/etcd.sh", "etcd/leadership.sh"));
     }
 
     @Override

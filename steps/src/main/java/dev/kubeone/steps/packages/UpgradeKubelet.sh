@@ -47,14 +47,13 @@ if runs_new_program && read_all && healthy; then
 fi
 # A kubelet of a different minor version computes different identities for the same static pods. It kills the unknown pods after
 # one second and starts new ones. Stop them gracefully first: the API server reports not ready and keeps serving until load
-# balancers notice, and it needs etcd until then. If it uses only the local member, stop etcd last. Otherwise stop them in
-# parallel, because etcd also takes seven seconds.
+# balancers notice, and it needs etcd until then.
 if [[ ${ENDS_STATIC_PODS:-false} == true ]] && ! runs_new_program; then
   hand_over_leadership
   systemctl stop kubelet
-  if depends_on_own_member; then end kube-apiserver 30; fi
-  for component in kube-apiserver kube-controller-manager kube-scheduler etcd; do end "$component" 30 & done
+  for component in kube-apiserver kube-controller-manager kube-scheduler; do end "$component" 30 & done
   wait
+  end etcd 30
 fi
 systemctl restart kubelet
 before=$(restarts)

@@ -16,3 +16,11 @@ not_pulled() {
   fi
   fail "could not pull image $1: ${why:-timed out after 9 minutes}" "$next"
 }
+
+# require_image <image>: pulls it unless the host has it
+require_image() {
+  local log=$KUBEONE_STATE/pull.log
+  if [[ -n $(ctr --namespace k8s.io images list -q "name==\"$1\"") ]]; then return 0; fi
+  pull "$1" "$log" || not_pulled "$1" "$log" "check the registry, the mirror or the proxy in the manifest, then retry"
+  rm -f "$log"
+}

@@ -42,6 +42,7 @@ public final class Drift {
 
     public void outline() {
         hosts();
+        afterJoins();
         cluster();
         if (view.facts().api().reachable()) {
             new MachineStages(view, outline).outline();
@@ -55,6 +56,11 @@ public final class Drift {
         hosts("control planes", view.controlPlanesLeaderFirst());
         allControlPlanes(Phase.AFTER_CONTROL_PLANES, "Encrypt Secrets in etcd");
         hosts("workers", view.workers());
+    }
+
+    /** Plans the repairs that need all etcd members. */
+    public void afterJoins() {
+        allControlPlanes(Phase.AFTER_JOINS, "Protect etcd members");
     }
 
     private void hosts(String which, List<HostView> hosts) {

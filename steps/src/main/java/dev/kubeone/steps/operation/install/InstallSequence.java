@@ -91,6 +91,7 @@ public final class InstallSequence implements Sequence {
             stage.end();
         } else {
             stage.end();
+            new Drift(gate, view, outline, moved).afterJoins();
             drift.cluster();
         }
         if (view.toInitialise().isPresent() || view.facts().api().reachable()) {

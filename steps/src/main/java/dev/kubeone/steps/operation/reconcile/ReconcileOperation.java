@@ -30,7 +30,7 @@ public final class ReconcileOperation implements Operation {
     }
 
     @Override
-    public boolean acceptsForeignCluster(ClusterView view) {
+    public boolean onlyReports(ClusterView view) {
         return view.options(RunKind.ReconcileOptions.class).fix().isEmpty();
     }
 

@@ -84,17 +84,18 @@ if [[ -z $others && $marked == false && ! -e $CONTAINERD_REPOSITORY_FILE ]]; the
   others="an unknown client"
 fi
 
-# ---- Stop the API server gracefully, so that load balancers remove it and open requests finish. Remove the etcd member first,
-# because kubeadm finds it through the API server's pod.
+# ---- Stop the API server gracefully, so that load balancers remove it and open requests finish. It needs its etcd member until then.
+# The kubelet stops first, so that the API keeps the pod through which kubeadm finds the member.
 member=$ETCD_MEMBER
 no_api_server() { ! pgrep -x kube-apiserver >/dev/null; }
 if [[ ${API_GOES_ON:-false} == true && -e /etc/kubernetes/manifests/kube-apiserver.yaml ]] && has kubeadm &&
   systemctl is-active --quiet kubelet; then
-  if [[ $member != remove ]] || timeout 120 kubeadm reset phase remove-etcd-member </dev/null; then
-    if [[ $member == remove ]]; then changed "etcd member removed"; fi
+  systemctl stop kubelet
+  pkill -f '^kube-apiserver .*=/etc/kubernetes/' || true
+  wait_until 120 "the API server to exit" no_api_server
+  if [[ $member == remove ]] && timeout 120 kubeadm reset phase remove-etcd-member </dev/null; then
+    changed "etcd member removed"
     member=removed
-    rm -f /etc/kubernetes/manifests/kube-apiserver.yaml
-    wait_until 120 "the API server to exit" no_api_server
   fi
 fi
 

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.upgrade;
 
+import dev.kubeone.steps.etcd.storage.MemberScripts;
 import dev.kubeone.model.manifest.UpgradePolicy;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.scripts.Script;
@@ -18,9 +19,8 @@ final class ControlPlaneUpgrade {
     }
 
     static Script script(Class<?> step) {
-        return Script.of(step)
-                .with("encryption/encryption.sh", "etcd/own-member.sh", "etcd/etcd.sh", "etcd/leadership.sh")
-                .with("controlplane/health.sh", "kubelet/static-pods.sh")
+        return MemberScripts.checking(Script.of(step))
+.with("encryption/encryption.sh", "controlplane/health.sh", "kubeadm/render.sh", "operation/upgrade/prepare-etcd.sh")
                 .with("operation/upgrade/upgrade.sh", "operation/upgrade/render-pods.sh")
                 .with("operation/upgrade/roll-back.sh", "operation/upgrade/replace-pods.sh");
     }

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.upgrade;
 
+import dev.kubeone.steps.etcd.storage.EtcdVersion;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -90,6 +91,7 @@ final class FactsAfter {
     private ComponentFacts components(ComponentFacts now) {
         var versions = new HashMap<>(now.versions());
         ComponentFacts.OF_KUBERNETES.forEach(name -> versions.computeIfPresent(name, (pod, old) -> hop.version()));
+        EtcdVersion.selected(at).ifPresent(tag -> versions.replace("etcd", tag));
         return now.toBuilder()
                 .versions(versions)
                 .unfinished("")

@@ -23,7 +23,6 @@ import java.util.Set;
  */
 public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.Inputs>, ScriptStep {
     /**
-     * @param controlPlanes the number of control plane nodes
      * @param fast see {@link ControlPlaneUpgrade#fast}; absent in plans of older versions, as is {@code node}
      */
     public record Inputs(
@@ -31,7 +30,6 @@ public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.I
             String kubeadmConfig,
             ControlPlaneFiles.Inputs files,
             Encryption.Inputs encryption,
-            int controlPlanes,
             Optional<Boolean> fast,
             Optional<String> node) {}
 
@@ -58,7 +56,6 @@ public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.I
                 new KubeadmConfig(view).upgrade(host),
                 ControlPlaneFiles.inputs(view),
                 Encryption.inputs(view.manifest()),
-                view.controlPlanes().size(),
                 Optional.of(ControlPlaneUpgrade.fast(view)),
                 Optional.of(host.nodeName()));
     }

@@ -2,7 +2,6 @@
 # Purpose: update the cluster's kubeadm configuration from the manifest, and upgrade the first control plane node.
 # Inputs:  KUBERNETES_VERSION   without a leading v
 #          KUBEADM_CONFIG       the desired configuration, at the running version
-#          CONTROL_PLANES       the number of control plane nodes
 #          FAST, NODE           "true" to replace the static pods together, and the name of this host's node
 #          CHANGED_BY_OTHERS    user changes to CoreDNS and kube-proxy, which kubeadm replaces: lines of name and JSON
 #          AUDIT_POLICY, … API_SERVER_FILE_<n>   optional API server files; see write_api_server_files
@@ -24,17 +23,13 @@ kubeadm init phase upload-config all --config "$config"
 keep_changes
 
 await_control_planes
+upgrade apply phase preflight "v$KUBERNETES_VERSION" --yes
 if [[ ${FAST:-} == true ]]; then
-  upgrade apply phase preflight "v$KUBERNETES_VERSION" --yes
   replace_static_pods
   upgrade apply "v$KUBERNETES_VERSION" --yes --skip-phases=preflight,control-plane
 else
-  # Upgrade the API server first, so that it can use the other etcd members while the local one restarts.
-  if depends_on_own_member && [[ $CONTROL_PLANES -gt 1 ]]; then
-    upgrade apply "v$KUBERNETES_VERSION" --yes --etcd-upgrade=false --skip-phases=addon
-  fi
-  hand_over_leadership
-  upgrade apply "v$KUBERNETES_VERSION" --yes
+  replace_etcd
+  upgrade apply "v$KUBERNETES_VERSION" --yes --skip-phases=preflight --etcd-upgrade=false
 fi
 give_back_changes
 mark_done

@@ -20,15 +20,13 @@ mark_started
 write_api_server_files
 if [[ ${ENCRYPTION:-} == given ]]; then write_encryption key || true; fi
 keep_changes
+upgrade node phase preflight
 if [[ ${FAST:-} == true ]]; then
-  upgrade node phase preflight
   replace_static_pods
   upgrade node --skip-phases=preflight,control-plane
 else
-  # Upgrade the API server first, so that it can use the other etcd members while the local one restarts.
-  if depends_on_own_member; then upgrade node --etcd-upgrade=false; fi
-  hand_over_leadership
-  upgrade node
+  replace_etcd
+  upgrade node --skip-phases=preflight --etcd-upgrade=false
 fi
 give_back_changes
 mark_done

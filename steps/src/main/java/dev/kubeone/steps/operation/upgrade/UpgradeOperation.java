@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.upgrade;
 
+import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.steps.controlplane.ControlPlanePodsAllowed;
 import dev.kubeone.steps.disk.DiskCheck;
 import dev.kubeone.steps.drain.BudgetsCanBeMet;
@@ -65,7 +66,7 @@ public final class UpgradeOperation implements Operation {
                 new NoForeignLock(),
                 new NoDowngrade(),
                 new SkewPolicy(),
-                DiskCheck.DISK.upgradeSpace(),
+                DiskCheck.DISK.upgradeSpace(), StorageCheck.STORAGE.copySpace(),
                 new CertificatesHold(),
                 new NoCaRotation(),
                 new EtcdHealthy(),

@@ -7,14 +7,10 @@
 # kubeadm's limit for a control plane component.
 start_patience=240
 
-# place <directory> <component…>: installs the manifests atomically. The kubelet ignores names that start with a dot.
+# place <directory> <component…>
 place() {
-  local from=$1 component
-  for component in "${@:2}"; do
-    install -m 600 "$from/$component.yaml" "$manifests/.$component.new"
-    sync "$manifests/.$component.new"
-    mv "$manifests/.$component.new" "$manifests/$component.yaml"
-  done
+  local component
+  for component in "${@:2}"; do install_pod "$component" "$1/$component.yaml"; done
 }
 
 # no_sandbox <component…>: whether the kubelet has stopped the pods. A sandbox is the last part of a pod that stops.
@@ -36,17 +32,13 @@ await_stopped() {
   sleep 2
 }
 
-# spares_own_member <directory>: whether that API server works without the local etcd member. That takes three members, which are
-# listed after the loopback address.
-spares_own_member() { grep -qs -- '--etcd-servers=.*,.*,.*,' "$1/kube-apiserver.yaml"; }
-
-# remove_manifests <component…>: an API server that needs the local etcd member finishes its requests first.
+# remove_manifests <component…>: the API server finishes its requests before its etcd member stops.
 remove_manifests() {
   local component
-  if [[ " $* " == *" etcd "* ]]; then hand_over_leadership; fi
-  if [[ " $* " == *" etcd "*"kube-apiserver "* ]] && ! spares_own_member "$manifests"; then
+  if [[ " $* " == *" etcd "* ]]; then
+    hand_over_leadership
     rm -f "$manifests/kube-apiserver.yaml"
-    wait_until 45 "the API server to stop" no_sandbox kube-apiserver || true
+    wait_until 45 "the API server to stop" has_exited kube-apiserver || true
   fi
   for component in "$@"; do rm -f "$manifests/$component.yaml"; done
 }
@@ -72,63 +64,84 @@ mirrored() {
   [[ $(admin -n kube-system get pod "kube-apiserver-$own_node" -o 'jsonpath={.spec.containers[0].image}') == *":v$KUBERNETES_VERSION"* ]]
 }
 
-# await_replaceable <component…>: etcd's data is copied while it is stopped.
-await_replaceable() {
-  await_stopped "$@"
-  if [[ " $* " == *" etcd "* && $etcd_changes == true ]]; then copy_etcd_data; fi
+# prepare_member: everything that can refuse the new etcd, before anything stops
+prepare_member() {
+  wait_until 60 "etcd to be healthy" healthy etcd ||
+    fail "etcd on this host is not healthy: $(last_error etcd)" "run kubeone-client etcd status, fix the cause, then retry"
+  if changes_version etcd; then make_room_for_copy; fi
+  if [[ $(version_of etcd) == 3.5.* && $(manifests=$rendered version_of etcd) != 3.5.* ]]; then require_late_snapshot; fi
+  before_member_restart "$rendered/etcd.yaml"
 }
 
-# swap <component…>: starts the API server first. The kubelet publishes a pod when it starts and when its probes first pass. If
-# the API server is down both times, the kubelet retries only after a minute or more.
+# start_member <true to copy its data first>: the API server starts only if the member has returned with its data.
+start_member() {
+  local why
+  if [[ $1 == true ]]; then copy_etcd_data; fi
+  place "$rendered" etcd
+  if [[ -n $(first_unhealthy etcd) ]]; then roll_back etcd; fi
+  why=$(member_lost_data)
+  if [[ -n $why ]]; then roll_back etcd "$why"; fi
+}
+
+# swap <component…>: the controllers start after the API server. The kubelet publishes a pod when it starts and when its probes
+# first pass. If the API server is down both times, the kubelet retries only after a minute or more.
 swap() {
-  local component first=() rest=() etcd_changes=false
+  local etcd_changes=false
   echo "replacing $*"
+  if changes_version etcd; then etcd_changes=true; fi
+  stop_static_pods "$@"
   if [[ $1 == etcd ]]; then
-    wait_until 60 "etcd to be healthy" healthy etcd ||
-      fail "etcd on this host is not healthy: $(last_error etcd)" "run kubeone-client etcd status, fix the cause, then retry"
-    if changes_version etcd; then etcd_changes=true; fi
+    start_member $etcd_changes
+    shift
   fi
-  for component in "$@"; do
-    if [[ $component == kube-apiserver ]] || { [[ $component == etcd ]] && ! spares_own_member "$rendered"; }; then
-      first+=("$component")
-    else
-      rest+=("$component")
-    fi
-  done
-  remove_manifests "$@"
-  await_replaceable "${first[@]}"
-  place "$rendered" "${first[@]}"
-  await_replaceable "${rest[@]}"
-  wait_until 30 "the new API server" healthy kube-apiserver || echo "starting the other components without it"
-  place "$rendered" "${rest[@]}"
+  if [[ $1 == kube-apiserver ]]; then
+    place "$rendered" kube-apiserver
+    shift
+  fi
+  wait_until 30 "the API server" healthy kube-apiserver || echo "starting the other components without it"
+  place "$rendered" "$@"
 }
 
-# replace_static_pods: does the work of the control-plane phase of "kubeadm upgrade".
-replace_static_pods() {
-  local component present=() replaced=() failed
-  # shellcheck disable=SC2034 # read by roll-back.sh
-  etcd_data=$(flag_of etcd data-dir /var/lib/etcd)
-  render_static_pods
-  keep_newer_etcd
-  for component in "${control_plane[@]}"; do
-    if [[ ! -e $manifests/$component.yaml ]]; then continue; fi
+# replace_rendered <component…>: replaces those whose manifest differs, and the API server whenever its member restarts.
+replace_rendered() {
+  local component replaced=() failed
+  for component in "$@"; do
     if [[ ! -s $rendered/$component.yaml ]]; then
       fail --decision "kubeadm did not render a manifest for $component" \
         "cancel this run, set upgrade.controlPlane to kubeadm in the manifest, then run kubeone-client apply"
     fi
-    present+=("$component")
-    if ! cmp -s "$manifests/$component.yaml" "$rendered/$component.yaml"; then replaced+=("$component"); fi
+    if ! cmp -s "$manifests/$component.yaml" "$rendered/$component.yaml" || [[ ${replaced[*]-} == etcd ]]; then replaced+=("$component"); fi
   done
+  if [[ ${replaced[0]-} == etcd ]]; then prepare_member; fi
   back_up "${replaced[@]}"
   guard_manifests
   if ((${#replaced[@]})); then
     kubeadm certs renew all --config "$rendered/kubeadm.conf" >/dev/null
     swap "${replaced[@]}"
   fi
-  failed=$(first_unhealthy "${present[@]}")
+  failed=$(first_unhealthy "$@")
   if [[ -n $failed ]]; then roll_back "$failed"; fi
-  echo "${present[*]} are healthy"
+  echo "$* are healthy"
+  rm -rf "$rendered"
+}
+
+# replace_static_pods: does the work of the control-plane phase of "kubeadm upgrade".
+replace_static_pods() {
+  local component present=()
+  for component in "${control_plane[@]}"; do
+    if [[ -e $manifests/$component.yaml ]]; then present+=("$component"); fi
+  done
+  render_static_pods
+  replace_rendered "${present[@]}"
   wait_until 180 "the API to show the new API server" mirrored ||
     fail "the API does not show kube-apiserver-$own_node at $KUBERNETES_VERSION" "run journalctl -u kubelet on this host, then retry"
-  rm -rf "$rendered"
+}
+
+# replace_etcd: kubeadm would restart etcd under a serving API server, so it gets only the other components.
+replace_etcd() {
+  render_static_pods
+  cp "$manifests/kube-apiserver.yaml" "$rendered/"
+  replace_rendered etcd kube-apiserver
+  wait_until 480 "the API endpoint" admin get --raw /readyz ||
+    fail "the API endpoint does not respond" "check the load balancer and its backends, then retry"
 }

@@ -6,7 +6,7 @@
 
 # Next to kubeadm's own backups, where restore_lost_manifests finds them.
 old_manifests=/etc/kubernetes/tmp/kubeadm-backup-manifests-before-v$KUBERNETES_VERSION
-old_data=/etc/kubernetes/tmp/kubeadm-backup-etcd-before-v$KUBERNETES_VERSION/etcd
+old_data=$etcd_copies$KUBERNETES_VERSION/etcd
 
 etcd_responds() { curl -s --noproxy '*' --max-time 3 -o /dev/null http://127.0.0.1:2381/metrics; }
 
@@ -16,18 +16,18 @@ roll_back_etcd() {
   place "$old_manifests" etcd
   if wait_until 90 "the previous etcd" etcd_responds || [[ ! -d $old_data/member ]]; then return 0; fi
   stop_static_pods etcd
-  rm -rf "$etcd_data/member.restored" "$old_data/member.failed"
-  cp -a --reflink=auto "$old_data/member" "$etcd_data/member.restored"
-  mv "$etcd_data/member" "$old_data/member.failed"
-  mv "$etcd_data/member.restored" "$etcd_data/member"
+  rm -rf "$etcd_directory/member.restored" "$old_data/member.failed"
+  cp -a --reflink=auto "$old_data/member" "$etcd_directory/member.restored"
+  mv "$etcd_directory/member" "$old_data/member.failed"
+  mv "$etcd_directory/member.restored" "$etcd_directory/member"
   place "$old_manifests" etcd
   echo "etcd's data was restored from $old_data"
 }
 
-# roll_back <component that failed>: like kubeadm, keeps a healthy new etcd, whose cluster may have switched to the new version.
+# roll_back <component that failed> [reason]: like kubeadm, keeps a healthy new etcd, whose cluster may have switched to the new version.
 roll_back() {
   local why component others=() answers="which is responding"
-  why=$(last_error "$1")
+  why=${2:-$(last_error "$1")}
   for component in "${control_plane[@]:1}"; do
     if [[ -e $old_manifests/$component.yaml ]]; then others+=("$component"); fi
   done
@@ -70,6 +70,9 @@ guard_manifests() {
 copy_etcd_data() {
   rm -rf "$old_data"
   install -d -m 700 "$old_data"
-  cp -a --reflink=auto "$etcd_data/member" "$old_data/member.new"
+  if ! cp -a --reflink=auto "$etcd_directory/member" "$old_data/member.new"; then
+    rm -rf "$old_data"
+    fail "could not copy etcd's data to $old_data" "free disk space on the host, then retry"
+  fi
   mv "$old_data/member.new" "$old_data/member"
 }

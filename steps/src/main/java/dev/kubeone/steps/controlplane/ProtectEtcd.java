@@ -1,0 +1,61 @@
+package dev.kubeone.steps.controlplane;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.etcd.storage.MemberScripts;
+import dev.kubeone.steps.kubeadm.ComponentFlags;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+/**
+ * Keeps an etcd member from founding an empty cluster if its data is missing. Manifests from kubeadm, KubeOne and older
+ * releases allow that.
+ */
+public final class ProtectEtcd implements HostStep<ProtectEtcd.Inputs>, ScriptStep {
+
+    public record Inputs() {}
+
+    @Override
+    public String title() {
+        return "prevent etcd from starting without its data";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var seen = host.facts().components();
+        var flags = seen.flags().get(ComponentFlags.ETCD);
+        if (flags == null
+                || !host.member()
+                || !seen.versions().containsKey(ComponentFlags.ETCD)
+                || ComponentFlags.EXISTING.equals(flags.get(ComponentFlags.CLUSTER_STATE))) {
+            return Optional.empty();
+        }
+        var rendered = NodeVersion.controlPlaneDiffers(view, host)
+                || ConfigureComponents.differences(view, host).containsKey(ComponentFlags.ETCD);
+        // The restart could cost the quorum, and must not keep the run from repairing anything else.
+        var degraded = !view.controlPlanes().stream().allMatch(HostView::observed);
+        return rendered || degraded
+                ? Optional.empty()
+                : Need.of(this, host, "etcd would found an empty cluster if its data were missing")
+                        .inputs(new Inputs())
+                        .policy(900, 3, false)
+                        .mayInterrupt()
+                        .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return MemberScripts.replacing(Script.of(getClass())).with("kubeadm/render.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# Purpose: a function that restarts this host's etcd member with another manifest, while its API server is out of service.
+# Inputs:  none
+# Effect:  none by itself
+# shellcheck disable=SC2154 # of controlplane/out-of-service.sh
+
+member_serves() { ask_etcd '/health?exclude=NOSPACE' -f; }
+
+# replace_member <manifest>: restores the previous manifest and fails unless the member returns with its data.
+replace_member() {
+  local manifest=/etc/kubernetes/manifests/etcd.yaml why
+  if cmp -s "$1" "$manifest"; then return 0; fi
+  before_member_restart "$1"
+  withdraw_api_server
+  hand_over_leadership
+  withdraw etcd
+  install_pod etcd "$1"
+  if wait_until 150 "etcd with its new manifest" member_serves; then
+    why=$(member_lost_data)
+  else
+    why="it is not healthy: $(last_error etcd)"
+  fi
+  if [[ -n $why ]]; then
+    rm "$manifest"
+    withdraw etcd
+    return_withdrawn
+    wait_until 180 "this host's API server" own_api || why+="; the API server is not ready yet"
+    fail --decision "etcd's previous configuration was restored, because with the new one $why" \
+      "check its log in /var/log/pods on the host and controlPlaneComponents.etcd in the manifest, cancel this run, then run kubeone-client apply"
+  fi
+  return_api_server
+  changed "etcd configured"
+}

@@ -1,0 +1,45 @@
+#!/usr/bin/env bash
+# Purpose: functions that prepare this host's running etcd member for a new version.
+# Inputs:  none
+# Effect:  none by itself
+# shellcheck disable=SC2154 # variables of etcd/storage/directory.sh
+
+# Snapshots are named TERM-INDEX.snap. The one that a restore writes has a low index.
+has_late_snapshot() {
+  local file
+  for file in "$etcd_directory"/member/snap/*.snap; do
+    if [[ $file =~ -([0-9a-f]{16})\.snap$ ]] && ((16#${BASH_REMATCH[1]} >= 10000)); then return 0; fi
+  done
+  return 1
+}
+
+# Deleting a key that does not exist adds a log entry, but changes no data and no revision.
+extend_log() {
+  if has_late_snapshot; then return 0; fi
+  for _ in 1 2 3 4; do
+    ask_etcd '/v3/kv/deleterange?[1-250]' -f --fail-early -d "{\"key\":\"$(printf kubeone-no-such-key | base64)\"}" &
+  done
+  wait
+  has_late_snapshot
+}
+
+# require_late_snapshot: without a snapshot, etcd 3.6 replays the entry that set the cluster version to 3.5, takes it for a
+# downgrade, and saves the voters of that time as the current ones. etcd writes a snapshot only after 10,000 entries.
+require_late_snapshot() {
+  if has_late_snapshot; then return 0; fi
+  echo "adding empty entries to etcd's log until the member writes a snapshot"
+  wait_until 600 "a snapshot of etcd's log" extend_log ||
+    fail "etcd has not written a snapshot of its log, and etcd 3.6 would lose voters without one" \
+      "run kubeone-client etcd status, and check that --snapshot-count is 10000, then retry"
+}
+
+# make_room_for_copy: deletes the copies of earlier upgrades, which a healthy member does not need.
+make_room_for_copy() {
+  local needed free
+  read -r needed free < <(copy_space)
+  if ((free < needed)); then
+    fail --decision "${etcd_copies%/*} has $free MiB free, but a copy of etcd's data needs $needed MiB" \
+      "free disk space on the host, then retry; nothing was stopped"
+  fi
+  rm -rf "$etcd_copies"*
+}

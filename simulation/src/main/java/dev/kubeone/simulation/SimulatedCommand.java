@@ -24,7 +24,7 @@ final class SimulatedCommand {
             case "observe" -> observe();
             // Simulated hosts have no firewalls between them.
             case "serves-on" -> success("yes");
-            case "hello", "listen", "connect" -> success("");
+            case "hello", "listen", "connect", "running-encryption" -> success("");
             case "RemoveLedger" -> removeLedger();
             case "read-kubeconfig" -> success(host.model().controlPlane() ? kubeconfig(host.model()) : "");
             case "pki/read-ca.sh" ->

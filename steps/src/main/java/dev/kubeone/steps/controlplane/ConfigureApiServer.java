@@ -1,5 +1,6 @@
 package dev.kubeone.steps.controlplane;
 
+import dev.kubeone.steps.encryption.KeyChange;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
@@ -71,7 +72,7 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
         }
         var files = ControlPlaneFiles.of(view.manifest(), view.files()).stream()
                 .flatMap(file -> ManagedFiles.withDigest(host, file.path(), file.digest()).stream());
-        return Stream.concat(flags(components.apiServerFlags(), view, host).stream(), files)
+        return Stream.of(flags(components.apiServerFlags(), view, host).stream(), files, EncryptionSecrets.difference(view, host).stream()).flatMap(each -> each)
                 .toList();
     }
 
@@ -100,6 +101,9 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
 
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs, () -> EncryptionSecrets.givenOrShared(context, inputs.encryption()));
+        return context.runJob(script(""), inputs, () -> {
+ KeyChange.check(context, inputs.encryption());
+ return EncryptionSecrets.givenOrShared(context, inputs.encryption());
+});
     }
 }

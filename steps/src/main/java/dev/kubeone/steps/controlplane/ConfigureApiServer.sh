@@ -16,7 +16,7 @@ if ! encryption_is_there; then
   # Enable reading first: every API server must have the key before any of them writes encrypted data.
   if write_encryption identity; then rewriting_due; fi
 else
-  write_encryption key || true
+  replace_encryption
 fi
 write_file "$config" 0600 "$KUBEADM_CONFIG" || true
 kubeadm init phase control-plane apiserver --config "$config"

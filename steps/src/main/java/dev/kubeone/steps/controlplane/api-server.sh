@@ -5,6 +5,7 @@
 
 api_manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
 api_files=/etc/kubernetes/kubeone
+api_keys=/etc/kubernetes/pki/kubeone/encryption.yaml
 api_before=$KUBEONE_STATE/api-server-before
 
 # keep_api_server: backs up the working configuration until the new one works. Keeps the backup of an interrupted attempt.
@@ -14,14 +15,20 @@ keep_api_server() {
   install -d -m 700 "$api_before.new" "$api_files"
   cp -a "$api_manifest" "$api_before.new/manifest.yaml"
   cp -a "$api_files" "$api_before.new/files"
+  if [[ -s $api_keys ]]; then cp -a "$api_keys" "$api_before.new/keys"; fi
   mv "$api_before.new" "$api_before"
 }
 same_manifest() { cmp -s "$api_before/manifest.yaml" "$api_manifest"; }
-same_files() { diff -rq --exclude kubeadm.yaml "$api_before/files" "$api_files" >/dev/null; }
+same_keys() { [[ ! -e $api_before/keys ]] || cmp -s "$api_before/keys" "$api_keys"; }
+same_files() { same_keys && diff -rq --exclude kubeadm.yaml "$api_before/files" "$api_files" >/dev/null; }
 
 # put_api_server_back: restores the files and the manifest from the backup. Succeeds if the manifest changed.
 put_api_server_back() {
   cp -a "$api_before/files/." "$api_files/" || exit 1
+  if ! same_keys; then
+    cp -a "$api_keys" "${api_keys%.yaml}-until-$(date +%s).yaml" || exit 1
+    write_file "$api_keys" 0600 "$(<"$api_before/keys")"$'\n' as-it-is
+  fi
   if same_manifest; then return 1; fi
   cp -a "$api_before/manifest.yaml" /etc/kubernetes/kube-apiserver.kubeone-new || exit 1
   mv /etc/kubernetes/kube-apiserver.kubeone-new "$api_manifest"

@@ -1,5 +1,10 @@
 package dev.kubeone.steps.encryption;
 
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.ManagedFiles;
+import java.util.Optional;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.failure.FailureKind;
@@ -42,7 +47,19 @@ public final class EncryptionSecrets {
                             + FileKind.ENCRYPTION.expects(),
                     "fix it, then start a new run");
         }
-        return Map.of(CONFIGURATION, secret);
+        return Map.of(CONFIGURATION, asWritten(secret));
+    }
+
+    /** Compares the user-provided configuration with the host's. */
+    public static Optional<Difference> difference(ClusterView view, HostView host) {
+        return Encryption.inputs(view.manifest()).encryptionReference()
+                .flatMap(reference -> view.references().secrets().map(secrets -> asWritten(secrets.resolve(reference))))
+                .flatMap(wanted -> ManagedFiles.withDigest(host, Encryption.PATH, ManagedFiles.digest(wanted.reveal())));
+    }
+
+    /** A configuration that started as a copy of a generated one must not keep the comment that marks those. */
+    private static Secret asWritten(Secret given) {
+        return new Secret(given.reveal().replaceAll("(?m)^# Made by kubeone.*\\R", "").replaceFirst("\n+\\z", "") + "\n");
     }
 
     /**

@@ -26,13 +26,12 @@ encryption_document() {
   if [[ $2 == key ]]; then printf '%s\n%s\n' "$box" "$identity"; else printf '%s\n%s\n' "$identity" "$box"; fi
 }
 
-# write_encryption <first>: writes the file if encryption is enabled. A generated key is never replaced. Succeeds if it wrote the
-# file.
+# write_encryption <first>: writes the file if encryption is enabled. An existing file is kept. Succeeds if it wrote the file.
 write_encryption() {
   local document
+  if encryption_is_there; then return 1; fi
   case ${ENCRYPTION:-} in
     made)
-      if [[ -s $encryption ]]; then return 1; fi
       if [[ -n ${ENCRYPTION_FILE:-} ]]; then
         document=$(base64 -d <<<"$ENCRYPTION_FILE") || exit 1
       else
@@ -40,15 +39,16 @@ write_encryption() {
       fi
       write_file "$encryption" 0600 "$document"$'\n' as-it-is
       ;;
-    given)
-      if encryption_is_made; then
-        fail "secrets are encrypted with a key that kubeone generated, and your configuration does not contain it" \
-          "copy the key from $encryption on a control plane into your configuration"
-      fi
-      write_file "$encryption" 0600 '@@ENCRYPTION_CONFIGURATION@@'
-      ;;
+    given) write_file "$encryption" 0600 "${ENCRYPTION_CONFIGURATION:-}" as-it-is ;;
     *) return 1 ;;
   esac
+}
+
+# replace_encryption: installs the user's configuration, which KeyChange has checked. Older snapshots need the previous keys.
+replace_encryption() {
+  if [[ ${ENCRYPTION:-} != given || $(<"$encryption")$'\n' == "${ENCRYPTION_CONFIGURATION:-}" ]]; then return 0; fi
+  write_file "${encryption%.yaml}-until-$(date +%s).yaml" 0600 "$(<"$encryption")"$'\n' as-it-is || true
+  write_file "$encryption" 0600 "${ENCRYPTION_CONFIGURATION:?}" as-it-is
 }
 
 # encrypt_from_now_on: makes the generated key the first provider. Succeeds if the file changed.

@@ -112,6 +112,9 @@ while read -r program names; do
 done <<<"$FLAGS"
 encryption=$kubernetes/pki/kubeone/encryption.yaml
 if [[ -s $encryption ]]; then
+  # Ignore the number of final newlines.
+  read -r digest _ < <(printf '%s\n' "$(<$encryption)" | sha256sum)
+  say "file.$encryption" "$digest"
   if [[ -e /var/lib/kubeone/secrets-to-rewrite ]]; then
     say apiserver.encryption switching
   elif grep -qs '^# Made by kubeone' "$encryption"; then

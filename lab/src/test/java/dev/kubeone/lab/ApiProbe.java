@@ -65,8 +65,12 @@ final class ApiProbe implements AutoCloseable {
 
     /** Continues with the current CAs and client certificate of the first control plane. */
     void reloadKubeconfig() {
+        tls = adminTls(hosts);
+    }
+
+    static SSLContext adminTls(LabHosts hosts) {
         var host = hosts.controlPlane(1);
-        tls = tls(
+        return tls(
                 hosts.onHost(host, ON_HOST + "get certificate-authority-data"),
                 hosts.onHost(host, ON_HOST + "get client-certificate-data"),
                 hosts.onHost(host, ON_HOST + "get client-key-data | openssl pkcs8 -topk8 -nocrypt"));

@@ -28,6 +28,21 @@ final class Checkout {
         return Path.of(lines.get(lines.size() - 1));
     }
 
+    /** Returns the directory with the binaries of a released commit, which is built once. */
+    static Path released(String commit) {
+        var source = Path.of(System.getenv().getOrDefault("LAB_CACHE", "/var/cache/kubeone-lab"), "product", commit);
+        var build = """
+                set -euo pipefail
+                mkdir -p "$1" && cd "$1"
+                if [[ -e built ]]; then exit; fi
+                git -C "$2" archive "$3" | tar -x
+                ./mvnw -B -q -Dquick package
+                touch built
+                """;
+        Program.run(Map.of(), "bash", "-c", build, "-", source.toString(), ROOT.toString(), commit).mustSucceed();
+        return source.resolve("target/kubeone/bin");
+    }
+
     /** Returns the directory for test output: logs, manifests and the server's database. */
     static Path outputs() {
         try {

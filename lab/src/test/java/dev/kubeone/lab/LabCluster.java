@@ -37,6 +37,7 @@ final class LabCluster implements AutoCloseable {
     private final List<Program> workers = new ArrayList<>();
     private final int port = freePort();
     private Program server;
+    private Path binaries;
     private boolean begun;
     private boolean installed;
 
@@ -47,6 +48,12 @@ final class LabCluster implements AutoCloseable {
 
     /** @param hosts closed together with this cluster */
     LabCluster(LabHosts hosts, Map<String, String> more) {
+        this(hosts, more, Checkout.CLIENT.getParent());
+    }
+
+    /** @param binaries the directory with the client and worker of some build */
+    LabCluster(LabHosts hosts, Map<String, String> more, Path binaries) {
+        this.binaries = binaries;
         this.hosts = hosts;
         temporal = Checkout.temporal();
         folder = newFolder();
@@ -140,24 +147,35 @@ final class LabCluster implements AutoCloseable {
 
     private Program start(String command, Path manifest) {
         return Program.start(
-                environment, List.of(Checkout.CLIENT.toString(), command, "-y", "-m", manifest.toString()));
+                environment, List.of(binary("client"), command, "-y", "-m", manifest.toString()));
     }
 
     /** Starts the client without waiting for it to finish. */
     Program startClient(List<String> arguments) {
-        var command = new ArrayList<>(List.of(Checkout.CLIENT.toString()));
+        var command = new ArrayList<>(List.of(binary("client")));
         command.addAll(arguments);
         return Program.start(environment, command);
     }
 
     Ended client(String... arguments) {
-        var command = new ArrayList<>(List.of(Checkout.CLIENT.toString()));
+        var command = new ArrayList<>(List.of(binary("client")));
         command.addAll(Arrays.asList(arguments));
         return Program.run(environment, command.toArray(String[]::new));
     }
 
+    private String binary(String name) {
+        return binaries.resolve("kubeone-" + name).toString();
+    }
+
+    /** Continues with this checkout's client and worker, on the same state. */
+    void upgradeProduct() {
+        workers.forEach(Program::close);
+        binaries = Checkout.CLIENT.getParent();
+        startWorker();
+    }
+
     void startWorker() {
-        workers.add(Program.start(environment, List.of(Checkout.WORKER.toString())));
+        workers.add(Program.start(environment, List.of(binary("worker"))));
     }
 
     /** Sends SIGKILL to the most recently started worker. Its jobs continue to run on the hosts. */

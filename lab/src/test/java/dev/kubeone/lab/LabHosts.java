@@ -177,6 +177,6 @@ final class LabHosts implements AutoCloseable {
 
     @Override
     public void close() {
-        lab("down");
+ if (!"1".equals(System.getenv("LAB_KEEP"))) { lab("down"); }
     }
 }

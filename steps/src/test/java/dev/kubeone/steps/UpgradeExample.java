@@ -1,5 +1,6 @@
 package dev.kubeone.steps;
 
+import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
@@ -126,6 +127,13 @@ public final class UpgradeExample {
     /** Sets the files submitted with the manifest. */
     public UpgradeExample brings(NamedFiles files) {
         named = files;
+        return this;
+    }
+
+    public UpgradeExample etcdVersion(String version) {
+        var now = manifest.controlPlaneComponents();
+        manifest = manifest.toBuilder().controlPlaneComponents(new ControlPlaneComponents(
+                now.controllerManager(), now.scheduler(), now.apiServer(), new ControlPlaneComponents.Etcd(null, "", "", version))).build();
         return this;
     }
 

@@ -17,6 +17,9 @@ final class Keyring {
     /** Resources that wildcards certainly cover, and whose directory in etcd has their name. */
     private static final Set<String> CORE = Set.of("secrets", "configmaps");
 
+    /** Directories whose values users cannot rewrite. */
+    private static final Set<String> INTERNAL = Set.of("masterleases", "peerserverleases", "ranges");
+
     private final Map<String, List<Key>> byResource = new LinkedHashMap<>();
 
     /** @param prefix of the values that it encrypts; "" for the identity provider */
@@ -76,8 +79,10 @@ final class Keyring {
         var named = Stream.concat(CORE.stream(), all.stream())
                 .filter(resource -> resource.equals(directory) || resource.startsWith(directory + ".") || resource.endsWith("." + directory))
                 .toList();
-        // The API server keeps some internal values unencrypted, whatever the configuration says.
-        var candidates = named.isEmpty() && !prefix.isEmpty() ? all : named;
+        var unnamed = prefix.isEmpty()
+                ? all.stream().filter(resource -> resource.startsWith("*") && !INTERNAL.contains(directory)).toList()
+                : all;
+        var candidates = named.isEmpty() ? unnamed : named;
         return candidates.stream().anyMatch(resource ->
                 keysOf(resource).stream().anyMatch(key -> key.wrote(prefix) && !next.keysOf(resource).contains(key)));
     }

@@ -1,0 +1,134 @@
+package dev.kubeone.lab;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+/** Adopts one kubeadm control plane whose etcd data was moved, and then changes etcd and the encryption keys. */
+@OnLabHosts
+@Tag("long")
+class MovedDataE2E {
+    private static final int BLOCKED = 21;
+    private static final int PARKED = 23;
+    private static final String KEYS = "/etc/kubernetes/pki/kubeone/encryption";
+    private static final String MOVE = """
+            set -e
+            mv /etc/kubernetes/manifests/etcd.yaml /root/
+            timeout 60 sh -c 'while pgrep -x etcd; do sleep 0.5; done'
+            cp -a /var/lib/etcd /var/lib/etcd-restored
+            sed -i 's| path: /var/lib/etcd$|&-restored|' /root/etcd.yaml
+            mv /root/etcd.yaml /etc/kubernetes/manifests/
+            timeout 240 sh -c 'until kubectl --kubeconfig /etc/kubernetes/admin.conf get --raw /readyz; do sleep 1; done'
+            """;
+
+    private LabCluster lab;
+    private String version = "1.33.4";
+    private String etcd = "";
+    private String encryption = "";
+
+    @Test
+    void everyObjectStaysReadable() {
+        try (var started = new LabCluster(1, 1, Map.of())) {
+            lab = started;
+            new PlainCluster(lab.hosts(), 1).run("install", version);
+            onHost(MOVE);
+            onHost(ChangingCluster.KUBECTL + "create secret generic later --from-literal=word=since-the-move");
+
+            adopt();
+            replaceKey();
+            upgrade();
+
+            onHost(HistoryE2E.LOSE_DISK);
+            HistoryE2E.assertNeverServes(lab.hosts(), lab.hosts().controlPlane(1));
+        }
+    }
+
+    private void adopt() {
+        var refusal = apply(BLOCKED, "--adopt");
+        assertThat(refusal).contains("EtcdDataDirectory", "etcd stores its data in /var/lib/etcd-restored");
+        onHost(refusal.replaceFirst("(?s).*needs no restart: (.*?' /var/lib/etcd).*", "$1"));
+        apply(0, "--adopt");
+        etcd = "quotaBackendBytes: 4294967296";
+        keys("a");
+        apply(0);
+        assertThat(onHost("pgrep -ax etcd")).contains("--quota-backend-bytes=4294967296");
+    }
+
+    private void replaceKey() {
+        keys("b");
+        assertParks("writes secrets with the secretbox key a");
+        keys("a", "b");
+        apply(0);
+        assertThat(onHost("cat " + KEYS + "-until-*.yaml")).contains(secret("a")).doesNotContain(secret("b"));
+        keys("b", "a");
+        apply(0);
+        keys("b");
+        assertParks("etcd still stores secrets with the secretbox key a");
+        onHost(ChangingCluster.KUBECTL + "get secrets -A -o json | " + ChangingCluster.KUBECTL + "replace -f -");
+        apply(0);
+        assertThat(onHost("cat " + KEYS + ".yaml")).doesNotContain(secret("a"));
+        assertThat(lab.history("moved") + lab.workerOutput()).doesNotContain(secret("a"), secret("b"));
+    }
+
+    private void assertParks(String why) {
+        var before = onHost("cat " + KEYS + ".yaml");
+        assertThat(apply(PARKED)).contains(why);
+        assertThat(onHost("cat " + KEYS + ".yaml")).isEqualTo(before);
+        lab.client("cancel", "moved").mustSucceed();
+        lab.client("watch", "moved");
+    }
+
+    private void upgrade() {
+        version = "1.34.3";
+        onHost("mkdir -p /etc/kubernetes/tmp/kubeadm-backup-etcd-{before-v1.33.4,mine} && mount -t tmpfs -o size=50m none /etc/kubernetes/tmp");
+        assertThat(apply(BLOCKED)).contains("EtcdCopySpace", "/etc/kubernetes/tmp has 50 MiB free");
+        onHost("umount /etc/kubernetes/tmp");
+        assertThat(apply(0)).contains("requires 3.5.32 or later");
+        assertThat(onHost("ls /etc/kubernetes/tmp")).contains("etcd-before-v1.34.3", "etcd-mine").doesNotContain("v1.33.4");
+
+        // The mirror has one patch version of etcd 3.6.
+        onHost("ctr -n k8s.io images tag registry.k8s.io/etcd:3.6.{5,99}-0");
+        etcd += ", version: 3.6.99";
+        apply(0);
+        etcd = "";
+        apply(0);
+        assertThat(onHost("cat /etc/kubernetes/manifests/etcd.yaml")).contains("etcd:3.6.99-0").doesNotContain("quota");
+    }
+
+    private void keys(String... names) {
+        var keys = Stream.of(names).map(name -> "{name: " + name + ", secret: " + secret(name) + "}").toList();
+        encryption = """
+                features:
+                  encryptionProviders:
+                    enable: true
+                    customEncryptionConfiguration: |
+                      apiVersion: apiserver.config.k8s.io/v1
+                      kind: EncryptionConfiguration
+                      resources: [{resources: [secrets], providers: [{secretbox: {keys: %s}}, {identity: {}}]}]
+                """.formatted(keys);
+    }
+
+    private static String secret(String name) {
+        return Base64.getEncoder().encodeToString(name.repeat(32).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private String apply(int expected, String... flags) {
+        var manifest = lab.write("moved", lab.hosts().manifest("moved").replace("1.34.3", version).replace("flannel: {}", "external: {}")
+                + "controlPlaneComponents: {etcd: {" + etcd + "}}\n" + encryption);
+        var arguments = Stream.concat(Stream.of("apply", "-y", "-m", manifest.toString()), Stream.of(flags));
+        try (var client = lab.startClient(arguments.toList())) {
+            var ended = client.await(Duration.ofMinutes(20));
+            assertThat(ended.code()).as(ended.output()).isEqualTo(expected);
+            assertThat(onHost(ChangingCluster.KUBECTL + "get secret later -o jsonpath={.data.word} | base64 -d")).isEqualTo("since-the-move");
+            return ended.output();
+        }
+    }
+
+    private String onHost(String line) {
+        return lab.hosts().onHost(lab.hosts().controlPlane(1), line);
+    }
+}

@@ -23,7 +23,7 @@ class StoredStateIT {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"6803070, false", "2f2b66ef, true"})
+    @CsvSource({"6803070, false", "2f2b66ef, true", "c6061f34, true"})
     void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed) throws IOException {
         var archive = Checkout.ROOT.resolve("lab/src/test/resources/stored-state/" + release + ".tar.gz");
         Program.run(Map.of(), "tar", "-C", directory.toString(), "-xzf", archive.toString())

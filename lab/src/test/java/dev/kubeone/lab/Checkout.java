@@ -39,7 +39,8 @@ final class Checkout {
                 ./mvnw -B -q -Dquick package
                 touch built
                 """;
-        Program.run(Map.of(), "bash", "-c", build, "-", source.toString(), ROOT.toString(), commit).mustSucceed();
+        Program.run(Map.of(), "bash", "-c", build, "-", source.toString(), ROOT.toString(), commit)
+                .mustSucceed();
         return source.resolve("target/kubeone/bin");
     }
 

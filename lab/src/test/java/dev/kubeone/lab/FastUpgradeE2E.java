@@ -57,7 +57,8 @@ class FastUpgradeE2E {
                 client.await(Duration.ofMinutes(15)).mustSucceed();
             }
             var first = hosts.controlPlane(1);
-            assertThat(hosts.onHost(first, "ls /etc/kubernetes/tmp/*manifests-before-v" + TO).contains("kube-scheduler"))
+            assertThat(hosts.onHost(first, "ls /etc/kubernetes/tmp/*manifests-before-v" + TO)
+                            .contains("kube-scheduler"))
                     .as("the fast path ran")
                     .isEqualTo(method.equals("fast"));
             var state = state(hosts);

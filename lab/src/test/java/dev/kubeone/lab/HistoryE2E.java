@@ -1,5 +1,7 @@
 package dev.kubeone.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -10,7 +12,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Takes one cluster through an upgrade, reboots, a lost disk and two restores, and accounts for every write. */
 @OnLabHosts
 @Tag("long")
@@ -33,7 +35,9 @@ class HistoryE2E {
     void noAcknowledgedWriteIsLost() throws Exception {
         try (var started = new LabCluster(3, 2, Map.of())) {
             install(started);
-            try (var ledger = new WriteLedger(hosts, cluster.controlPlanes.stream().map(cluster::addressOf).toList())) {
+            try (var ledger = new WriteLedger(
+                    hosts,
+                    cluster.controlPlanes.stream().map(cluster::addressOf).toList())) {
                 hosts.onHost(hosts.controlPlane(1), "! ls /var/lib/etcd/member/snap/*.snap");
                 cluster.version("1.34.3");
                 run("apply", "-y");
@@ -79,15 +83,22 @@ class HistoryE2E {
 
     private void reboot(String host) {
         hosts.lab("reboot", host);
-        Awaitility.await("the API server on " + host).atMost(Duration.ofMinutes(3))
+        Awaitility.await("the API server on " + host)
+                .atMost(Duration.ofMinutes(3))
                 .until(() -> hosts.soon(host, "curl -fks https://127.0.0.1:6443/readyz"));
-        assertThat(hosts.onHost(host, "grep -o 'switched to configuration[^\"]*' $(ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log | head -1) | tail -1").strip())
+        assertThat(hosts.onHost(
+                                host,
+                                "grep -o 'switched to configuration[^\"]*' $(ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log | head -1) | tail -1")
+                        .strip())
                 .as("raft's voters on " + host)
                 .matches(".* voters=\\(\\d+ \\d+ \\d+\\)");
     }
 
     static void assertNeverServes(LabHosts hosts, String host) {
-        assertThat(hosts.tryOnHost(host, "timeout 25 sh -c 'until curl -fs http://127.0.0.1:2381/health; do sleep 0.5; done'").code())
+        assertThat(hosts.tryOnHost(
+                                host,
+                                "timeout 25 sh -c 'until curl -fs http://127.0.0.1:2381/health; do sleep 0.5; done'")
+                        .code())
                 .as("the wait for a member without data times out")
                 .isEqualTo(124);
     }
@@ -103,7 +114,8 @@ class HistoryE2E {
     }
 
     private String run(String... command) {
-        var arguments = Stream.concat(Stream.of(command), Stream.of("-m", cluster.manifest().toString()));
+        var arguments = Stream.concat(
+                Stream.of(command), Stream.of("-m", cluster.manifest().toString()));
         try (var client = lab.startClient(arguments.toList())) {
             var ended = client.await(Duration.ofMinutes(20)).mustSucceed();
             System.out.println(String.join(" ", command) + ": " + ended.took().toSeconds() + " s");

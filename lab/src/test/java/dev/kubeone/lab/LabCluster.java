@@ -146,8 +146,7 @@ final class LabCluster implements AutoCloseable {
     }
 
     private Program start(String command, Path manifest) {
-        return Program.start(
-                environment, List.of(binary("client"), command, "-y", "-m", manifest.toString()));
+        return Program.start(environment, List.of(binary("client"), command, "-y", "-m", manifest.toString()));
     }
 
     /** Starts the client without waiting for it to finish. */

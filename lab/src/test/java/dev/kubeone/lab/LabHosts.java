@@ -177,6 +177,8 @@ final class LabHosts implements AutoCloseable {
 
     @Override
     public void close() {
- if (!"1".equals(System.getenv("LAB_KEEP"))) { lab("down"); }
+        if (!"1".equals(System.getenv("LAB_KEEP"))) {
+            lab("down");
+        }
     }
 }

@@ -1,17 +1,20 @@
 package dev.kubeone.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Continues with a cluster that the last release installed, and whose API servers need a file of the user. */
 @OnLabHosts
 @Tag("long")
 class MigrationE2E {
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
-    private static final String FLAGS = "controlPlaneComponents: {apiServer: {flags: {authentication-config: " + FILE + "}}}\n";
+    private static final String FLAGS =
+            "controlPlaneComponents: {apiServer: {flags: {authentication-config: " + FILE + "}}}\n";
 
     @Test
     void applyMigratesItWithoutAFailedRequestAndARecoveryKeepsTheFile() {
@@ -20,8 +23,11 @@ class MigrationE2E {
             var hosts = lab.hosts();
             var cluster = new ChangingCluster(lab, "older", hosts.manifest("older"), FLAGS);
             cluster.controlPlanes.addAll(hosts.names());
-            hosts.names().forEach(host -> hosts.onHost(host,
-                    "printf 'apiVersion: apiserver.config.k8s.io/v1\\nkind: AuthenticationConfiguration\\n# %s\\n' $(hostname) | install -D /dev/stdin " + FILE));
+            hosts.names()
+                    .forEach(host -> hosts.onHost(
+                            host,
+                            "printf 'apiVersion: apiserver.config.k8s.io/v1\\nkind: AuthenticationConfiguration\\n# %s\\n' $(hostname) | install -D /dev/stdin "
+                                    + FILE));
             cluster.apply().mustSucceed();
             cluster.writeData();
 
@@ -39,9 +45,13 @@ class MigrationE2E {
         try (var probe = new ApiProbe(hosts, 10)) {
             cluster.repair("migrated");
             System.out.println("migration: " + probe.summary());
-            assertThat(probe.failed()).as("load balancer log:%n%s", hosts.balancerLog()).isEmpty();
+            assertThat(probe.failed())
+                    .as("load balancer log:%n%s", hosts.balancerLog())
+                    .isEmpty();
         }
-        hosts.names().forEach(host -> assertThat(hosts.onHost(host, "pgrep -ax etcd")).contains("--initial-cluster-state=existing"));
+        hosts.names()
+                .forEach(host ->
+                        assertThat(hosts.onHost(host, "pgrep -ax etcd")).contains("--initial-cluster-state=existing"));
     }
 
     /** The second host is cleaned and keeps its own file. The third is new and receives the survivor's. */
@@ -49,10 +59,21 @@ class MigrationE2E {
         var hosts = lab.hosts();
         cluster.reinstall(hosts.controlPlane(3));
         hosts.onHost(hosts.controlPlane(2), "systemctl stop kubelet; pkill -KILL -x etcd");
-        Awaitility.await("the loss of quorum").atMost(Duration.ofMinutes(1)).until(() ->
-                hosts.soon(hosts.controlPlane(1), "curl -s http://127.0.0.1:2381/metrics | grep -x 'etcd_server_has_leader 0'"));
+        Awaitility.await("the loss of quorum")
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> hosts.soon(
+                        hosts.controlPlane(1),
+                        "curl -s http://127.0.0.1:2381/metrics | grep -x 'etcd_server_has_leader 0'"));
 
-        lab.client("etcd", "recover", "-y", "--from", hosts.controlPlane(1), "-m", cluster.manifest().toString()).mustSucceed();
+        lab.client(
+                        "etcd",
+                        "recover",
+                        "-y",
+                        "--from",
+                        hosts.controlPlane(1),
+                        "-m",
+                        cluster.manifest().toString())
+                .mustSucceed();
         cluster.repair("rejoined");
 
         assertThat(hosts.onHost(hosts.controlPlane(2), "cat " + FILE)).contains(hosts.controlPlane(2));

@@ -1,5 +1,7 @@
 package dev.kubeone.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -7,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Adopts one kubeadm control plane whose etcd data was moved, and then changes etcd and the encryption keys. */
 @OnLabHosts
 @Tag("long")
@@ -63,7 +65,9 @@ class MovedDataE2E {
         assertParks("writes secrets with the secretbox key a");
         keys("a", "b");
         apply(0);
-        assertThat(onHost("cat " + KEYS + "-until-*.yaml")).contains(secret("a")).doesNotContain(secret("b"));
+        assertThat(onHost("cat " + KEYS + "-until-*.yaml"))
+                .contains(secret("a"))
+                .doesNotContain(secret("b"));
         keys("b", "a");
         apply(0);
         keys("b");
@@ -84,11 +88,14 @@ class MovedDataE2E {
 
     private void upgrade() {
         version = "1.34.3";
-        onHost("mkdir -p /etc/kubernetes/tmp/kubeadm-backup-etcd-{before-v1.33.4,mine} && mount -t tmpfs -o size=50m none /etc/kubernetes/tmp");
+        onHost(
+                "mkdir -p /etc/kubernetes/tmp/kubeadm-backup-etcd-{before-v1.33.4,mine} && mount -t tmpfs -o size=50m none /etc/kubernetes/tmp");
         assertThat(apply(BLOCKED)).contains("EtcdCopySpace", "/etc/kubernetes/tmp has 50 MiB free");
         onHost("umount /etc/kubernetes/tmp");
         assertThat(apply(0)).contains("requires 3.5.32 or later");
-        assertThat(onHost("ls /etc/kubernetes/tmp")).contains("etcd-before-v1.34.3", "etcd-mine").doesNotContain("v1.33.4");
+        assertThat(onHost("ls /etc/kubernetes/tmp"))
+                .contains("etcd-before-v1.34.3", "etcd-mine")
+                .doesNotContain("v1.33.4");
 
         // The mirror has one patch version of etcd 3.6.
         onHost("ctr -n k8s.io images tag registry.k8s.io/etcd:3.6.{5,99}-0");
@@ -96,11 +103,15 @@ class MovedDataE2E {
         apply(0);
         etcd = "";
         apply(0);
-        assertThat(onHost("cat /etc/kubernetes/manifests/etcd.yaml")).contains("etcd:3.6.99-0").doesNotContain("quota");
+        assertThat(onHost("cat /etc/kubernetes/manifests/etcd.yaml"))
+                .contains("etcd:3.6.99-0")
+                .doesNotContain("quota");
     }
 
     private void keys(String... names) {
-        var keys = Stream.of(names).map(name -> "{name: " + name + ", secret: " + secret(name) + "}").toList();
+        var keys = Stream.of(names)
+                .map(name -> "{name: " + name + ", secret: " + secret(name) + "}")
+                .toList();
         encryption = """
                 features:
                   encryptionProviders:
@@ -117,13 +128,16 @@ class MovedDataE2E {
     }
 
     private String apply(int expected, String... flags) {
-        var manifest = lab.write("moved", lab.hosts().manifest("moved").replace("1.34.3", version).replace("flannel: {}", "external: {}")
-                + "controlPlaneComponents: {etcd: {" + etcd + "}}\n" + encryption);
+        var manifest = lab.write(
+                "moved",
+                lab.hosts().manifest("moved").replace("1.34.3", version).replace("flannel: {}", "external: {}")
+                        + "controlPlaneComponents: {etcd: {" + etcd + "}}\n" + encryption);
         var arguments = Stream.concat(Stream.of("apply", "-y", "-m", manifest.toString()), Stream.of(flags));
         try (var client = lab.startClient(arguments.toList())) {
             var ended = client.await(Duration.ofMinutes(20));
             assertThat(ended.code()).as(ended.output()).isEqualTo(expected);
-            assertThat(onHost(ChangingCluster.KUBECTL + "get secret later -o jsonpath={.data.word} | base64 -d")).isEqualTo("since-the-move");
+            assertThat(onHost(ChangingCluster.KUBECTL + "get secret later -o jsonpath={.data.word} | base64 -d"))
+                    .isEqualTo("since-the-move");
             return ended.output();
         }
     }

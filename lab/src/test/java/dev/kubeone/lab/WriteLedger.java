@@ -1,5 +1,7 @@
 package dev.kubeone.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
@@ -20,7 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Creates a ConfigMap every second through each API server, bypassing the load balancer, and records the acknowledged
  * ones. Each server must also find the newest one and a random one. A request may fail, but must not give a wrong result.
@@ -48,18 +50,24 @@ final class WriteLedger implements AutoCloseable {
 
     WriteLedger(LabHosts hosts, List<String> servers) {
         this.servers = servers;
-        http = HttpClient.newBuilder().sslContext(ApiProbe.adminTls(hosts)).version(HttpClient.Version.HTTP_1_1).build();
+        http = HttpClient.newBuilder()
+                .sslContext(ApiProbe.adminTls(hosts))
+                .version(HttpClient.Version.HTTP_1_1)
+                .build();
         clock = Executors.newScheduledThreadPool(servers.size());
-        servers.forEach(server -> writers.add(clock.scheduleWithFixedDelay(() -> round(server), 0, 1, TimeUnit.SECONDS)));
+        servers.forEach(
+                server -> writers.add(clock.scheduleWithFixedDelay(() -> round(server), 0, 1, TimeUnit.SECONDS)));
     }
 
     /** Accepts the loss of the writes between a backup's revision and the next restore. */
     void announceRestoreOf(long revision) {
-        announced.add(new Loss(revision, acknowledged.get(acknowledged.size() - 1).revision() + BEFORE_BUMP));
+        announced.add(
+                new Loss(revision, acknowledged.get(acknowledged.size() - 1).revision() + BEFORE_BUMP));
     }
 
     private boolean mustExist(Write write) {
-        return announced.stream().noneMatch(loss -> write.revision() > loss.after() && write.revision() < loss.before());
+        return announced.stream()
+                .noneMatch(loss -> write.revision() > loss.after() && write.revision() < loss.before());
     }
 
     private void round(String server) {
@@ -70,10 +78,16 @@ final class WriteLedger implements AutoCloseable {
                 read(server, acknowledged.get(ThreadLocalRandom.current().nextInt(size)));
             }
             var name = "write-" + UUID.randomUUID();
-            var response = send(request(server, "").header("Content-Type", "application/json")
+            var response = send(request(server, "")
+                    .header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofString("{\"metadata\":{\"name\":\"" + name + "\"}}")));
             if (response.statusCode() == 201) {
-                acknowledged.add(new Write(name, server, JSON.readTree(response.body()).at("/metadata/resourceVersion").asLong()));
+                acknowledged.add(new Write(
+                        name,
+                        server,
+                        JSON.readTree(response.body())
+                                .at("/metadata/resourceVersion")
+                                .asLong()));
             }
         } catch (IOException e) {
             unanswered.incrementAndGet();
@@ -94,22 +108,33 @@ final class WriteLedger implements AutoCloseable {
     void assertComplete(String after) throws IOException, InterruptedException {
         assertThat(writers).noneMatch(Future::isDone);
         var known = acknowledged.size();
-        Awaitility.await("a write through every API server after " + after).atMost(Duration.ofSeconds(30))
-                .until(() -> acknowledged.stream().skip(known).map(Write::server).toList().containsAll(servers));
+        Awaitility.await("a write through every API server after " + after)
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> acknowledged.stream()
+                        .skip(known)
+                        .map(Write::server)
+                        .toList()
+                        .containsAll(servers));
         var all = List.copyOf(acknowledged);
         var expected = all.stream().filter(this::mustExist).toList();
         for (var server : servers) {
-            var names = Set.copyOf(JSON.readTree(send(request(server, "")).body()).findValuesAsText("name"));
+            var names =
+                    Set.copyOf(JSON.readTree(send(request(server, "")).body()).findValuesAsText("name"));
             assertThat(expected.stream().filter(write -> !names.contains(write.name())))
-                    .as("missing on %s after %s", server, after).isEmpty();
+                    .as("missing on %s after %s", server, after)
+                    .isEmpty();
         }
-        assertThat(notFound).as("NotFound for an existing object, up to " + after).isEmpty();
-        System.out.printf("%s after %s: %d writes, %d of them announced as lost; %d reads; %d requests without a response%n",
+        assertThat(notFound)
+                .as("NotFound for an existing object, up to " + after)
+                .isEmpty();
+        System.out.printf(
+                "%s after %s: %d writes, %d of them announced as lost; %d reads; %d requests without a response%n",
                 Instant.now(), after, all.size(), all.size() - expected.size(), reads.get(), unanswered.get());
     }
 
     private static HttpRequest.Builder request(String server, String suffix) {
-        return HttpRequest.newBuilder(URI.create("https://" + server + ":6443" + PATH + suffix)).timeout(Duration.ofSeconds(10));
+        return HttpRequest.newBuilder(URI.create("https://" + server + ":6443" + PATH + suffix))
+                .timeout(Duration.ofSeconds(10));
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {

@@ -1,6 +1,5 @@
 package dev.kubeone.steps;
 
-import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
@@ -11,6 +10,7 @@ import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.facts.HostFacts.Software;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.UpgradeGates;
@@ -132,8 +132,13 @@ public final class UpgradeExample {
 
     public UpgradeExample etcdVersion(String version) {
         var now = manifest.controlPlaneComponents();
-        manifest = manifest.toBuilder().controlPlaneComponents(new ControlPlaneComponents(
-                now.controllerManager(), now.scheduler(), now.apiServer(), new ControlPlaneComponents.Etcd(null, "", "", version))).build();
+        manifest = manifest.toBuilder()
+                .controlPlaneComponents(new ControlPlaneComponents(
+                        now.controllerManager(),
+                        now.scheduler(),
+                        now.apiServer(),
+                        new ControlPlaneComponents.Etcd(null, "", "", version)))
+                .build();
         return this;
     }
 

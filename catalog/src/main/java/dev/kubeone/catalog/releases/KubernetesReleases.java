@@ -11,7 +11,11 @@ import java.util.Optional;
  * @param etcdUpgradesFrom for each minor release of etcd, the oldest patch version from which upstream supports the next
  * @param releases oldest first
  */
-public record KubernetesReleases(Programs programs, MachineSupport machineSupport, List<String> etcdUpgradesFrom, List<KubernetesRelease> releases) {
+public record KubernetesReleases(
+        Programs programs,
+        MachineSupport machineSupport,
+        List<String> etcdUpgradesFrom,
+        List<KubernetesRelease> releases) {
     /** Where Kubernetes publishes its images. */
     public static final String REGISTRY = "registry.k8s.io";
 

@@ -68,13 +68,20 @@ public final class ClusterImages {
 
     /** Returns the images to copy to a registry before the manifest can use it as {@code overwriteRegistry}. */
     public static List<ImageCopy> copies(KubeOneCluster cluster, String registry) {
-        return Stream.concat(copies(cluster.versions().kubernetes(), WantedComponents.of(cluster), registry).stream(),
-                ImageCopy.between(selectedEtcd(cluster, ""), selectedEtcd(cluster, registry))).distinct().toList();
+        return Stream.concat(
+                        copies(cluster.versions().kubernetes(), WantedComponents.of(cluster), registry).stream(),
+                        ImageCopy.between(selectedEtcd(cluster, ""), selectedEtcd(cluster, registry)))
+                .distinct()
+                .toList();
     }
 
     private static List<ClusterImage> selectedEtcd(KubeOneCluster cluster, String registry) {
         var from = registry.isEmpty() ? KubernetesReleases.REGISTRY : registry;
-        return cluster.controlPlaneComponents().etcd().imageTag(cluster.versions().kubernetes()).stream()
+        return cluster
+                .controlPlaneComponents()
+                .etcd()
+                .imageTag(cluster.versions().kubernetes())
+                .stream()
                 .map(tag -> new ClusterImage(from + "/etcd:" + tag, Part.base))
                 .toList();
     }

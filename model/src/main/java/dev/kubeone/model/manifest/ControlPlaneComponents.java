@@ -1,8 +1,8 @@
 package dev.kubeone.model.manifest;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Settings for control plane components. They take precedence over the built-in settings. */
@@ -33,7 +33,11 @@ public record ControlPlaneComponents(Component controllerManager, Component sche
      * @param autoCompactionMode {@code periodic}, {@code revision}, or ""
      * @param version such as {@code 3.6.11}, or "" for the one that kubeadm selects
      */
-    public record Etcd(@Nullable Long quotaBackendBytes, String autoCompactionRetention, String autoCompactionMode, String version) {
+    public record Etcd(
+            @Nullable Long quotaBackendBytes,
+            String autoCompactionRetention,
+            String autoCompactionMode,
+            String version) {
         static final Etcd DEFAULTS = new Etcd(null, "", "", "");
 
         public Etcd {

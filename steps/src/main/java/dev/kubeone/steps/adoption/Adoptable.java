@@ -119,8 +119,7 @@ final class Adoptable implements Guard {
         var etcd = cluster.staticPods().contains("etcd") && cluster.etcdData()
                 ? Stream.<Problem>of()
                 : Stream.of(new Problem(
-                        "the host runs no etcd member with data; external etcd is not supported",
-                        UNSUPPORTED));
+                        "the host runs no etcd member with data; external etcd is not supported", UNSUPPORTED));
         var server = ADOPTION.of(host).apiServer().stream().flatMap(seen -> apiServer(view, host, seen).stream());
         return Stream.of(etcd, server, encryption(view, host).stream()).flatMap(problems -> problems);
     }

@@ -23,7 +23,8 @@ public final class ApiServer extends Feature {
     public List<OnHost> onHosts() {
         return List.of(
                 new OnHost(Phase.CONTROL_PLANE, new ConfigureApiServer()),
-                new OnHost(Phase.CONTROL_PLANE, new ConfigureComponents()), new OnHost(Phase.AFTER_JOINS, new ProtectEtcd()));
+                new OnHost(Phase.CONTROL_PLANE, new ConfigureComponents()),
+                new OnHost(Phase.AFTER_JOINS, new ProtectEtcd()));
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dev.kubeone.steps.controlplane;
 
-import dev.kubeone.steps.encryption.KeyChange;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.apiserver.ControlPlaneFiles;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.encryption.EncryptionSecrets;
+import dev.kubeone.steps.encryption.KeyChange;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.kubeadm.ProgramFlags;
@@ -72,7 +72,11 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
         }
         var files = ControlPlaneFiles.of(view.manifest(), view.files()).stream()
                 .flatMap(file -> ManagedFiles.withDigest(host, file.path(), file.digest()).stream());
-        return Stream.of(flags(components.apiServerFlags(), view, host).stream(), files, EncryptionSecrets.difference(view, host).stream()).flatMap(each -> each)
+        return Stream.of(
+                        flags(components.apiServerFlags(), view, host).stream(),
+                        files,
+                        EncryptionSecrets.difference(view, host).stream())
+                .flatMap(each -> each)
                 .toList();
     }
 
@@ -102,8 +106,8 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
         return context.runJob(script(""), inputs, () -> {
- KeyChange.check(context, inputs.encryption());
- return EncryptionSecrets.givenOrShared(context, inputs.encryption());
-});
+            KeyChange.check(context, inputs.encryption());
+            return EncryptionSecrets.givenOrShared(context, inputs.encryption());
+        });
     }
 }

@@ -1,12 +1,10 @@
 package dev.kubeone.steps.controlplane;
 
-import dev.kubeone.steps.etcd.storage.EtcdVersion;
-import dev.kubeone.steps.etcd.storage.MemberScripts;
-import java.util.Map;
-import java.util.stream.Stream;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.etcd.storage.EtcdVersion;
+import dev.kubeone.steps.etcd.storage.MemberScripts;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.kubeadm.ProgramFlags;
@@ -19,8 +17,10 @@ import dev.kubeone.steps.step.NodeVersion;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Updates the flags of etcd, the controller manager and the scheduler on a running control plane to match the manifest.
@@ -86,7 +86,10 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
         var flags = new TreeMap<>(seen);
         flags.put(ComponentFlags.CLUSTER_STATE, ComponentFlags.EXISTING);
         var image = EtcdVersion.selected(view).flatMap(tag -> NodeVersion.program(ComponentFlags.ETCD, version, tag));
-        return Stream.concat(image.stream(), ComponentFlags.differences(ComponentFlags.ETCD, flags, view.manifest()).stream()).toList();
+        return Stream.concat(
+                        image.stream(),
+                        ComponentFlags.differences(ComponentFlags.ETCD, flags, view.manifest()).stream())
+                .toList();
     }
 
     private static boolean changedByHand(HostView host, String part) {

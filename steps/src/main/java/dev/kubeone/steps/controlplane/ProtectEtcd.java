@@ -13,6 +13,7 @@ import dev.kubeone.steps.step.NodeVersion;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
+
 /**
  * Keeps an etcd member from founding an empty cluster if its data is missing. Manifests from kubeadm, KubeOne and older
  * releases allow that.

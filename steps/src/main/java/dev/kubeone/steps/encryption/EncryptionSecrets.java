@@ -1,20 +1,20 @@
 package dev.kubeone.steps.encryption;
 
-import dev.kubeone.model.plan.Difference;
-import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.step.ManagedFiles;
-import java.util.Optional;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.beside.FileKind;
+import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.apiserver.Encryption;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Provides the encryption configuration to a control plane. It is read only when a job starts. */
@@ -52,14 +52,17 @@ public final class EncryptionSecrets {
 
     /** Compares the user-provided configuration with the host's. */
     public static Optional<Difference> difference(ClusterView view, HostView host) {
-        return Encryption.inputs(view.manifest()).encryptionReference()
+        return Encryption.inputs(view.manifest())
+                .encryptionReference()
                 .flatMap(reference -> view.references().secrets().map(secrets -> asWritten(secrets.resolve(reference))))
-                .flatMap(wanted -> ManagedFiles.withDigest(host, Encryption.PATH, ManagedFiles.digest(wanted.reveal())));
+                .flatMap(
+                        wanted -> ManagedFiles.withDigest(host, Encryption.PATH, ManagedFiles.digest(wanted.reveal())));
     }
 
     /** A configuration that started as a copy of a generated one must not keep the comment that marks those. */
     private static Secret asWritten(Secret given) {
-        return new Secret(given.reveal().replaceAll("(?m)^# Made by kubeone.*\\R", "").replaceFirst("\n+\\z", "") + "\n");
+        return new Secret(
+                given.reveal().replaceAll("(?m)^# Made by kubeone.*\\R", "").replaceFirst("\n+\\z", "") + "\n");
     }
 
     /**

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+
 /** Refuses a custom encryption configuration that would make data unreadable, also during its rollout or a rollback. */
 public final class KeyChange {
     private KeyChange() {}
@@ -24,7 +25,8 @@ public final class KeyChange {
                 return;
             }
             var wanted = Keyring.parse(given.reveal())
-                    .orElseThrow(() -> refused(target, "it has no resource, or one without a provider", "fix the configuration"));
+                    .orElseThrow(() ->
+                            refused(target, "it has no resource, or one without a provider", "fix the configuration"));
             for (var host : context.input().controlPlanes()) {
                 Keyring.parse(running(context, host)).ifPresent(current -> checkWriters(host, current, wanted));
             }
@@ -34,11 +36,16 @@ public final class KeyChange {
 
     private static void checkWriters(HostConfig host, Keyring current, Keyring wanted) {
         current.unreadableBy(wanted).ifPresent(what -> {
-            throw refused(host, "the API server writes " + what + ", which the new configuration cannot read",
-                    "copy that provider from " + Encryption.PATH + " into the configuration, and add new keys after it");
+            throw refused(
+                    host,
+                    "the API server writes " + what + ", which the new configuration cannot read",
+                    "copy that provider from " + Encryption.PATH
+                            + " into the configuration, and add new keys after it");
         });
         wanted.unreadableBy(current).ifPresent(what -> {
-            throw refused(host, "the new configuration writes " + what + ", which the running API server cannot read yet",
+            throw refused(
+                    host,
+                    "the new configuration writes " + what + ", which the running API server cannot read yet",
                     "add that provider after the current one, and move it to the front in a later run");
         });
     }
@@ -46,10 +53,15 @@ public final class KeyChange {
     private static void checkStored(StepContext context, Keyring current, Keyring wanted) {
         var host = context.input().target();
         var script = Script.file("encryption/stored-keys.sh").with("etcd/etcd.sh");
-        for (var line : output(context, host, "stored-keys", script, Duration.ofMinutes(10)).lines().toList()) {
+        for (var line : output(context, host, "stored-keys", script, Duration.ofMinutes(10))
+                .lines()
+                .toList()) {
             var stored = line.split(" ", 2);
             if (current.loses(wanted, stored[0], stored[1])) {
-                throw refused(host, "etcd still stores " + Keyring.describe(stored[0], stored[1]) + ", which the new configuration cannot read",
+                throw refused(
+                        host,
+                        "etcd still stores " + Keyring.describe(stored[0], stored[1])
+                                + ", which the new configuration cannot read",
                         "keep that provider, or rewrite the objects first, for example: kubectl get secrets -A -o json | kubectl replace -f -");
             }
         }
@@ -64,14 +76,23 @@ public final class KeyChange {
     private static String output(StepContext context, HostConfig host, String name, Script script, Duration limit) {
         var result = context.session(host).run(new Command(name, script.text(), Map.of(), limit));
         if (!result.succeeded()) {
-            throw new OperatorException(FailureKind.COMMAND_FAILED, "check which encryption keys are in use", host.displayName(),
-                    name + " exited with code " + result.exitCode() + ": " + result.stderr().strip(),
+            throw new OperatorException(
+                    FailureKind.COMMAND_FAILED,
+                    "check which encryption keys are in use",
+                    host.displayName(),
+                    name + " exited with code " + result.exitCode() + ": "
+                            + result.stderr().strip(),
                     "run kubeone-client etcd status, fix the cause, then retry");
         }
         return result.stdout();
     }
 
     private static OperatorException refused(HostConfig host, String why, String next) {
-        return new OperatorException(FailureKind.WAITING_FOR_DECISION, "change the encryption configuration", host.displayName(), why, "cancel this run; before the next apply, " + next);
+        return new OperatorException(
+                FailureKind.WAITING_FOR_DECISION,
+                "change the encryption configuration",
+                host.displayName(),
+                why,
+                "cancel this run; before the next apply, " + next);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /** The keys of an EncryptionConfiguration, by resource. Only their names ever appear in a message. */
 final class Keyring {
     private static final Key PLAIN = new Key("", "");
@@ -37,34 +38,48 @@ final class Keyring {
         var ring = new Keyring();
         try {
             for (var entry : Yaml.read(text).path("resources")) {
-                var keys = entry.path("providers").valueStream()
+                var keys = entry.path("providers")
+                        .valueStream()
                         .flatMap(JsonNode::propertyStream)
                         .flatMap(provider -> keys(provider.getKey(), provider.getValue()))
                         .toList();
-                entry.path("resources").forEach(resource ->
-                        ring.byResource.computeIfAbsent(resource.asText(), any -> new ArrayList<>()).addAll(keys));
+                entry.path("resources")
+                        .forEach(resource -> ring.byResource
+                                .computeIfAbsent(resource.asText(), any -> new ArrayList<>())
+                                .addAll(keys));
             }
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
-        return ring.byResource.isEmpty() || ring.byResource.containsValue(List.<Key>of()) ? Optional.empty() : Optional.of(ring);
+        return ring.byResource.isEmpty() || ring.byResource.containsValue(List.<Key>of())
+                ? Optional.empty()
+                : Optional.of(ring);
     }
 
     private static Stream<Key> keys(String type, JsonNode provider) {
         return switch (type) {
             case "identity" -> provider.isNull() ? Stream.of() : Stream.of(PLAIN);
-            case "kms" -> provider.isNull() ? Stream.of() : Stream.of(new Key(
-                    "k8s:enc:kms:" + provider.path("apiVersion").asText("v1") + ":" + provider.path("name").asText() + ":", ""));
-            default -> provider.path("keys").valueStream().map(key -> new Key(
-                    "k8s:enc:" + type + ":v1:" + key.path("name").asText() + ":",
-                    ManagedFiles.digest(key.path("secret").asText().strip())));
+            case "kms" ->
+                provider.isNull()
+                        ? Stream.of()
+                        : Stream.of(new Key(
+                                "k8s:enc:kms:" + provider.path("apiVersion").asText("v1") + ":"
+                                        + provider.path("name").asText() + ":",
+                                ""));
+            default ->
+                provider.path("keys")
+                        .valueStream()
+                        .map(key -> new Key(
+                                "k8s:enc:" + type + ":v1:" + key.path("name").asText() + ":",
+                                ManagedFiles.digest(key.path("secret").asText().strip())));
         };
     }
 
     /** Describes what an API server with this configuration writes, and one with the other cannot read. */
     Optional<String> unreadableBy(Keyring other) {
         return Stream.concat(byResource.keySet().stream(), other.byResource.keySet().stream())
-                .filter(resource -> !other.keysOf(resource).contains(keysOf(resource).get(0)))
+                .filter(resource ->
+                        !other.keysOf(resource).contains(keysOf(resource).get(0)))
                 .map(resource -> describe(resource, keysOf(resource).get(0).prefix()))
                 .findFirst();
     }
@@ -75,16 +90,23 @@ final class Keyring {
      * @param directory below /registry in etcd; if it is not named after a resource, it may contain any
      */
     boolean loses(Keyring next, String directory, String prefix) {
-        var all = Stream.concat(byResource.keySet().stream(), next.byResource.keySet().stream()).toList();
+        var all = Stream.concat(byResource.keySet().stream(), next.byResource.keySet().stream())
+                .toList();
         var named = Stream.concat(CORE.stream(), all.stream())
-                .filter(resource -> resource.equals(directory) || resource.startsWith(directory + ".") || resource.endsWith("." + directory))
+                .filter(resource -> resource.equals(directory)
+                        || resource.startsWith(directory + ".")
+                        || resource.endsWith("." + directory))
                 .toList();
         var unnamed = prefix.isEmpty()
-                ? all.stream().filter(resource -> resource.startsWith("*") && !INTERNAL.contains(directory)).toList()
+                ? all.stream()
+                        .filter(resource -> resource.startsWith("*") && !INTERNAL.contains(directory))
+                        .toList()
                 : all;
         var candidates = named.isEmpty() ? unnamed : named;
-        return candidates.stream().anyMatch(resource ->
-                keysOf(resource).stream().anyMatch(key -> key.wrote(prefix) && !next.keysOf(resource).contains(key)));
+        return candidates.stream()
+                .anyMatch(resource -> keysOf(resource).stream()
+                        .anyMatch(key ->
+                                key.wrote(prefix) && !next.keysOf(resource).contains(key)));
     }
 
     /** The first key encrypts, and all decrypt. */

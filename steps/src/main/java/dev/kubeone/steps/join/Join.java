@@ -86,7 +86,8 @@ public final class Join {
 
     static Script script() {
         return Script.file("join/join.sh")
-                .with("kubelet/kubelet-says.sh", "kubelet/static-pods.sh", "join/earlier-node.sh", "pki/bundle.sh").with("pki/user-files.sh");
+                .with("kubelet/kubelet-says.sh", "kubelet/static-pods.sh", "join/earlier-node.sh", "pki/bundle.sh")
+                .with("pki/user-files.sh");
     }
 
     public StepResult run(Inputs inputs) {
@@ -137,7 +138,11 @@ public final class Join {
         for (var host : context.input().controlPlanes()) {
             try {
                 var result = context.session(host)
-                        .run(new Command(script, Script.file(script).with("pki/user-files.sh").text(), Map.of(), READ));
+                        .run(new Command(
+                                script,
+                                Script.file(script).with("pki/user-files.sh").text(),
+                                Map.of(),
+                                READ));
                 if (result.succeeded() && !result.stdout().isBlank()) {
                     return result.stdout().strip();
                 }

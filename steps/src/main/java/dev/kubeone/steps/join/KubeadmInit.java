@@ -69,7 +69,12 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
                 .with(
                         "encryption/encryption.sh",
                         "endpoint/own-endpoint.sh",
-                        "pki/bundle.sh", "pki/user-files.sh", "kubeadm/render.sh", "packages/pull.sh", "etcd/data/scratch.sh", "join/found-etcd.sh",
+                        "pki/bundle.sh",
+                        "pki/user-files.sh",
+                        "kubeadm/render.sh",
+                        "packages/pull.sh",
+                        "etcd/data/scratch.sh",
+                        "join/found-etcd.sh",
                         "kubelet/kubelet-says.sh",
                         "kubelet/static-pods.sh",
                         "join/earlier-node.sh");

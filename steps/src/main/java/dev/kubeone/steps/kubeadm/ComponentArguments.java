@@ -6,7 +6,6 @@ import dev.kubeone.steps.apiserver.AdmissionConfiguration;
 import dev.kubeone.steps.apiserver.ApiServerFeature;
 import dev.kubeone.steps.apiserver.ApiServerFeatures;
 import dev.kubeone.steps.render.Yaml;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -221,7 +221,9 @@ public final class KubeadmConfig {
     }
 
     private Map<String, Object> etcd(List<Map<String, String>> arguments) {
-        var tag = manifest.controlPlaneComponents().etcd().imageTag(manifest.versions().kubernetes());
+        var tag = manifest.controlPlaneComponents()
+                .etcd()
+                .imageTag(manifest.versions().kubernetes());
         return Yaml.fields()
                 .put("local", Yaml.fields().put("imageTag", tag.orElse("")).put("extraArgs", arguments))
                 .map();

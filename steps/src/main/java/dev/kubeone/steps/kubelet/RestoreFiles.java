@@ -1,9 +1,9 @@
 package dev.kubeone.steps.kubelet;
 
-import dev.kubeone.steps.etcd.storage.MemberScripts;
 import dev.kubeone.model.facts.RecordFacts.FileDrift;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.etcd.storage.MemberScripts;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;

@@ -37,7 +37,12 @@ public final class HostObserver {
     private static final Duration LIMIT = Duration.ofSeconds(130);
 
     private static final Script BASE = Script.file("observe/host.sh")
-            .with("check/functions.sh", "access/api-server-files.sh", "kubelet/record.sh", "pki/certificates.sh", "kubelet/static-pods.sh");
+            .with(
+                    "check/functions.sh",
+                    "access/api-server-files.sh",
+                    "kubelet/record.sh",
+                    "pki/certificates.sh",
+                    "kubelet/static-pods.sh");
 
     private static final String SCRIPT = script(Stream.concat(
             Stream.of("collect host \"the host\" 60 " + BASE.quoted()),

@@ -1,11 +1,11 @@
 package dev.kubeone.steps.operation;
 
-import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.adoption.Ownership;
+import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.steps.machines.MachineScope;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;

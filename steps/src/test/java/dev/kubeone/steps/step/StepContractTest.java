@@ -79,7 +79,7 @@ class StepContractTest {
                         "PrepareRotation",
                         "PrepareSurvivor",
                         "ProtectEtcd",
-"PublishCa",
+                        "PublishCa",
                         "PublishCertificates",
                         "PublishCredentials",
                         "PublishEndpoint",

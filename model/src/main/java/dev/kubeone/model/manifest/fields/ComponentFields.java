@@ -60,17 +60,21 @@ final class ComponentFields {
                     "How `autoCompactionRetention` is interpreted.")
             .like("periodic");
     static final Field<String> ETCD_VERSION = text(
-                    "version", TextCheck.VERSION, "A patch version of the etcd minor release that kubeadm installs. The image tag gets the suffix `-0` unless the version has one.")
+                    "version",
+                    TextCheck.VERSION,
+                    "A patch version of the etcd minor release that kubeadm installs. The image tag gets the suffix `-0` unless the version has one.")
             .orDerived("the version that kubeadm selects")
             .like("3.6.11");
     static final Field<ControlPlaneComponents.Etcd> ETCD = Field.of(
             "etcd",
             Kinds.shape(
                     "etcd settings",
-                    v -> new ControlPlaneComponents.Etcd(v.get(QUOTA), v.get(RETENTION), v.get(MODE), v.get(ETCD_VERSION)),
+                    v -> new ControlPlaneComponents.Etcd(
+                            v.get(QUOTA), v.get(RETENTION), v.get(MODE), v.get(ETCD_VERSION)),
                     QUOTA,
                     RETENTION,
-MODE, ETCD_VERSION),
+                    MODE,
+                    ETCD_VERSION),
             "etcd.");
     static final Shape<ControlPlaneComponents> COMPONENTS = Kinds.shape(
             "control plane components",

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.etcd.storage;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.catalog.releases.KubernetesVersion;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -9,7 +10,6 @@ import dev.kubeone.steps.step.NodeVersion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import dev.kubeone.catalog.releases.KubernetesVersion;
 
 /** Compares the running etcd with the version that the manifest selects and with upstream's upgrade requirements. */
 public final class EtcdVersion implements Guard {
@@ -34,12 +34,16 @@ public final class EtcdVersion implements Guard {
         }
         var target = target(view);
         if (selected(view).isEmpty()) {
-            return List.of(blocker("", FIELD + " is " + version + ", but Kubernetes " + view.version() + " uses etcd " + target,
+            return List.of(blocker(
+                    "",
+                    FIELD + " is " + version + ", but Kubernetes " + view.version() + " uses etcd " + target,
                     "remove the field, or set it to a patch version of etcd " + target.major() + "." + target.minor()));
         }
         return view.controlPlanes().stream()
                 .flatMap(host -> running(host).filter(is -> is.compareTo(target) > 0).stream()
-                        .map(is -> blocker(host.name(), "etcd " + is + " cannot be downgraded to " + version,
+                        .map(is -> blocker(
+                                host.name(),
+                                "etcd " + is + " cannot be downgraded to " + version,
                                 "remove " + FIELD + ", or set it to " + is + " or later")))
                 .toList();
     }
@@ -53,10 +57,13 @@ public final class EtcdVersion implements Guard {
         return oldest.stream()
                 .flatMap(is -> KubernetesReleases.bundled().etcdUpgradesFrom().stream()
                         .flatMap(text -> KubernetesVersion.parse(text).stream())
-                        .filter(least -> is.compareTo(least) < 0 && least.minor() < target(view).minor())
-                        .map(least -> "etcd's upgrade guide requires " + least + " or later before " + least.major() + "."
+                        .filter(least -> is.compareTo(least) < 0
+                                && least.minor() < target(view).minor())
+                        .map(least -> "etcd's upgrade guide requires " + least + " or later before " + least.major()
+                                + "."
                                 + (least.minor() + 1) + ", but the cluster runs " + is + " → to follow it, first apply "
-                                + FIELD + ": " + least + " with a Kubernetes version that uses etcd " + least.major() + "." + least.minor()))
+                                + FIELD + ": " + least + " with a Kubernetes version that uses etcd " + least.major()
+                                + "." + least.minor()))
                 .toList();
     }
 
@@ -66,7 +73,9 @@ public final class EtcdVersion implements Guard {
 
     private static KubernetesVersion target(ClusterView view) {
         return selected(view)
-                .or(() -> KubernetesReleases.bundled().of(view.version()).map(release -> release.imageTagsOf(view.version()).etcd()))
+                .or(() -> KubernetesReleases.bundled()
+                        .of(view.version())
+                        .map(release -> release.imageTagsOf(view.version()).etcd()))
                 .flatMap(KubernetesVersion::parse)
                 .orElseThrow();
     }

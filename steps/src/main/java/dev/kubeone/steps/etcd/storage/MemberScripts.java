@@ -1,6 +1,7 @@
 package dev.kubeone.steps.etcd.storage;
 
 import dev.kubeone.steps.scripts.Script;
+
 /** The shell functions of the steps that restart an etcd member. */
 public final class MemberScripts {
     private MemberScripts() {}

@@ -11,6 +11,7 @@ import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.scripts.Script;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+
 /**
  * The location of etcd's data. All steps use {@code /var/lib/etcd}, which may be a mount point or a symbolic link, so a
  * member that uses another directory would return to stale data.
@@ -38,16 +39,19 @@ public final class StorageCheck extends HostCheck<StorageCheck.Facts> {
     }
 
     public Guard directory() {
-        return HostGuard.of("EtcdDataDirectory", (view, host) -> of(host).elsewhere().map(StorageCheck::problem));
+        return HostGuard.of(
+                "EtcdDataDirectory", (view, host) -> of(host).elsewhere().map(StorageCheck::problem));
     }
 
     public Guard copySpace() {
-        return HostGuard.of("EtcdCopySpace", (view, host) -> of(host).tooLittleSpace()
-                .filter(any -> EtcdVersion.changes(view, host))
-                .map(space -> new Problem(
-                        "/etc/kubernetes/tmp has " + space.free() + " MiB free, but the upgrade needs " + space.needed()
-                                + " MiB for a copy of etcd's data",
-                        "free or add disk space there")));
+        return HostGuard.of(
+                "EtcdCopySpace",
+                (view, host) -> of(host).tooLittleSpace()
+                        .filter(any -> EtcdVersion.changes(view, host))
+                        .map(space -> new Problem(
+                                "/etc/kubernetes/tmp has " + space.free() + " MiB free, but the upgrade needs "
+                                        + space.needed() + " MiB for a copy of etcd's data",
+                                "free or add disk space there")));
     }
 
     @Override
@@ -63,21 +67,26 @@ public final class StorageCheck extends HostCheck<StorageCheck.Facts> {
     private static Problem problem(Elsewhere found) {
         var path = found.path();
         return switch (found.kind()) {
-            case "data" -> new Problem(
-                    "etcd stores its data in " + path + ", but runs would start it on /var/lib/etcd",
-                    path.startsWith("/var/lib/etcd/")
-                            ? "stop the member, move its data up to /var/lib/etcd, and set that path in /etc/kubernetes/manifests/etcd.yaml"
-                            : "link the directory, which needs no restart: mv -T /var/lib/etcd /var/lib/etcd.unused; ln -sT '"
-                                    + path.replace("'", "'\\''") + "' /var/lib/etcd");
-            case "wal" -> new Problem(
-                    "etcd stores its write-ahead log in " + path + ", but runs would start it without that directory",
-                    "stop the member, move the log to /var/lib/etcd/member/wal, and remove --wal-dir from /etc/kubernetes/manifests/etcd.yaml");
-            case "hidden" -> new Problem(
-                    "the running etcd uses " + path + ", which is not the directory that is now at /var/lib/etcd",
-                    "do not restart etcd; run kubeone-client backup create, then undo the mount, link or move that replaced /var/lib/etcd");
-            default -> new Problem(
-                    "could not find etcd's data, because " + path + " does not set --data-dir",
-                    "add the flag with the directory that the member uses");
+            case "data" ->
+                new Problem(
+                        "etcd stores its data in " + path + ", but runs would start it on /var/lib/etcd",
+                        path.startsWith("/var/lib/etcd/")
+                                ? "stop the member, move its data up to /var/lib/etcd, and set that path in /etc/kubernetes/manifests/etcd.yaml"
+                                : "link the directory, which needs no restart: mv -T /var/lib/etcd /var/lib/etcd.unused; ln -sT '"
+                                        + path.replace("'", "'\\''") + "' /var/lib/etcd");
+            case "wal" ->
+                new Problem(
+                        "etcd stores its write-ahead log in " + path
+                                + ", but runs would start it without that directory",
+                        "stop the member, move the log to /var/lib/etcd/member/wal, and remove --wal-dir from /etc/kubernetes/manifests/etcd.yaml");
+            case "hidden" ->
+                new Problem(
+                        "the running etcd uses " + path + ", which is not the directory that is now at /var/lib/etcd",
+                        "do not restart etcd; run kubeone-client backup create, then undo the mount, link or move that replaced /var/lib/etcd");
+            default ->
+                new Problem(
+                        "could not find etcd's data, because " + path + " does not set --data-dir",
+                        "add the flag with the directory that the member uses");
         };
     }
 }

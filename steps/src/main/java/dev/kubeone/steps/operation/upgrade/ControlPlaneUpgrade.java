@@ -1,7 +1,7 @@
 package dev.kubeone.steps.operation.upgrade;
 
-import dev.kubeone.steps.etcd.storage.MemberScripts;
 import dev.kubeone.model.manifest.UpgradePolicy;
+import dev.kubeone.steps.etcd.storage.MemberScripts;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.scripts.Script;
 
@@ -20,7 +20,11 @@ final class ControlPlaneUpgrade {
 
     static Script script(Class<?> step) {
         return MemberScripts.checking(Script.of(step))
-.with("encryption/encryption.sh", "controlplane/health.sh", "kubeadm/render.sh", "operation/upgrade/prepare-etcd.sh")
+                .with(
+                        "encryption/encryption.sh",
+                        "controlplane/health.sh",
+                        "kubeadm/render.sh",
+                        "operation/upgrade/prepare-etcd.sh")
                 .with("operation/upgrade/upgrade.sh", "operation/upgrade/render-pods.sh")
                 .with("operation/upgrade/roll-back.sh", "operation/upgrade/replace-pods.sh");
     }

@@ -1,6 +1,5 @@
 package dev.kubeone.steps.operation.upgrade;
 
-import dev.kubeone.steps.etcd.storage.EtcdVersion;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -9,6 +8,7 @@ import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.Software;
 import dev.kubeone.model.facts.RecordFacts;
 import dev.kubeone.steps.apiserver.ControlPlaneFiles;
+import dev.kubeone.steps.etcd.storage.EtcdVersion;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.kubernetes.Cordon;
 import dev.kubeone.steps.packages.Repositories;

@@ -1,6 +1,5 @@
 package dev.kubeone.steps.operation.upgrade;
 
-import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.steps.controlplane.ControlPlanePodsAllowed;
 import dev.kubeone.steps.disk.DiskCheck;
 import dev.kubeone.steps.drain.BudgetsCanBeMet;
@@ -11,6 +10,7 @@ import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.etcd.ZombieMembers;
 import dev.kubeone.steps.etcd.space.EtcdQuota;
+import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.kubelet.FilesEditedByHand;
@@ -66,7 +66,8 @@ public final class UpgradeOperation implements Operation {
                 new NoForeignLock(),
                 new NoDowngrade(),
                 new SkewPolicy(),
-                DiskCheck.DISK.upgradeSpace(), StorageCheck.STORAGE.copySpace(),
+                DiskCheck.DISK.upgradeSpace(),
+                StorageCheck.STORAGE.copySpace(),
                 new CertificatesHold(),
                 new NoCaRotation(),
                 new EtcdHealthy(),

@@ -1,22 +1,23 @@
 package dev.kubeone.steps.etcd.storage;
 
+import static dev.kubeone.steps.etcd.storage.StorageCheck.STORAGE;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kubeone.steps.check.ScratchHost;
+import dev.kubeone.steps.etcd.storage.StorageCheck.Elsewhere;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static dev.kubeone.steps.etcd.storage.StorageCheck.STORAGE;
-
-import dev.kubeone.steps.etcd.storage.StorageCheck.Elsewhere;
 
 class StorageCheckTest {
     @TempDir
     private Path root;
 
     private ScratchHost host(String hostPath, String flag) {
-        return new ScratchHost(root).file("/etc/kubernetes/manifests/etcd.yaml", """
+        return new ScratchHost(root)
+                .file("/etc/kubernetes/manifests/etcd.yaml", """
                     - --data-dir=/data
                     - --%s
                     volumeMounts:
@@ -26,14 +27,16 @@ class StorageCheckTest {
                   - hostPath:
                       path: "$ROOT%s"
                     name: etcd-data
-                """.formatted(flag, hostPath)).file(hostPath + "/member/snap/db", "");
+                """.formatted(flag, hostPath))
+                .file(hostPath + "/member/snap/db", "");
     }
 
     @Test
     void aMovedVolumeBlocksChangesAndIsAFindingOtherwise() {
         var host = host("/var/lib/restored", "name=a").file("/var/lib/etcd/member/snap/db", "stale");
         assertThat(host.observe(STORAGE).elsewhere()).contains(new Elsewhere("data", "/var/lib/restored"));
-        assertThat(host.messages()).anyMatch(text -> text.startsWith("EtcdDataDirectory: etcd stores its data in /var/lib/restored"));
+        assertThat(host.messages())
+                .anyMatch(text -> text.startsWith("EtcdDataDirectory: etcd stores its data in /var/lib/restored"));
         assertThat(host.node().messages()).anyMatch(text -> text.startsWith("etcd stores its data in"));
     }
 
@@ -46,12 +49,14 @@ class StorageCheckTest {
 
     @Test
     void aSeparateLogIsNamed() {
-        assertThat(host("/var/lib/etcd", "wal-dir=/data/log").observe(STORAGE).elsewhere()).contains(new Elsewhere("wal", "/var/lib/etcd/log"));
+        assertThat(host("/var/lib/etcd", "wal-dir=/data/log").observe(STORAGE).elsewhere())
+                .contains(new Elsewhere("wal", "/var/lib/etcd/log"));
     }
 
     @Test
     void aCopyMustFit() {
         var host = host("/var/lib/etcd", "name=a").command("df", "echo tmpfs 50 0 50 0% /");
-        assertThat(host.observe(STORAGE).tooLittleSpace().map(StorageCheck.Space::free)).contains("50");
+        assertThat(host.observe(STORAGE).tooLittleSpace().map(StorageCheck.Space::free))
+                .contains("50");
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -43,6 +44,10 @@ class KubeadmImagesE2E {
                 .output()
                 .lines()
                 .filter(line -> line.startsWith("registry.k8s.io/"))
+                // Backups take etcdutl from the later image.
+                .flatMap(image -> image.endsWith("/etcd:3.6.4-0")
+                        ? Stream.of(image, "registry.k8s.io/etcd:3.6.5-0")
+                        : Stream.of(image))
                 .toList();
 
         assertThat(ClusterImages.ofVersion(version))

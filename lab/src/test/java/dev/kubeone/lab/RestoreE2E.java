@@ -165,12 +165,16 @@ class RestoreE2E {
         assertThat(killed)
                 .containsExactlyInAnyOrder(
                         "TakeBackup",
+                        "PruneKeptData",
                         "UploadSnapshot",
                         "PrepareRestore",
                         "StopControlPlane",
                         "ReplaceEtcdData",
                         "StartControlPlane",
                         "RestartNodeAgents",
+                        "UpdateRestoredObjects",
+                        "SetNodeMetadata",
+                        "RenewPodRange",
                         "RestoreAddons",
                         "ApplyComponent",
                         "CheckComponents",
@@ -239,6 +243,7 @@ class RestoreE2E {
         assertThat(killed)
                 .containsExactlyInAnyOrder(
                         "StopControlPlane",
+                        "PruneKeptData",
                         "PrepareSurvivor",
                         "RetireMember",
                         "ReplaceEtcdData",

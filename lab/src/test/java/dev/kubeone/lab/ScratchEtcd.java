@@ -13,7 +13,7 @@ final class ScratchEtcd {
     }
 
     /**
-     * Restores the snapshot with etcdutl into a temporary etcd on the first control plane node, and counts the keys.
+     * Restores the snapshot into a temporary etcd on the first control plane node, and counts the keys.
      */
     long restoredKeys(SnapshotDirectory snapshots, String cluster, Snapshot snapshot) {
         var file = snapshots.place(cluster, snapshot.name());
@@ -23,7 +23,8 @@ final class ScratchEtcd {
                 image=$(sed -n 's/^ *image: //p' /etc/kubernetes/manifests/etcd.yaml)
                 tool() { ctr -n k8s.io run --rm --net-host --mount type=bind,src=/var/tmp,dst=/var/tmp,options=rbind:rw "$image" "$@"; }
                 rm -rf /var/tmp/scratch
-                tool restore etcdutl snapshot restore /var/tmp/restore.db --data-dir /var/tmp/scratch >/dev/null 2>&1
+                if [[ $image == *:3.5.* ]]; then restorer=etcdctl; else restorer=etcdutl; fi
+                tool restore $restorer snapshot restore /var/tmp/restore.db --data-dir /var/tmp/scratch >/dev/null 2>&1
                 tool scratch etcd --data-dir /var/tmp/scratch --listen-client-urls http://127.0.0.1:23790 \
                   --advertise-client-urls http://127.0.0.1:23790 --listen-peer-urls http://127.0.0.1:23800 >/dev/null 2>&1 &
                 for _ in $(seq 100); do curl -fsS http://127.0.0.1:23790/health >/dev/null 2>&1 && break; sleep 0.2; done

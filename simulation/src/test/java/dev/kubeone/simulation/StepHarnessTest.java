@@ -43,6 +43,7 @@ class StepHarnessTest {
             "PrepareRestore",
             "PrepareRotation",
             "PrepareSurvivor",
+            "PruneKeptData",
             "PublishCa",
             "PublishCertificates",
             "PublishCredentials",
@@ -80,6 +81,7 @@ class StepHarnessTest {
             "TakeBackup",
             "TrustCertificates",
             "UninstallHelmReleases",
+            "UpdateRestoredObjects",
             "UpgradeMachineDeployment",
             "UploadSnapshot");
 

@@ -14,6 +14,8 @@ import java.util.List;
  * @param etcdVersion such as "3.5.21"
  * @param endpoint the API endpoint as host:port
  * @param caHash the digest of the cluster CA, as in {@code HostFacts.ClusterState}
+ * @param clusterUid the UID of the namespace kube-system, which survives rotations and restores but not the loss of
+ *     the data; "" if unknown, as in archives of earlier releases
  * @param hash etcd's hash of the keys, as reported by etcdutl
  * @param bytes the size of the snapshot
  * @param sha256 the digest of the snapshot, in hex
@@ -34,6 +36,7 @@ public record Backup(
         String etcdVersion,
         String endpoint,
         String caHash,
+        String clusterUid,
         long revision,
         long keys,
         String hash,
@@ -56,6 +59,7 @@ public record Backup(
     public record ControlPlane(String name, String address) {}
 
     public Backup {
+        clusterUid = clusterUid == null ? "" : clusterUid;
         controlPlanes = controlPlanes == null ? List.of() : List.copyOf(controlPlanes);
         recipients = recipients == null ? List.of() : List.copyOf(recipients);
     }

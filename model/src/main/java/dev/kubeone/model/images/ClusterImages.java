@@ -106,7 +106,7 @@ public final class ClusterImages {
                 .toList();
     }
 
-    /** The images that kubeadm pulls. With a custom registry, kubeadm omits the coredns/ path prefix. */
+    /** The images that kubeadm and backups pull. With a custom registry, kubeadm omits the coredns/ path prefix. */
     private static List<ClusterImage> base(String version, String registry) {
         var plain = KubernetesVersion.trimmed(version);
         var tags = release(version).imageTagsOf(version);
@@ -114,12 +114,16 @@ public final class ClusterImages {
         var dns = registry.isEmpty() ? "/coredns/coredns:" : "/coredns:";
         return Stream.concat(
                         OF_KUBERNETES.stream().map(name -> from + "/" + name + ":v" + plain),
-                        Stream.of(
-                                from + dns + tags.coreDns(),
-                                from + "/pause:" + tags.pause(),
-                                from + "/etcd:" + tags.etcd()))
+                        Stream.concat(
+                                Stream.of(from + dns + tags.coreDns(), from + "/pause:" + tags.pause()),
+                                withEtcdutl(tags.etcd()).map(tag -> from + "/etcd:" + tag)))
                 .map(image -> new ClusterImage(image, Part.base))
                 .toList();
+    }
+
+    /** The first images of etcd 3.6 have no tool that restores snapshots, so snapshot-tool.sh pulls a later one. */
+    private static Stream<String> withEtcdutl(String tag) {
+        return tag.matches("3\\.6\\.[0-4]-\\d+") ? Stream.of(tag, "3.6.5-0") : Stream.of(tag);
     }
 
     private static KubernetesRelease release(String version) {

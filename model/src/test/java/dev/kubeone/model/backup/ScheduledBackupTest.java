@@ -33,6 +33,35 @@ class ScheduledBackupTest {
         assertThat(BackupStatus.of(List.of(bare, at(9), verified(7)))).isEqualTo(new BackupStatus(9000, 7000, ""));
     }
 
+    @Test
+    void backupsOfAnEmptiedClusterNeverDisplaceGoodOnes() {
+        for (var emptied : List.of("new", "")) {
+            assertThat(expired(1, 0, of(9, emptied, 900), of(8, emptied, 800), of(7, "old", 700), of(6, "old", 600)))
+                    .containsExactly("8");
+        }
+    }
+
+    @Test
+    void aFallOfTheRevisionProtectsEarlierBackupsEvenAfterItHasCaughtUp() {
+        for (var uid : List.of("same", "")) {
+            assertThat(expired(
+                            1, 0, of(9, uid, 900), of(8, uid, 800), of(7, uid, 20), of(6, uid, 600), of(5, uid, 500)))
+                    .containsExactly("8");
+        }
+    }
+
+    @Test
+    void retentionContinuesAcrossACaRotationAndARestore() {
+        var otherCa = of(6, "old", 600).toBuilder().caHash("rotated").build();
+
+        assertThat(expired(1, 0, of(9, "old", 9000), of(8, "emptied", 20), otherCa, of(5, "", 500)))
+                .containsExactly("6", "5");
+    }
+
+    private static Backup of(int second, String uid, long revision) {
+        return verified(second).toBuilder().clusterUid(uid).revision(revision).build();
+    }
+
     private static List<String> expired(int keep, long seconds, Backup... newestFirst) {
         return new ScheduledBackup(null, keep, seconds, true)
                 .expired(List.of(newestFirst), newestFirst[0]).stream()

@@ -72,6 +72,14 @@ class ClusterImagesTest {
         assertThatThrownBy(() -> ClusterImages.ofVersion("1.2.3")).hasMessageContaining("1.2.3 is not supported");
     }
 
+    @Test
+    void anEtcdImageThatCannotRestoreSnapshotsComesWithOneThatCan() {
+        assertThat(ClusterImages.ofVersion("1.34.1"))
+                .filteredOn(image -> image.part() == Part.base)
+                .extracting(ClusterImage::image)
+                .contains("registry.k8s.io/etcd:3.6.4-0", "registry.k8s.io/etcd:3.6.5-0");
+    }
+
     private static List<String> images(String manifest, Part part) {
         var reading = ManifestReader.of(manifest).read();
         assertThat(reading.problems()).isEmpty();

@@ -61,6 +61,7 @@ public final class BackupTaker {
                 .etcdVersion(state.etcdVersion())
                 .endpoint(source.endpoint())
                 .caHash(state.caHash())
+                .clusterUid(state.clusterUid())
                 .revision(file.revision())
                 .keys(file.keys())
                 .hash(file.hash())

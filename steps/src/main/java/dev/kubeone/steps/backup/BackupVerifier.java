@@ -156,7 +156,8 @@ public final class BackupVerifier {
     }
 
     private static Command command(String name, Map<String, String> inputs, Duration limit) {
-        var script = Script.file("backup/" + name + ".sh").with("backup/scratch.sh", "etcd/etcd.sh");
+        var script = Script.file("backup/" + name + ".sh")
+                .with("backup/scratch.sh", "etcd/etcd.sh", "packages/pull.sh", "etcd/snapshot-tool.sh");
         return new Command(name, script.text(), inputs, limit);
     }
 }

@@ -5,6 +5,7 @@ import dev.kubeone.hosts.HostSession;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.snapshots.StoredObject;
 import dev.kubeone.steps.step.ScriptReport;
 import java.time.Duration;
 import java.util.Base64;
@@ -21,6 +22,7 @@ record ControlPlaneFiles(
         Map<String, byte[]> files,
         String encryptionConfig,
         String caHash,
+        String clusterUid,
         String kubernetesVersion,
         String etcdVersion) {
 
@@ -42,7 +44,7 @@ record ControlPlaneFiles(
         var result = session.run(new Command(
                 "read-backup-files",
                 Script.file("backup/read-backup-files.sh")
-                        .with("access/api-server-files.sh", "etcd/etcd.sh")
+                        .with("access/api-server-files.sh", "etcd/etcd.sh", "backup/identity.sh")
                         .text(),
                 Map.of("FILES", String.join(" ", REQUIRED)),
                 Duration.ofSeconds(30)));
@@ -72,6 +74,7 @@ record ControlPlaneFiles(
                 files,
                 values.getOrDefault("encryptionConfig", ""),
                 values.getOrDefault("caHash", ""),
+                StoredObject.uid(values.getOrDefault("namespace", "")),
                 values.getOrDefault("kubernetesVersion", ""),
                 values.getOrDefault("etcdVersion", ""));
     }

@@ -19,6 +19,24 @@ for flag in admission-control-config-file audit-policy-file audit-webhook-config
   authorization-config oidc-ca-file; do
   print_file "$(api_server_file "$flag")"
 done
+# The operator's own files. kubeadm generates the certificates of each host again.
+while read -r file; do
+  case ${file#/etc/kubernetes/pki/} in
+    apiserver.* | apiserver-etcd-client.* | apiserver-kubelet-client.* | front-proxy-client.*) ;;
+    *) if [[ -f $file ]]; then print_file "$file"; fi ;;
+  esac
+done < <(grep -oE "/etc/kubernetes/pki/[^ ,:'\"]+" "$manifest")
+
+# Retired keys decrypt older snapshots, and an open rotation must be able to continue on new hosts.
+own=/etc/kubernetes/pki/kubeone
+for file in "$own"/encryption-until-*.yaml; do print_file "$file"; done
+if [[ -s $own/rotation/state ]]; then
+  while read -r file; do print_file "$file"; done < <(find $own/rotation -type f)
+fi
+
+# A member with a CORRUPT alarm refuses to read, but its snapshot is still worth having.
+if namespace=$(system_namespace); then printf 'value namespace %s\n' "$namespace"; fi
+
 encryption=$(api_server_file encryption-provider-config)
 if [[ -n $encryption ]]; then
   if [[ ! -s $encryption ]]; then

@@ -6,14 +6,16 @@
 
 scratch=$(scratch_directory)
 image=$(etcd_image)
-tool() { # SUFFIX COMMAND…
-  timeout 1500 ctr -n k8s.io run --rm --mount "type=bind,src=$scratch,dst=/scratch,options=rbind:rw" "$image" \
-    "$NAME-$1" "${@:2}"
+tool() { # IMAGE SUFFIX COMMAND…
+  timeout 1500 ctr -n k8s.io run --rm --mount "type=bind,src=$scratch,dst=/scratch,options=rbind:rw" "$1" \
+    "$NAME-$2" "${@:3}"
 }
 number() { sed -nE "s/.*\"$1\":\"([0-9]+)\".*/\1/p"; }
 last_line() { grep -v 'level=warning' "$1" | tail -n 1 | cut -c 1-300; }
 
-if ! tool restore etcdutl snapshot restore /scratch/snapshot.db --data-dir /scratch/data >"$scratch/log" 2>&1; then
+find_snapshot_tool "$image"
+# shellcheck disable=SC2154 # of etcd/snapshot-tool.sh
+if ! tool "$tool_image" restore "$tool_name" snapshot restore /scratch/snapshot.db --data-dir /scratch/data >"$scratch/log" 2>&1; then
   if grep -qE 'expected sha256|missing hash|invalid database|checksum error' "$scratch/log"; then
     printf 'rejected=%s\n' "$(last_line "$scratch/log")"
     exit 0
@@ -22,7 +24,7 @@ if ! tool restore etcdutl snapshot restore /scratch/snapshot.db --data-dir /scra
 fi
 rm -f "$scratch/snapshot.db"
 
-tool etcd etcd --data-dir /scratch/data --quota-backend-bytes -1 --listen-client-urls http://127.0.0.1:2379 \
+tool "$image" etcd etcd --data-dir /scratch/data --quota-backend-bytes -1 --listen-client-urls http://127.0.0.1:2379 \
   --advertise-client-urls http://127.0.0.1:2379 --listen-peer-urls http://127.0.0.1:2380 >"$scratch/log" 2>&1 </dev/null &
 runner=$!
 ask_scratch() { # PATH [CURL ARGUMENTS…]

@@ -2,7 +2,8 @@
 # Purpose: redeploy the objects that kubeadm manages in every cluster.
 # Inputs:  KUBEADM_CONFIG   as for kubeadm init on this host
 #          ADDONS           names of the objects, separated by spaces: coredns, kube-dns, kube-proxy, kubeadm-config, kubelet-config,
-#                           ConfigMap/coredns, ConfigMap/kube-proxy, cluster-info, and KIND/NAME of roles and bindings
+#                           ConfigMap/coredns, ConfigMap/kube-proxy, cluster-info, and KIND/NAME of roles and bindings;
+#                           kube-proxy-image updates only the image
 # Effect:  the objects exist as kubeadm creates them
 
 # restore_one <addon> <kind>: restores only the object of that kind, which preserves user changes to the others. A Service
@@ -23,11 +24,20 @@ bind_role() {
     --dry-run=client -o yaml | "${kubectl[@]}" auth reconcile -f -
 }
 
+# update_proxy_image: the kubeadm phase would also overwrite the user's settings in the ConfigMap.
+update_proxy_image() {
+  local kubectl=(kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system) image found
+  image=$(kubeadm config images list --config "$config" | grep '/kube-proxy:')
+  found=$("${kubectl[@]}" get daemonset kube-proxy --ignore-not-found -o name)
+  if [[ -n $found ]]; then "${kubectl[@]}" set image "$found" "kube-proxy=$image"; fi
+}
+
 config=$(mktemp)
 trap 'rm -f "$config"' EXIT
 printf '%s' "$KUBEADM_CONFIG" >"$config"
 for addon in $ADDONS; do
   case $addon in
+    kube-proxy-image) update_proxy_image ;;
     kube-dns) restore_one coredns Service ;;
     */system:coredns) restore_one coredns "${addon%/*}" ;;
     */kubeadm:node-proxier) restore_one kube-proxy ClusterRoleBinding ;;

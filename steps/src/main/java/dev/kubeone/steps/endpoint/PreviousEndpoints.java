@@ -24,7 +24,7 @@ public final class PreviousEndpoints {
     }
 
     /** Returns the endpoint in a node's kubeconfig, if it is not that of the manifest. */
-    static Optional<String> on(ClusterView view, HostView host) {
+    public static Optional<String> on(ClusterView view, HostView host) {
         var server = host.facts().cluster().server().replaceFirst("/$", "");
         if (!host.member() || !server.startsWith(SCHEME)) {
             return Optional.empty();

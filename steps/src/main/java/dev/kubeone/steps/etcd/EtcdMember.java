@@ -10,6 +10,7 @@ import dev.kubeone.hosts.HostSession;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.ScriptReport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -49,7 +50,9 @@ public final class EtcdMember {
     }
 
     private Taken take(Map<String, String> inputs) {
-        var script = Script.file("etcd/take-snapshot.sh").with("etcd/etcd.sh").text();
+        var script = Script.file("etcd/take-snapshot.sh")
+                .with("etcd/etcd.sh", "packages/pull.sh", "etcd/snapshot-tool.sh")
+                .text();
         var values = lines(run(new Command("etcd-snapshot", script, inputs, TAKE)));
         var status = parse(values.getOrDefault("status", ""));
         return new Taken(
@@ -81,6 +84,12 @@ public final class EtcdMember {
     private CommandResult required(CommandResult result) {
         if (result.succeeded()) {
             return result;
+        }
+        if (result.stderr().contains("kubeone: failed ")) {
+            var failure = ScriptReport.failure(
+                    "take a snapshot of etcd", session.address().name(), result);
+            throw new OperatorException(
+                    FailureKind.ETCD, failure.what(), session.address().name(), failure.why(), failure.next());
         }
         var lines = result.stderr().strip().lines().toList();
         throw new OperatorException(

@@ -16,23 +16,28 @@ if [[ $(ask_etcd "/health?exclude=NOSPACE&serializable=${WITHOUT_QUORUM:-false}"
   exit 1
 fi
 
-used=$(du -k /var/lib/etcd/member/snap/db | cut -f 1)
+# The member's directory can be anywhere, so etcd is asked for the size.
+used=$(ask_etcd /metrics -f | awk '$1 == "etcd_mvcc_db_total_size_in_bytes" {printf "%d", $2 / 1024}')
 free=$(df -Pk "$folder" | awk 'NR == 2 { print $4 }')
 if [ "$free" -lt $((used + used / 4 + 100000)) ]; then
   echo "$folder has $((free / 1024)) MB free, but the snapshot may need $((used / 1024)) MB" >&2
   exit 1
 fi
 
+find_snapshot_tool "$image"
+
 # kubeadm does not install the etcd tools on hosts. Run them from the etcd image, which contains nothing else.
+# shellcheck disable=SC2154 # of snapshot-tool.sh
 tool() {
   ctr -n k8s.io run --rm --net-host --mount "type=bind,src=$folder,dst=/snapshots,options=rbind:rw" \
-    --mount "type=bind,src=$pki,dst=/pki,options=rbind:ro" "$image" "kubeone-snapshot-$$-$RANDOM" "$@" \
+    --mount "type=bind,src=$pki,dst=/pki,options=rbind:ro" "$tool_image" "kubeone-snapshot-$$-$RANDOM" "$@" \
     2> >(grep -v 'level=warning' >&2)
 }
 rm -f "$folder/$NAME.db" "$folder/$NAME.db.part"
 tool etcdctl --endpoints https://127.0.0.1:2379 --cacert /pki/ca.crt --cert /pki/healthcheck-client.crt \
   --key /pki/healthcheck-client.key --command-timeout 9m snapshot save "/snapshots/$NAME.db" >/dev/null
-status=$(tool etcdutl snapshot status "/snapshots/$NAME.db" -w json)
+# shellcheck disable=SC2154 # of snapshot-tool.sh
+status=$(tool "$tool_name" snapshot status "/snapshots/$NAME.db" -w json)
 printf 'bytes=%s\n' "$(stat -c %s "$folder/$NAME.db")"
 printf 'sha256=%s\n' "$(sha256sum "$folder/$NAME.db" | cut -d ' ' -f 1)"
 printf 'status=%s\n' "$status"

@@ -59,14 +59,16 @@ public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, Scri
         return Stream.of(plugin, found, routes, registers, services)
                 .flatMap(each -> each)
                 .findFirst()
-                .flatMap(why -> Need.of(this, host, why)
-                        .inputs(new Inputs(
-                                host.nodeName(),
-                                alone,
-                                view.manifest().clusterNetwork().serviceSubnet()))
-                        .policy(300, 4, true)
-                        .mayInterrupt()
-                        .planned());
+                .flatMap(why -> planned(view, host, why, alone));
+    }
+
+    public Optional<PlannedStep> planned(ClusterView view, HostView host, Difference why, boolean alone) {
+        return Need.of(this, host, why)
+                .inputs(new Inputs(
+                        host.nodeName(), alone, view.manifest().clusterNetwork().serviceSubnet()))
+                .policy(300, 4, true)
+                .mayInterrupt()
+                .planned();
     }
 
     @Override

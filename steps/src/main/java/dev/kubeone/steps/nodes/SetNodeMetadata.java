@@ -45,16 +45,23 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
             return Optional.empty();
         }
         var differences = differences(host);
-        return differences.isEmpty()
-                ? Optional.empty()
-                : Need.of(this, host, differences)
-                        .inputs(new Inputs(
-                                host.nodeName(),
-                                labels(host),
-                                annotations(host.config()),
-                                host.config().taints()))
-                        .policy(180, 5, true)
-                        .planned();
+        return differences.isEmpty() ? Optional.empty() : planned(host, differences, labels(host));
+    }
+
+    /** For a Node that an earlier step of the run replaces. */
+    public Optional<PlannedStep> planned(HostView host, String reason, boolean newNode) {
+        return planned(host, List.of(Difference.because(reason)), labels(host, newNode));
+    }
+
+    private Optional<PlannedStep> planned(HostView host, List<Difference> differences, Map<String, String> labels) {
+        return Need.of(this, host, differences)
+                .inputs(new Inputs(
+                        host.nodeName(),
+                        labels,
+                        annotations(host.config()),
+                        host.config().taints()))
+                .policy(180, 5, true)
+                .planned();
     }
 
     @Override
@@ -91,9 +98,14 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
      * balancers use the node.
      */
     private static Map<String, String> labels(HostView host) {
+        return labels(
+                host, host.node() == null || !host.member() || !host.node().controlPlane());
+    }
+
+    /** Returns the labels that this step sets. */
+    public static Map<String, String> labels(HostView host, boolean newNode) {
         var all = new TreeMap<>(host.config().labels());
-        if (host.controlPlane()
-                && (host.node() == null || !host.member() || !host.node().controlPlane())) {
+        if (host.controlPlane() && newNode) {
             KUBEADM_LABELS.stream()
                     .filter(label -> !all.containsKey(label + "-"))
                     .forEach(label -> all.putIfAbsent(label, ""));

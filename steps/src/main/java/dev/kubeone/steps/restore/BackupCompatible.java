@@ -67,7 +67,7 @@ public final class BackupCompatible implements Guard {
 
     private static Optional<Problem> encryption(ClusterView view, RestorePoint point) {
         var inPlace = !RestorePoint.inPlace(view).isEmpty();
-        var encrypted = !point.backup().encryptionConfig().isEmpty();
+        var encrypted = point.encrypted();
         var wanted = Encryption.wanted(view.manifest());
         if (encrypted && !(inPlace ? point.encryption().enabled() : wanted)) {
             return Problem.of(
@@ -75,10 +75,14 @@ public final class BackupCompatible implements Guard {
                     "set features.encryptionProviders.enable to true"
                             + (inPlace ? " and run kubeone-client apply first" : ""));
         }
-        if (inPlace
-                && point.backup().full()
-                && !encrypted
-                && !point.encryption().readsPlain()) {
+        if (!point.encryption().missing().isEmpty()) {
+            return Problem.of(
+                    "the snapshot is encrypted with "
+                            + String.join(" and ", point.encryption().missing())
+                            + ", which no current or retired configuration on the control planes can decrypt",
+                    "choose a full backup, or copy the configuration of that time to /etc/kubernetes/pki/kubeone/encryption-until-0.yaml on a control plane");
+        }
+        if (inPlace && point.plainSecrets() && !point.encryption().readsPlain()) {
             return Problem.of(
                     "the backup's Secrets are not encrypted, and the encryption configuration has no identity provider to read them",
                     "add identity as its last provider and run kubeone-client apply first");

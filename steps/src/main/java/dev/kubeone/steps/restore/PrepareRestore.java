@@ -1,6 +1,10 @@
 package dev.kubeone.steps.restore;
 
-import dev.kubeone.hosts.Secret;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kubeone.hosts.Command;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
@@ -9,23 +13,25 @@ import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptReport;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Restores the uploaded snapshot into a new data directory, and puts the backup's keys next to it. */
 public final class PrepareRestore implements HostStep<PrepareRestore.Inputs>, ScriptStep {
 
-    private static final String FILES = "BACKUP_FILES";
-    private static final String PKI = "/etc/kubernetes/pki/";
-
-    /** @param kubeadmConfig only for a host without a control plane, which also needs the CAs */
+    /**
+     * @param kubeadmConfig only for a host without a control plane, which also needs the CAs
+     * @param encryptionSource see {@link EncryptionChoice#source}
+     */
     public record Inputs(
             String backup,
             String work,
@@ -35,7 +41,8 @@ public final class PrepareRestore implements HostStep<PrepareRestore.Inputs>, Sc
             String token,
             long bump,
             boolean unencrypted,
-            Optional<String> kubeadmConfig) {}
+            Optional<String> kubeadmConfig,
+            Optional<String> encryptionSource) {}
 
     /** A member of the restored etcd cluster. */
     public record Member(HostView host, String name, String peerUrl) {}
@@ -66,40 +73,68 @@ public final class PrepareRestore implements HostStep<PrepareRestore.Inputs>, Sc
                         all.stream()
                                 .map(each -> each.name() + "=" + each.peerUrl())
                                 .collect(Collectors.joining(",")),
-                        "kubeone-" + point.requestedAtMs(),
+                        point.token(),
                         point.newRevision() - backup.revision(),
-                        backup.full() && backup.encryptionConfig().isEmpty(),
-                        host.member() ? Optional.empty() : Optional.of(new KubeadmConfig(view).init(host))))
+                        point.plainSecrets()
+                                || (point.encryption().replaced()
+                                        && point.encryption().writesPlain()),
+                        host.member() ? Optional.empty() : Optional.of(new KubeadmConfig(view).init(host)),
+                        Optional.of(point.encryption().source())))
                 .policy(1800, 3, false)
                 .planned();
     }
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("etcd/data/scratch.sh");
-    }
-
-    @Override
-    public Set<String> secrets() {
-        return Set.of(FILES);
+        return Script.of(getClass()).with("etcd/data/scratch.sh", "packages/pull.sh", "etcd/snapshot-tool.sh");
     }
 
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs, () -> files(context, inputs));
+        var files = files(context, inputs).getBytes(UTF_8);
+        var receive = new Command(
+                "receive-files",
+                Script.file("restore/receive-files.sh").text(),
+                Map.of("WORK", inputs.work(), "BYTES", Integer.toString(files.length)),
+                Duration.ofMinutes(5));
+        var result = context.session().upload(receive, sink -> {
+            try {
+                sink.write(files);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        if (!result.succeeded()) {
+            throw new OperatorException(
+                    ScriptReport.failure(title(), context.input().step().host(), result));
+        }
+        return context.runJob(script(""), inputs);
     }
 
-    private static Map<String, Secret> files(StepContext context, Inputs inputs) {
+    private static String files(StepContext context, Inputs inputs) {
         var backup = context.backups().find(context.input().cluster(), inputs.backup());
-        var contents = context.backups().contents(backup);
-        var files = new TreeMap<String, byte[]>();
-        if (inputs.kubeadmConfig().isPresent()) {
-            RestorePoint.KEYS.forEach(path -> contents.file(PKI + path).ifPresent(content -> files.put(path, content)));
+        var archived = new ArchivedFiles(context.backups().contents(backup));
+        var files = inputs.kubeadmConfig().isPresent() ? archived.forNewHost() : archived.forControlPlane();
+        var source = inputs.encryptionSource().orElse(EncryptionChoice.BACKUP);
+        if (source.equals(EncryptionChoice.CURRENT)) {
+            files.remove(ArchivedFiles.ENCRYPTION);
+        } else if (!source.equals(EncryptionChoice.BACKUP)) {
+            files.put(ArchivedFiles.ENCRYPTION, retired(context, source).getBytes(UTF_8));
         }
-        contents.file(backup.encryptionConfig()).ifPresent(content -> files.put("kubeone/encryption.yaml", content));
-        var lines = files.entrySet().stream()
-                .map(file -> file.getKey() + " " + Base64.getEncoder().encodeToString(file.getValue()))
-                .collect(Collectors.joining("\n"));
-        return lines.isEmpty() ? Map.of() : Map.of(FILES, new Secret(lines));
+        return files.entrySet().stream()
+                .map(file -> file.getKey() + " " + Base64.getEncoder().encodeToString(file.getValue()) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static String retired(StepContext context, String name) {
+        return context.input().controlPlanes().stream()
+                .flatMap(host -> HostValues.keys(context.session(host)).file(name).stream())
+                .findFirst()
+                .orElseThrow(() -> new OperatorException(
+                        FailureKind.WAITING_FOR_DECISION,
+                        "read the snapshot's encryption key",
+                        "",
+                        "no control plane has /etc/kubernetes/pki/kubeone/" + name + " anymore",
+                        "put the file back and retry, or cancel the run; nothing was stopped"));
     }
 }

@@ -1,22 +1,30 @@
 package dev.kubeone.steps.restore;
 
+import dev.kubeone.hosts.Command;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.etcd.data.Replacement;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.snapshots.SnapshotObjects;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptReport;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Deletes the Nodes of lost hosts from the restored data, before the first new control plane starts. */
 public final class RemoveLostNodes implements HostStep<RemoveLostNodes.Inputs>, ScriptStep {
 
-    public record Inputs(String work, String name, List<String> surviving) {}
+    /** @param lost the Nodes to delete, separated by spaces; plans of earlier releases have only those that survive */
+    public record Inputs(String work, String name, List<String> surviving, Optional<String> lost) {}
 
     @Override
     public String title() {
@@ -29,15 +37,16 @@ public final class RemoveLostNodes implements HostStep<RemoveLostNodes.Inputs>, 
         return Optional.empty();
     }
 
-    public Optional<PlannedStep> planned(ClusterView view, HostView host, Replacement replacement) {
+    public Optional<PlannedStep> planned(ClusterView view, HostView host, RestorePoint point) {
         return Need.of(this, host, "only Nodes of machines and of the manifest's surviving hosts are kept")
                 .inputs(new Inputs(
-                        replacement.work(),
+                        point.replacement().work(),
                         host.nodeName(),
                         view.hosts().stream()
                                 .filter(HostView::member)
                                 .map(HostView::nodeName)
-                                .toList()))
+                                .toList(),
+                        Optional.of(String.join(" ", new RestoredNodes(view, point).deleted()))))
                 .policy(900, 3, false)
                 .planned();
     }
@@ -49,6 +58,34 @@ public final class RemoveLostNodes implements HostStep<RemoveLostNodes.Inputs>, 
 
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
+        var lost = inputs.lost().or(() -> Optional.of(inUploadedSnapshot(context, inputs)));
+        return context.runJob(script(""), new Inputs(inputs.work(), inputs.name(), inputs.surviving(), lost));
+    }
+
+    private String inUploadedSnapshot(StepContext context, Inputs inputs) {
+        var host = context.input().step().host();
+        var read = new Command(
+                "read-uploaded-snapshot",
+                "cat \"$WORK/snapshot.db\"",
+                Map.of("WORK", inputs.work()),
+                Duration.ofMinutes(10));
+        var objects = SnapshotObjects.read(sink -> {
+            var result = context.session().stream(read, sink);
+            if (!result.succeeded()) {
+                throw new OperatorException(ScriptReport.failure(title(), host, result));
+            }
+        });
+        return objects
+                .orElseThrow(() -> new OperatorException(
+                        FailureKind.WAITING_FOR_DECISION,
+                        title(),
+                        host,
+                        "the snapshot's format is unknown",
+                        "cancel this run and start it again"))
+                .nodes()
+                .stream()
+                .filter(node -> !node.maybeMachine() && !inputs.surviving().contains(node.name()))
+                .map(SnapshotObjects.Node::name)
+                .collect(Collectors.joining(" "));
     }
 }

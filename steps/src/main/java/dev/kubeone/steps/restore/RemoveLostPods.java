@@ -2,10 +2,11 @@ package dev.kubeone.steps.restore;
 
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.etcd.data.Replacement;
+import dev.kubeone.steps.etcd.data.ExpectedData;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.snapshots.SnapshotObjects;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
@@ -15,7 +16,7 @@ import java.util.Optional;
 /** Deletes the pods of the nodes that {@link RemoveLostNodes} deleted, before new hosts reuse their names. */
 public final class RemoveLostPods implements HostStep<RemoveLostPods.Inputs>, ScriptStep {
 
-    public record Inputs(String work, long generation) {}
+    public record Inputs(String work, long generation, ExpectedData expected, Optional<String> kubeProxy) {}
 
     @Override
     public String title() {
@@ -28,16 +29,27 @@ public final class RemoveLostPods implements HostStep<RemoveLostPods.Inputs>, Sc
         return Optional.empty();
     }
 
-    public Optional<PlannedStep> planned(HostView host, Replacement replacement) {
+    public Optional<PlannedStep> planned(HostView host, RestorePoint point, ExpectedData expected) {
+        var replacement = point.replacement();
         return Need.of(this, host, "their controllers recreate them on the new hosts")
-                .inputs(new Inputs(replacement.work(), replacement.generation()))
+                .inputs(new Inputs(
+                        replacement.work(),
+                        replacement.generation(),
+                        expected,
+                        point.objects().map(SnapshotObjects::kubeProxy)))
                 .policy(900, 4, false)
                 .planned();
     }
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass());
+        return Script.of(getClass())
+                .with(
+                        "etcd/etcd.sh",
+                        "etcd/data/stop.sh",
+                        "etcd/data/expected.sh",
+                        "kubelet/static-pods.sh",
+                        "kubernetes/config-maps.sh");
     }
 
     @Override

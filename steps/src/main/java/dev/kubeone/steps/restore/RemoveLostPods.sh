@@ -2,8 +2,17 @@
 # Purpose: delete the pods of lost nodes, which Kubernetes would report as running for another minute.
 # Inputs:  WORK         the work directory, with lost-nodes
 #          GENERATION   the number that marks this data as newer than that of former members
+#          KUBE_PROXY   optional; the backup's configuration of kube-proxy, which kubeadm init has overwritten
+#          and those of etcd/data/expected.sh
 # Effect:  controllers recreate their pods; the work directory is deleted
 
+unit_on kubelet
+require_expected_data
+proxy=$(as_admin -n kube-system get daemonset kube-proxy --ignore-not-found -o name)
+if [[ -n ${KUBE_PROXY:-} && -n $proxy ]]; then
+  set_key kube-system kube-proxy config.conf "${KUBE_PROXY:-}"
+  as_admin -n kube-system rollout restart "$proxy"
+fi
 write_file "$KUBEONE_STATE/etcd-generation" 0644 "$GENERATION"$'\n' as-it-is || true
 if [[ -e $WORK/lost-nodes ]]; then
   while read -r node; do

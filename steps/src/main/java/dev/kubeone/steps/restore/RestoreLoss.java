@@ -15,6 +15,7 @@ import java.util.Optional;
 public final class RestoreLoss implements Guard {
 
     private static final int NAMED = 8;
+    private static final int LISTED = 40;
 
     @Override
     public List<String> warnings(ClusterView view) {
@@ -32,6 +33,9 @@ public final class RestoreLoss implements Guard {
         if (!view.manifest().dynamicWorkers().isEmpty()) {
             warnings.add(
                     "machines created after the backup become unknown to the cluster; delete them at the provider");
+        }
+        if (point.objects().isEmpty()) {
+            warnings.add("could not check the snapshot's Nodes and encryption keys: its format is unknown");
         }
         if (backup.full() && point.manifest().isEmpty()) {
             warnings.add("could not read the manifest in the backup, so its subnets were not compared");
@@ -57,9 +61,10 @@ public final class RestoreLoss implements Guard {
                 .sorted()
                 .forEach(name -> warnings.add("the etcd member " + name
                         + " is not restored or stopped; keep its host off until it is reset"));
-        if (point.encryption().replaced()) {
-            warnings.add("the encryption configuration is replaced by the backup's; if the manifest has a custom one,"
-                    + " add the backup's keys to it before the next apply");
+        if (backup.full()
+                && !backup.endpoint().equals(BackupSource.of(view.manifest()).endpoint())) {
+            warnings.add("the API endpoint was " + backup.endpoint()
+                    + "; kube-proxy and joining nodes keep the current one");
         }
         for (var host : view.hosts()) {
             if (!host.facts().reachable()) {
@@ -81,6 +86,11 @@ public final class RestoreLoss implements Guard {
                     + (created.isEmpty() ? "" : " (" + named + (created.size() > NAMED ? ", …)" : ")"))
                     + " and reverts " + Count.of(changes.modified(), "modified object");
         });
+    }
+
+    static String listed(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(LISTED, names.size())))
+                + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
     }
 
     private static String age(Duration age) {

@@ -2,10 +2,12 @@ package dev.kubeone.steps.restore;
 
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.steps.etcd.data.ExpectedData;
 import dev.kubeone.steps.etcd.data.MemberData;
 import dev.kubeone.steps.etcd.data.Replacement;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.snapshots.SnapshotObjects;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,8 +16,7 @@ import java.util.Optional;
  *
  * @param manifest the manifest in the backup; empty for a bare snapshot, or if this release cannot read it
  * @param members the etcd members on the reachable control planes
- * @param lacksCa whether a bare snapshot is known not to contain the cluster's CA
- * @param encryption how the API server on the hosts reads Secrets
+ * @param objects empty if the snapshot has a format that this release cannot inspect
  * @param changes what was written since the backup; empty if etcd could not be queried
  */
 public record RestorePoint(
@@ -23,38 +24,22 @@ public record RestorePoint(
         long requestedAtMs,
         Optional<KubeOneCluster> manifest,
         List<MemberData> members,
-        boolean lacksCa,
-        HostEncryption encryption,
+        Optional<SnapshotObjects> objects,
+        Lineage lineage,
+        EncryptionChoice encryption,
         Optional<Changes> changes) {
 
     /** The end of the step ID, and so of the origin, of the backup that a restore takes first. */
     public static final String SAFETY_BACKUP = "/before-restore";
-
-    /** The files that all control planes share, relative to /etc/kubernetes/pki. */
-    static final List<String> KEYS = List.of(
-            "ca.crt",
-            "ca.key",
-            "sa.key",
-            "sa.pub",
-            "front-proxy-ca.crt",
-            "front-proxy-ca.key",
-            "etcd/ca.crt",
-            "etcd/ca.key");
 
     private static final long BILLION = 1_000_000_000;
 
     /**
      * @param created keys without the prefix /registry/
      * @param more whether the lists are incomplete
+     * @param revoked the {@link SnapshotObjects#grants} that were deleted since the backup
      */
-    public record Changes(List<String> created, int modified, boolean more) {}
-
-    /**
-     * @param enabled whether the API server has an encryption configuration
-     * @param readsPlain whether it can read unencrypted Secrets
-     * @param replaced whether the backup has another configuration
-     */
-    public record HostEncryption(boolean enabled, boolean readsPlain, boolean replaced) {}
+    public record Changes(List<String> created, int modified, boolean more, List<String> revoked) {}
 
     public static Optional<RestorePoint> of(ClusterView view) {
         return view.inspected(RestorePoint.class);
@@ -63,6 +48,17 @@ public record RestorePoint(
     /** The control planes that are restored in place. If there are none, the cluster is rebuilt on new hosts. */
     public static List<HostView> inPlace(ClusterView view) {
         return view.controlPlanes().stream().filter(HostView::member).toList();
+    }
+
+    /** Determines the IDs of the restored etcd cluster and its members. */
+    String token() {
+        return "kubeone-" + requestedAtMs;
+    }
+
+    /** What these members must report once they run on the restored data. */
+    public ExpectedData expected(List<PrepareRestore.Member> restored) {
+        return ExpectedData.restored(
+                token(), restored.stream().map(PrepareRestore.Member::peerUrl).toList(), newRevision());
     }
 
     public Replacement replacement() {
@@ -80,5 +76,14 @@ public record RestorePoint(
                 .mapToLong(MemberData.State::revision)
                 .reduce(backup.revision(), Math::max);
         return requestedAtMs * 10 > known ? requestedAtMs * 10 : (known / BILLION + 2) * BILLION;
+    }
+
+    boolean encrypted() {
+        return !backup.encryptionConfig().isEmpty()
+                || objects.filter(found -> !found.encryptionKeys().isEmpty()).isPresent();
+    }
+
+    boolean plainSecrets() {
+        return objects.map(found -> found.plainSecrets() || !encrypted()).orElse(backup.full() && !encrypted());
     }
 }

@@ -2,10 +2,8 @@ package dev.kubeone.steps.restore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
+import dev.kubeone.hosts.HostSession;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.failure.FailureKind;
@@ -18,32 +16,19 @@ import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.snapshots.BackupStore;
-import dev.kubeone.steps.step.ScriptReport;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Base64;
+import dev.kubeone.steps.snapshots.SnapshotObjects;
+import dev.kubeone.steps.snapshots.StoredObject;
 import java.util.Comparator;
-import java.util.HexFormat;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads and checks the requested backup before a restore is planned. */
 public final class RestorePointReader {
-
-    private static final String WHAT = "read the state that the restore replaces";
-    private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final Script SCRIPT =
-            Script.file("restore/current-state.sh").with("etcd/etcd.sh", "access/api-server-files.sh");
-
-    /** Resources that change constantly and that no operator misses. */
-    private static final Set<String> TRANSIENT = Set.of("events", "leases", "masterleases");
 
     private final Hosts hosts;
     private final BackupStore store;
@@ -57,27 +42,32 @@ public final class RestorePointReader {
     public RestorePoint read(ClusterView view) {
         var options = view.options(RunKind.RestoreOptions.class);
         var backup = find(view.manifest().name(), options.backup());
-        store.check(backup);
+        var objects = SnapshotObjects.read(sink -> store.snapshot(backup, sink));
         var contents = store.contents(backup);
-        var members = MemberDataReader.read(view, hosts);
-        var state = RestorePoint.inPlace(view).stream()
+        var files = new ArchivedFiles(contents);
+        var controlPlanes = RestorePoint.inPlace(view);
+        var keys =
+                controlPlanes.stream().map(host -> on(host, HostValues::keys)).toList();
+        var state = controlPlanes.stream()
                 .min(Comparator.comparing(host -> !host.facts().cluster().apiHealthy()))
-                .map(host -> currentState(host, backup))
-                .orElse(Map.of());
-        var encryption = state.getOrDefault("encryption", "");
+                .map(host -> on(host, session -> HostValues.objects(session, backup.revision())));
+        var uid = state.flatMap(values -> values.value("namespace"))
+                .map(base64 -> StoredObject.uid(base64))
+                .orElse("");
+        var then = Identity.of(contents, objects);
+        var now = controlPlanes.isEmpty() ? ofLaterBackup(backup, then) : Optional.of(ofHosts(view, keys, uid));
+        var continuous = then.uids().contains(uid);
+        var grants =
+                objects.filter(any -> continuous).map(SnapshotObjects::grants).orElse(List.of());
         return new RestorePoint(
                 backup,
                 options.requestedAtMs(),
                 manifest(contents.manifest()),
-                members,
-                !backup.full() && lacks(backup, state.getOrDefault("ca", "")),
-                new RestorePoint.HostEncryption(
-                        !encryption.isEmpty(),
-                        state.containsKey("readsPlain"),
-                        contents.file(backup.encryptionConfig())
-                                .filter(file -> !sha256(file).equals(encryption))
-                                .isPresent()),
-                Optional.ofNullable(state.get("changes")).map(json -> changes(json, backup.revision())));
+                MemberDataReader.read(view, hosts),
+                objects,
+                new Lineage(then, now, continuous, files.caRotation()),
+                encryption(backup, files, objects, keys),
+                state.flatMap(values -> ChangedKeys.since(backup.revision(), grants, values)));
     }
 
     /** A restore that is started again must not pick the backup that its first attempt took. */
@@ -98,67 +88,68 @@ public final class RestorePointReader {
         return read.problems().isEmpty() ? Optional.of(read.manifest()) : Optional.empty();
     }
 
-    private boolean lacks(Backup backup, String text) {
-        if (text.isEmpty()) {
-            return false;
-        }
-        var search = new TextSearch(text);
-        store.snapshot(backup, search);
-        return !search.found();
+    /** If etcd is down or empty, the backups that were taken with the hosts' CAs still tell the cluster's UID. */
+    private Identity ofHosts(ClusterView view, List<HostValues> keys, String uid) {
+        var hashes = RestorePoint.inPlace(view).stream()
+                .map(host -> host.facts().cluster().caHash())
+                .toList();
+        var recorded = store.list(view.manifest().name()).stream()
+                .filter(backup -> hashes.contains(backup.caHash()))
+                .map(Backup::clusterUid);
+        return new Identity(
+                Stream.concat(Stream.of(uid), recorded).toList(),
+                blocks(keys, "ca.crt"),
+                blocks(keys, "sa.pub"),
+                List.of());
     }
 
-    private Map<String, String> currentState(HostView host, Backup backup) {
-        var command = new Command(
-                "restore-current-state",
-                SCRIPT.text(),
-                Map.of("REVISION", Long.toString(backup.revision())),
-                Duration.ofSeconds(30));
+    private static List<String> blocks(List<HostValues> keys, String file) {
+        return keys.stream()
+                .flatMap(host -> Identity.blocks(host.file(file).orElse("")).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** A later archive that is damaged or has another key must not prevent the restore. The plan says what is unknown. */
+    private Optional<Identity> ofLaterBackup(Backup backup, Identity then) {
         try {
-            var result = hosts.session(HostAddresses.of(host.config())).run(command);
-            if (!result.succeeded()) {
-                throw new OperatorException(ScriptReport.failure(WHAT, host.name(), result));
+            return store.list(backup.cluster()).stream()
+                    .filter(later -> later.full() && later.takenAtMs() > backup.takenAtMs())
+                    .map(later -> Identity.of(store.contents(later), Optional.empty()))
+                    .filter(then::sameCluster)
+                    .findFirst();
+        } catch (OperatorException e) {
+            if (e.failure().kind() != FailureKind.CREDENTIALS && e.failure().kind() != FailureKind.REFUSED_BY_GUARD) {
+                throw e;
             }
-            return result.stdout()
-                    .lines()
-                    .map(line -> line.split("=", 2))
-                    .filter(pair -> pair.length == 2)
-                    .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+            return Optional.empty();
+        }
+    }
+
+    private static EncryptionChoice encryption(
+            Backup backup, ArchivedFiles files, Optional<SnapshotObjects> objects, List<HostValues> keys) {
+        var current = keys.stream()
+                .flatMap(host -> host.file("encryption").stream())
+                .map(EncryptionFile::of)
+                .toList();
+        if (current.isEmpty()) {
+            return EncryptionChoice.DISABLED;
+        }
+        var needed = objects.map(SnapshotObjects::encryptionKeys);
+        var retired = new TreeMap<String, EncryptionFile>();
+        keys.forEach(host -> retired.putAll(host.retired()));
+        return files.encryption()
+                .map(archived -> EncryptionChoice.ofArchive(
+                        current, archived, needed.orElse(archived.keys().keySet())))
+                .orElseGet(() ->
+                        EncryptionChoice.ofSnapshot(current, retired, needed.orElse(Set.of()), backup.takenAtMs()));
+    }
+
+    private HostValues on(HostView host, Function<HostSession, HostValues> read) {
+        try {
+            return read.apply(hosts.session(HostAddresses.of(host.config())));
         } catch (HostException e) {
-            throw new OperatorException(HostFailures.of(WHAT, e));
-        }
-    }
-
-    static RestorePoint.Changes changes(String json, long revision) {
-        try {
-            var response = JSON.readTree(json);
-            var created = new ArrayList<String>();
-            var modified = 0;
-            for (var entry : response.path("kvs")) {
-                var key = new String(
-                                Base64.getDecoder().decode(entry.path("key").asText()), UTF_8)
-                        .replaceFirst("^/registry/", "")
-                        .replaceFirst("^minions/", "nodes/");
-                if (TRANSIENT.contains(key.replaceFirst("/.*", ""))) {
-                    continue;
-                }
-                if (entry.path("create_revision").asLong() > revision) {
-                    created.add(key);
-                } else {
-                    modified++;
-                }
-            }
-            return new RestorePoint.Changes(
-                    created, modified, response.path("more").asBoolean());
-        } catch (JsonProcessingException e) {
-            throw new OperatorException(FailureKind.ETCD, WHAT, "", "etcd's response is not JSON", Problem.RETRY);
-        }
-    }
-
-    private static String sha256(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
+            throw new OperatorException(HostFailures.of(HostValues.WHAT, e));
         }
     }
 }

@@ -18,7 +18,8 @@ require_space() {
   fi
 }
 require_space "$WORK" $((2 * BYTES))
-if [[ -d /var/lib/etcd ]]; then require_space /var/lib/etcd "$BYTES"; fi
+# PruneKeptData has checked a directory with data, whose space may be freed.
+if [[ -d /var/lib/etcd && ! -d /var/lib/etcd/member ]]; then require_space /var/lib/etcd "$BYTES"; fi
 
 part=$WORK/snapshot.db.$$
 trap 'rm -f "$part"' EXIT

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Purpose: replace the data of this host's stopped etcd member with the prepared data.
 # Inputs:  NODE         the node name
-#          WORK         contains the prepared data, and the encryption configuration that it needs, if any
+#          WORK         contains the prepared data, the backup's API server files, and the encryption configuration to use, if any
 #          KEPT         the directory for the previous data
 #          GENERATION   the number that marks this data as newer than that of former members
 # Effect:  /var/lib/etcd/member is the prepared data; the previous data and encryption configuration are in KEPT
@@ -18,7 +18,11 @@ place "$WORK/data/member" /var/lib/etcd/member
 wanted=$WORK/pki/kubeone/encryption.yaml
 current=$(api_server_file encryption-provider-config)
 if [[ -s $wanted ]] && ! cmp -s "$wanted" "$current"; then
-  if [[ -e $current && ! -e $KEPT/encryption.yaml ]]; then cp -a "$current" "$KEPT/encryption.yaml"; fi
+  if [[ -e $current && ! -e $KEPT/encryption.yaml ]]; then
+    # Snapshots that are newer than the backup need these keys.
+    install -D -m 600 "$current" "/etc/kubernetes/pki/kubeone/encryption-until-$(date +%s).yaml"
+    cp -a "$current" "$KEPT/encryption.yaml"
+  fi
   # An open rotation would replace the backup's key with keys that cannot decrypt its data.
   rotation=/etc/kubernetes/pki/kubeone/rotation
   if grep -qs '^encryption-key ' $rotation/state; then mv -T $rotation "$KEPT/rotation"; fi
@@ -26,6 +30,15 @@ if [[ -s $wanted ]] && ! cmp -s "$wanted" "$current"; then
   mv -f "$current.kubeone-new" "$current"
   changed "encryption configuration of the backup"
 fi
+# An existing file stays: the backup's version could grant access that was revoked.
+while read -r path; do
+  saved=$WORK/${path#/etc/kubernetes/}
+  if [[ ! -e $path && -f $saved ]]; then
+    install -D -m 600 "$saved" "$path.kubeone-new"
+    mv "$path.kubeone-new" "$path"
+    changed "$path of the backup"
+  fi
+done < <(grep -oE "/etc/kubernetes/pki/[^ ,:'\"]+" /etc/kubernetes/manifests/kube-apiserver.yaml)
 if [[ -e $WORK/unencrypted && -n $current ]]; then touch "$KUBEONE_STATE/secrets-to-rewrite"; fi
 
 write_file "$KUBEONE_STATE/etcd-generation" 0644 "$GENERATION"$'\n' as-it-is || true

@@ -14,7 +14,7 @@ import java.util.Optional;
 /** Starts a stopped control plane and waits until it serves. All members must be started in parallel. */
 public final class StartControlPlane implements HostStep<StartControlPlane.Inputs>, ScriptStep {
 
-    public record Inputs(String work) {}
+    public record Inputs(String work, ExpectedData expected) {}
 
     @Override
     public String title() {
@@ -27,9 +27,9 @@ public final class StartControlPlane implements HostStep<StartControlPlane.Input
         return Optional.empty();
     }
 
-    public Optional<PlannedStep> planned(HostView host, Replacement replacement) {
+    public Optional<PlannedStep> planned(HostView host, Replacement replacement, ExpectedData expected) {
         return Need.of(this, host, "the API server and the controllers start with empty caches")
-                .inputs(new Inputs(replacement.work()))
+                .inputs(new Inputs(replacement.work(), expected))
                 .policy(1200, 3, false)
                 .planned();
     }
@@ -37,7 +37,13 @@ public final class StartControlPlane implements HostStep<StartControlPlane.Input
     @Override
     public Script script(String variant) {
         return Script.of(getClass())
-                .with("etcd/etcd.sh", "etcd/data/alarms.sh", "controlplane/health.sh", "kubelet/static-pods.sh");
+                .with(
+                        "etcd/etcd.sh",
+                        "etcd/data/alarms.sh",
+                        "etcd/data/stop.sh",
+                        "etcd/data/expected.sh",
+                        "controlplane/health.sh",
+                        "kubelet/static-pods.sh");
     }
 
     @Override

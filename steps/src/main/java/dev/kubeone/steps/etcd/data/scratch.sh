@@ -24,7 +24,11 @@ remove_scratch() {
 in_scratch() {
   local image
   image=$(etcd_image)
-  ctr -n k8s.io run --rm --mount "type=bind,src=$WORK,dst=/work,options=rbind:rw" "$image" "$scratch" "$@" >"$WORK/log" 2>&1
+  in_image "$image" "$@"
+}
+
+in_image() { # <image> <command…>
+  ctr -n k8s.io run --rm --mount "type=bind,src=$WORK,dst=/work,options=rbind:rw" "$1" "$scratch" "${@:2}" >"$WORK/log" 2>&1
 }
 
 scratch_error() {

@@ -3,9 +3,10 @@
 # Inputs:  none
 # Effect:  none by itself
 
-# running <container name> [pod name]: prints the IDs of the running containers of that name in kube-system
+# running <container name> [pod name]: prints the IDs of the running containers of that name in the system's namespaces
 running() {
-  local filter="labels.\"io.kubernetes.pod.namespace\"==kube-system,labels.\"io.kubernetes.container.name\"~=\"^($1)\$\"" all tasks
+  local filter='labels."io.kubernetes.pod.namespace"~="^(kube-system|kube-flannel|calico-system)$"' all tasks
+  filter+=",labels.\"io.kubernetes.container.name\"~=\"^($1)\$\""
   if [[ -n ${2:-} ]]; then filter+=",labels.\"io.kubernetes.pod.name\"~=\"^($2)\$\""; fi
   all=$(timeout 30 ctr -n k8s.io containers list -q "$filter") || return 1
   tasks=$(timeout 30 ctr -n k8s.io tasks list) || return 1
@@ -44,7 +45,10 @@ place() {
   rm -rf "$part"
   if ! cp -al "$1" "$part" 2>/dev/null; then
     rm -rf "$part"
-    cp -a "$1" "$part"
+    if ! cp -a "$1" "$part"; then
+      rm -rf "$part"
+      fail "could not copy $1 to $2" "free disk space on the host, then retry"
+    fi
   fi
   sync -f "$part"
   mv -T "$part" "$2"

@@ -2,6 +2,9 @@ package dev.kubeone.steps.operation.recover;
 
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.data.ControlPlaneIntact;
+import dev.kubeone.steps.etcd.data.ExpectedData;
+import dev.kubeone.steps.etcd.data.MemberData;
+import dev.kubeone.steps.etcd.data.PruneKeptData;
 import dev.kubeone.steps.etcd.data.ReplaceEtcdData;
 import dev.kubeone.steps.etcd.data.Replacement;
 import dev.kubeone.steps.etcd.data.RestartNodeAgents;
@@ -34,6 +37,7 @@ import java.util.stream.Stream;
 public final class RecoverOperation implements Operation, Sequence {
 
     private final SequenceSteps own = new SequenceSteps();
+    private final PruneKeptData prune = own.add(new PruneKeptData());
     private final StopControlPlane stop = own.add(new StopControlPlane());
     private final PrepareSurvivor prepare = own.add(new PrepareSurvivor());
     private final RetireMember retire = own.add(new RetireMember());
@@ -77,6 +81,16 @@ public final class RecoverOperation implements Operation, Sequence {
                 .findFirst()
                 .orElseThrow();
         var outline = new OutlineBuilder(view);
+        var space = outline.stage("Check the disk space");
+        view.controlPlanes().stream()
+                .filter(host -> host.facts().cluster().etcdData())
+                .forEach(host -> space.lane(host.name())
+                        .planned(
+                                host.equals(survivor)
+                                        ? prune.beforeRecovery(host, replacement)
+                                        : prune.beforeRetirement(host, replacement))
+                        .end());
+        space.end();
         outline.stage("Prepare the survivor")
                 .lane(survivor.name())
                 .planned(stop.planned(survivor, true))
@@ -95,7 +109,7 @@ public final class RecoverOperation implements Operation, Sequence {
         outline.stage("Start the survivor")
                 .lane(survivor.name())
                 .planned(replace.planned(survivor, replacement))
-                .planned(start.planned(survivor, replacement))
+                .planned(start.planned(survivor, replacement, expected(member)))
                 .end()
                 .end();
 
@@ -108,6 +122,11 @@ public final class RecoverOperation implements Operation, Sequence {
 
     private static Optional<Survivors.Candidate> survivor(ClusterView view) {
         return Survivors.of(view).chosen(options(view).from());
+    }
+
+    private static ExpectedData expected(MemberData survivor) {
+        var state = survivor.state().orElseThrow();
+        return ExpectedData.of(state.clusterId(), state.revision());
     }
 
     private static RunKind.RecoverOptions options(ClusterView view) {

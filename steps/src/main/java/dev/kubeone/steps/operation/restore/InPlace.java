@@ -1,24 +1,13 @@
 package dev.kubeone.steps.operation.restore;
 
-import dev.kubeone.model.backup.Backup;
-import dev.kubeone.model.facts.ApiFacts;
-import dev.kubeone.model.facts.ClusterFacts;
-import dev.kubeone.model.plan.Difference;
-import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.backup.TakeBackup;
-import dev.kubeone.steps.controlplane.CheckComponents;
-import dev.kubeone.steps.dns.RestoreAddons;
 import dev.kubeone.steps.etcd.data.ControlPlaneIntact;
 import dev.kubeone.steps.etcd.data.MemberData;
+import dev.kubeone.steps.etcd.data.PruneKeptData;
 import dev.kubeone.steps.etcd.data.ReplaceEtcdData;
-import dev.kubeone.steps.etcd.data.RestartNodeAgents;
 import dev.kubeone.steps.etcd.data.RetireMember;
 import dev.kubeone.steps.etcd.data.StartControlPlane;
 import dev.kubeone.steps.etcd.data.StopControlPlane;
-import dev.kubeone.steps.index.Features;
-import dev.kubeone.steps.kubeadm.KubeadmConfig;
-import dev.kubeone.steps.network.CheckPodNetwork;
 import dev.kubeone.steps.nodes.NotInAnotherCluster;
 import dev.kubeone.steps.nodes.UniqueIdentities;
 import dev.kubeone.steps.operation.OutlineBuilder;
@@ -27,14 +16,11 @@ import dev.kubeone.steps.operation.SequenceSteps;
 import dev.kubeone.steps.os.OsCheck;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
-import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.restore.PrepareRestore;
 import dev.kubeone.steps.restore.RestorePoint;
 import dev.kubeone.steps.restore.UploadSnapshot;
-import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Step;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -51,13 +37,11 @@ final class InPlace {
     private final RetireMember retire = own.add(new RetireMember());
     private final ReplaceEtcdData replace = own.add(new ReplaceEtcdData());
     private final StartControlPlane start = own.add(new StartControlPlane());
-    private final RestartNodeAgents restart = own.add(new RestartNodeAgents());
-    private final RestoreAddons addons = own.add(new RestoreAddons());
-    private final CheckComponents components = own.add(new CheckComponents());
-    private final CheckPodNetwork podNetwork = own.add(new CheckPodNetwork());
+    private final PruneKeptData prune = own.add(new PruneKeptData());
+    private final AfterRestore after = new AfterRestore();
 
     Stream<Step<?>> steps() {
-        return own.stream();
+        return Stream.concat(own.stream(), after.steps());
     }
 
     static List<Guard> guards(ClusterView view) {
@@ -89,39 +73,24 @@ final class InPlace {
         var starting = outline.stage("Start the control planes with the restored data");
         hosts.forEach(host -> starting.lane(host.name())
                 .planned(replace.planned(host, replacement))
-                .planned(start.planned(host, replacement))
+                .planned(start.planned(host, replacement, point.expected(members(view, point))))
                 .end());
         starting.end();
 
-        var nodes = view.hosts().stream().filter(HostView::member).toList();
-        var restarting = outline.stage("Restart the nodes' agents");
-        nodes.forEach(host ->
-                restarting.lane(host.name()).planned(restart.planned(host)).end());
-        restarting.end();
-
-        addons(view, hosts.get(0), point.backup()).ifPresent(step -> {
-            var lane = outline.stage("Update kubeadm's objects").lane("cluster").planned(step);
-            coreDns(view).forEach(lane::planned);
-            lane.end().end();
-        });
-        // With hosts missing, CoreDNS may have no node until the next apply.
-        if (nodes.size() == view.hosts().size()) {
-            outline.stage("Check the cluster")
-                    .lane("cluster")
-                    .clusterSteps(List.of(components))
-                    .end()
-                    .eachHost(nodes, List.of(podNetwork))
-                    .end();
-        }
+        after.add(view, point, outline);
         return outline.outline();
     }
 
-    private void prepare(ClusterView view, RestorePoint point, OutlineBuilder outline) {
-        var members = RestorePoint.inPlace(view).stream()
+    private static List<PrepareRestore.Member> members(ClusterView view, RestorePoint point) {
+        return RestorePoint.inPlace(view).stream()
                 .flatMap(host -> point.members().stream()
                         .filter(member -> member.host().equals(host.name()))
                         .map(member -> new PrepareRestore.Member(host, member.name(), member.peerUrl())))
                 .toList();
+    }
+
+    private void prepare(ClusterView view, RestorePoint point, OutlineBuilder outline) {
+        var members = members(view, point);
         var stage = outline.stage("Prepare the restored data");
         if (point.members().stream().anyMatch(MemberData::responds)) {
             stage.lane("cluster")
@@ -133,35 +102,16 @@ final class InPlace {
                     .end();
         }
         members.forEach(member -> stage.lane(member.host().name())
+                .planned(prune.beforeRestore(
+                        member.host(), point.replacement(), point.backup().bytes()))
                 .planned(upload.planned(member.host(), point.backup(), point.replacement()))
                 .planned(prepare.planned(view, point, member, members))
                 .end());
+        view.controlPlanes().stream()
+                .filter(host -> !host.member() && host.facts().cluster().etcdData())
+                .forEach(host -> stage.lane(host.name())
+                        .planned(prune.beforeRetirement(host, point.replacement()))
+                        .end());
         stage.end();
-    }
-
-    /** kubeadm overwrites the manifest's settings for CoreDNS, so they are applied as in a new cluster. */
-    private static Stream<PlannedStep> coreDns(ClusterView view) {
-        var unapplied = view.seeing(new ClusterFacts(view.facts().hosts(), ApiFacts.NONE));
-        return Features.onCluster().stream()
-                .flatMap(step -> step.all(unapplied).stream())
-                .filter(step -> step.subject().equals(Subject.component("coredns")));
-    }
-
-    /** A backup from before an upgrade has the previous version's kubeadm configuration, kube-proxy and CoreDNS. */
-    private Optional<PlannedStep> addons(ClusterView view, HostView host, Backup backup) {
-        var upgraded = RestorePoint.inPlace(view).stream()
-                .allMatch(each -> each.facts().components().allAt(view.version()));
-        if (!upgraded || backup.kubernetesVersion().equals(view.version())) {
-            return Optional.empty();
-        }
-        var proxy = view.manifest().clusterNetwork().kubeProxy().skipInstallation() ? "" : " kube-proxy";
-        return Need.of(
-                        addons,
-                        host,
-                        Difference.of("version of kubeadm's objects", backup.kubernetesVersion(), view.version()))
-                .inputs(new RestoreAddons.Inputs(
-                        new KubeadmConfig(view).init(host), "kubeadm-config kubelet-config coredns" + proxy))
-                .policy(180, 4, true)
-                .planned();
     }
 }

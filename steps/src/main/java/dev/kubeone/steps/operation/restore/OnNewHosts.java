@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.restore;
 
+import dev.kubeone.model.pki.Credential;
 import dev.kubeone.model.plan.Lane;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Stage;
@@ -16,6 +17,8 @@ import dev.kubeone.steps.restore.RemoveLostNodes;
 import dev.kubeone.steps.restore.RemoveLostPods;
 import dev.kubeone.steps.restore.RestorePoint;
 import dev.kubeone.steps.restore.UploadSnapshot;
+import dev.kubeone.steps.rotation.InstallKeys;
+import dev.kubeone.steps.rotation.PublishCa;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Step;
 import java.util.ArrayList;
@@ -36,6 +39,8 @@ final class OnNewHosts {
     private final PrepareRestore prepare = own.add(new PrepareRestore());
     private final RemoveLostNodes lostNodes = own.add(new RemoveLostNodes());
     private final RemoveLostPods lostPods = own.add(new RemoveLostPods());
+    private final InstallKeys keys = own.add(new InstallKeys());
+    private final PublishCa publish = own.add(new PublishCa());
     private final RestartNodeAgents restart = own.add(new RestartNodeAgents());
 
     Stream<Step<?>> steps() {
@@ -49,16 +54,20 @@ final class OnNewHosts {
                 first,
                 first.nodeName(),
                 "https://" + ComponentArguments.inUrl(first.config().privateAddress()) + ":2380");
+        var rotation = point.lineage().caRotation();
         var seeded = Stream.of(
                         upload.planned(first, point.backup(), replacement),
                         prepare.planned(view, point, member, List.of(member)),
-                        lostNodes.planned(view, first, replacement),
+                        lostNodes.planned(view, first, point),
                         init.seeded(view, first, replacement.work()),
-                        lostPods.planned(first, replacement))
-                .map(Optional::orElseThrow)
+                        lostPods.planned(first, point, point.expected(List.of(member))),
+                        rotation.flatMap(set -> keys.planned(view, first, Credential.CA, set, true)),
+                        publish.planned(first)
+                                .filter(any -> point.lineage().then().cas().size() > 1))
+                .flatMap(Optional::stream)
                 .toList();
         var initId = Need.id(first.name(), init);
-        var ready = List.of(Need.id(first.name(), lostPods));
+        var ready = List.of(seeded.get(seeded.size() - 1).id());
         var survivors = view.workers().stream()
                 .filter(HostView::member)
                 .map(host -> new Lane(

@@ -13,6 +13,8 @@ import dev.kubeone.steps.restore.BackupOfThisCluster;
 import dev.kubeone.steps.restore.ControlPlanesKnown;
 import dev.kubeone.steps.restore.RestoreLoss;
 import dev.kubeone.steps.restore.RestorePoint;
+import dev.kubeone.steps.restore.RestoredNodes;
+import dev.kubeone.steps.restore.RevokedCredentials;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.versions.SameVersion;
 import java.util.List;
@@ -26,8 +28,12 @@ public final class RestoreOperation implements Operation, Sequence {
 
     @Override
     public List<Guard> guards(ClusterView view) {
-        var backup =
-                List.of(new BackupOfThisCluster(), new BackupCompatible(), new RestoreLoss(), new ControlPlanesKnown());
+        var backup = List.of(
+                new BackupOfThisCluster(),
+                new BackupCompatible(),
+                new RestoreLoss(),
+                new RevokedCredentials(),
+                new ControlPlanesKnown());
         var hosts = RestorePoint.inPlace(view).isEmpty()
                 ? InstallOperation.guards(new SameVersion())
                 : InPlace.guards(view);
@@ -36,7 +42,13 @@ public final class RestoreOperation implements Operation, Sequence {
 
     @Override
     public List<String> notes(ClusterView view) {
-        return RestoreLoss.objects(view).stream().toList();
+        var nodes = new RestoredNodes(view, RestorePoint.of(view).orElseThrow());
+        return Stream.of(
+                        RestoreLoss.objects(view).stream(),
+                        RevokedCredentials.objects(view).stream(),
+                        nodes.notes().stream())
+                .flatMap(notes -> notes)
+                .toList();
     }
 
     @Override

@@ -64,9 +64,7 @@ public final class RotateOperation implements Operation {
                     case SWITCH ->
                         "kubeconfigs that were fetched before the trust phase stop working; fetch them again with"
                                 + " kubeone-client kubeconfig";
-                    case DROP ->
-                        "client certificates that were issued before the switch phase stop working, and earlier"
-                                + " backups can no longer be restored in place";
+                    case DROP -> "client certificates that were issued before the switch phase stop working";
                     case REVERT -> "client certificates that the new CA issued stop working";
                     case TRUST, DISCARD -> null;
                 });

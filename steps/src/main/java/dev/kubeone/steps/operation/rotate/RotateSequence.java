@@ -80,9 +80,8 @@ final class RotateSequence implements Sequence {
         lane.end().end();
         route.legs().forEach(leg -> new Stages(view, route, leg, outline).add());
         var last = outline.stage("Check the cluster").lane("cluster").clusterSteps(List.of(components));
-        if (route.credential() == Credential.CA && route.legs().contains(Leg.DROP)) {
-            last.planned(backup.planned(view, "earlier backups have the old CA").map(step -> suffixed(step, "new")));
-        }
+        last.planned(backup.planned(view, "on new hosts, earlier backups would undo this run")
+                .map(step -> suffixed(step, "new")));
         return last.end().end().outline();
     }
 

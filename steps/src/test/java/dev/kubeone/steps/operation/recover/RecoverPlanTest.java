@@ -59,6 +59,8 @@ class RecoverPlanTest {
 
         assertThat(plan.steps().map(PlannedStep::id))
                 .containsExactly(
+                        "cp-1/PruneKeptData",
+                        "cp-2/PruneKeptData",
                         "cp-2/StopControlPlane",
                         "cp-2/PrepareSurvivor",
                         "cp-1/RetireMember",

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupBuilder;
+import dev.kubeone.model.facts.ApiFacts;
+import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Plan;
@@ -17,11 +19,17 @@ import dev.kubeone.steps.etcd.data.MemberData;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
+import dev.kubeone.steps.restore.EncryptionChoice;
+import dev.kubeone.steps.restore.Identity;
+import dev.kubeone.steps.restore.Lineage;
 import dev.kubeone.steps.restore.RestorePoint;
+import dev.kubeone.steps.rotation.KeySet;
+import dev.kubeone.steps.snapshots.SnapshotObjects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,14 +64,15 @@ class RestorePlanTest {
                         "",
                         List.of()))
                 .toList();
-        var changes = new RestorePoint.Changes(List.of(created), 2, false);
+        var changes = new RestorePoint.Changes(List.of(created), 2, false, List.of("serviceaccounts/shop/leaked"));
         return new RestorePoint(
                 backup,
                 NOW,
                 Optional.empty(),
                 members,
-                false,
-                new RestorePoint.HostEncryption(false, true, false),
+                Optional.empty(),
+                lineage(identity("uid", "ca", "sa"), true),
+                EncryptionChoice.DISABLED,
                 Optional.of(changes));
     }
 
@@ -72,12 +81,57 @@ class RestorePlanTest {
         return Planner.plan(RunKind.RESTORE, view.inspecting(point));
     }
 
+    private static Identity identity(String uid, String cas, String tokenKey) {
+        return new Identity(List.of(uid), List.of(cas.split(" ")), List.of(tokenKey), List.of());
+    }
+
+    private static Lineage lineage(Identity now, boolean continuous) {
+        return new Lineage(identity("uid", "ca", "sa"), Optional.of(now), continuous, Optional.empty());
+    }
+
+    private static RestorePoint with(EncryptionChoice encryption) {
+        return with(point(BACKUP, 900).lineage(), encryption);
+    }
+
+    private static RestorePoint with(Lineage lineage) {
+        return with(lineage, EncryptionChoice.DISABLED);
+    }
+
+    /** The backup has the worker node gone instead of w-1, and a machine. */
+    private static RestorePoint with(Lineage lineage, EncryptionChoice encryption) {
+        var nodes = Stream.of("cp-1", "cp-2", "cp-3", "gone", "machine")
+                .map(name -> new SnapshotObjects.Node(name, Map.of("zone", "a"), name.equals("machine")))
+                .toList();
+        var objects = new SnapshotObjects("uid", "", "mode: ipvs", nodes, List.of(), Set.of(), true);
+        return new RestorePoint(
+                BACKUP,
+                NOW,
+                Optional.empty(),
+                point(BACKUP, 900).members(),
+                Optional.of(objects),
+                lineage,
+                encryption,
+                Optional.empty());
+    }
+
+    private static Map<String, String> inputs(Plan plan, String step) {
+        return plan.steps()
+                .filter(each -> each.name().equals(step))
+                .findFirst()
+                .orElseThrow()
+                .inputs();
+    }
+
     private static Plan onNewHosts(Backup backup) {
+        return onNewHosts(point(backup, 0));
+    }
+
+    private static Plan onNewHosts(RestorePoint point) {
         var view = ClusterView.of(
                 DesiredCluster.of(Example.manifest(), Example.COMPONENTS).with(RunOptions.of(OPTIONS)),
                 Example.bareCluster().facts(),
                 OsCatalog.shipped());
-        return Planner.plan(RunKind.RESTORE, view.inspecting(point(backup, 0)));
+        return Planner.plan(RunKind.RESTORE, view.inspecting(point));
     }
 
     private static List<String> names(Stage stage) {
@@ -92,12 +146,13 @@ class RestorePlanTest {
     void preparesEverywhereThenStopsEverywhereThenStarts() {
         var plan = inPlace(point(BACKUP, 900, "configmaps/shop/new"));
 
-        assertThat(plan.stages().stream().limit(4).map(RestorePlanTest::names))
+        assertThat(plan.stages().stream().limit(5).map(RestorePlanTest::names))
                 .containsExactly(
-                        List.of("TakeBackup", "UploadSnapshot", "PrepareRestore"),
+                        List.of("TakeBackup", "PruneKeptData", "UploadSnapshot", "PrepareRestore"),
                         List.of("StopControlPlane"),
                         List.of("ReplaceEtcdData", "StartControlPlane"),
-                        List.of("RestartNodeAgents"));
+                        List.of("UpdateRestoredObjects"),
+                        List.of("RestartNodeAgents", "SetNodeMetadata"));
         assertThat(plan.steps()
                         .filter(step -> step.name().equals("PrepareRestore"))
                         .map(step -> Stream.of("INITIAL_CLUSTER", "TOKEN", "BUMP")
@@ -109,7 +164,10 @@ class RestorePlanTest {
                         "kubeone-" + NOW,
                         Long.toString(NOW * 10 - 700)));
         assertThat(String.join("\n", plan.warnings()))
-                .contains("is 5 hours old", "1 newer object (configmaps/shop/new)");
+                .contains(
+                        "is 5 hours old",
+                        "1 newer object (configmaps/shop/new)",
+                        "grant access: serviceaccounts/shop/leaked");
     }
 
     @Test
@@ -143,8 +201,7 @@ class RestorePlanTest {
 
     @Test
     void refusesAnotherCaEncryptedSecretsWithoutEncryptionAndASnapshotOnNewHosts() {
-        assertThat(inPlace(point(BACKUP.toBuilder().caHash("other").build(), 900))
-                        .blockers())
+        assertThat(inPlace(with(lineage(identity("uid2", "ca2", "sa2"), false))).blockers())
                 .extracting(Blocker::guard)
                 .containsExactly("BackupOfThisCluster");
         assertThat(inPlace(point(BACKUP.toBuilder().encryptionConfig("/e.yaml").build(), 900))
@@ -161,9 +218,7 @@ class RestorePlanTest {
 
     @Test
     void refusesPlainSecretsThatTheApiServerCouldNotRead() {
-        var strict = new RestorePoint.HostEncryption(true, false, false);
-        var point = new RestorePoint(
-                BACKUP, NOW, Optional.empty(), point(BACKUP, 900).members(), false, strict, Optional.empty());
+        var point = with(new EncryptionChoice(true, EncryptionChoice.CURRENT, Set.of(), false, false));
 
         assertThat(inPlace(point).blockers().get(0).why()).contains("no identity provider");
     }
@@ -199,5 +254,72 @@ class RestorePlanTest {
                         .orElseThrow()
                         .inputs())
                 .containsKey("SEED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'',ca ca2,sa2", "emptied,ca2,sa", "uid,ca2,sa2"})
+    void oneSharedFactIdentifiesTheClusterAndItsCurrentCasArePublished(String uid, String cas, String tokenKey) {
+        var plan = inPlace(with(lineage(identity(uid, cas, tokenKey), false)));
+
+        assertThat(plan.steps().map(PlannedStep::name))
+                .containsSubsequence("PublishCa", "RestartNodeAgents", "RestartWorkloads");
+        assertThat(plan.warnings().stream().anyMatch(text -> text.contains("stays revoked")))
+                .isEqualTo(tokenKey.equals("sa2"));
+    }
+
+    @Test
+    void namesEveryRevokedCredentialThatReturns() {
+        assertThat(String.join(
+                        "\n",
+                        onNewHosts(with(lineage(identity("uid", "ca ca2", "sa2"), false)))
+                                .warnings()))
+                .contains("service account key was revoked by a later rotation and is valid again")
+                .doesNotContain("CA was revoked");
+        assertThat(inPlace(with(new EncryptionChoice(true, EncryptionChoice.BACKUP, Set.of(), true, false)))
+                        .warnings())
+                .anyMatch(text -> text.contains("that key is valid again"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,gone", "false,''"})
+    void namesChangedNodesAndDeletesOnlyThoseThatTheSameDataShowsAsRemoved(boolean continuous, String deleted) {
+        var down = InstalledCluster.view(OPTIONS, List.of(), UnaryOperator.identity());
+        var nodes = Stream.of("cp-1", "w-1")
+                .map(name -> new ApiFacts.NodeFacts(
+                        name,
+                        true,
+                        false,
+                        true,
+                        "1.34.4",
+                        List.of(),
+                        Map.of("zone", "a", "disk", "ssd"),
+                        Map.of(),
+                        List.of(),
+                        ""))
+                .toList();
+        var view = down.seeing(new ClusterFacts(
+                down.facts().hosts(),
+                ApiFacts.NONE.toBuilder().reachable(true).nodes(nodes).build()));
+
+        var plan =
+                Planner.plan(RunKind.RESTORE, view.inspecting(with(lineage(identity("uid", "ca", "sa"), continuous))));
+
+        assertThat(inputs(plan, "UpdateRestoredObjects")).containsEntry("REMOVED_NODES", deleted);
+        assertThat(String.join("\n", plan.warnings()))
+                .containsPattern("return with the backup.*: gone")
+                .containsPattern("lose their Node.*: w-1")
+                .contains("cp-1 (disk), w-1 (disk, zone)");
+    }
+
+    @Test
+    void newHostsKeepMachinesAndJoinAfterAnOpenRotationIsInstalled() {
+        var plan = onNewHosts(with(
+                new Lineage(identity("uid", "ca ca2", "sa"), Optional.empty(), false, Optional.of(KeySet.TRUSTED))));
+
+        assertThat(inputs(plan, "RemoveLostNodes")).containsEntry("LOST", "cp-1 cp-2 cp-3 gone");
+        assertThat(inputs(plan, "InstallKeys")).containsEntry("KEY_SET", "trusted");
+        assertThat(plan.steps().filter(step -> step.name().startsWith("Join")))
+                .hasSize(3)
+                .allSatisfy(step -> assertThat(step.after()).contains("cp-1/PublishCa"));
     }
 }

@@ -1,0 +1,51 @@
+package dev.kubeone.steps.etcd.data;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.RequestedStep;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/** Deletes old copies of etcd's data, and checks the space for the new ones before anything stops. */
+public final class PruneKeptData implements RequestedStep<PruneKeptData.Inputs>, ScriptStep {
+    public record Inputs(String work, String kept, long snapshotBytes, boolean survivor) {}
+
+    @Override
+    public String title() {
+        return "prune old etcd data and check the disk space";
+    }
+
+    public Optional<PlannedStep> beforeRestore(HostView host, Replacement replacement, long snapshotBytes) {
+        return planned(host, replacement, snapshotBytes, false);
+    }
+
+    public Optional<PlannedStep> beforeRecovery(HostView host, Replacement replacement) {
+        return planned(host, replacement, 0, true);
+    }
+
+    public Optional<PlannedStep> beforeRetirement(HostView host, Replacement replacement) {
+        return planned(host, replacement, 0, false);
+    }
+
+    private Optional<PlannedStep> planned(
+            HostView host, Replacement replacement, long snapshotBytes, boolean survivor) {
+        return Need.of(this, host, "of the earlier copies in /var/lib/etcd-kept, the newest two stay")
+                .inputs(new Inputs(replacement.work(), replacement.kept(), snapshotBytes, survivor))
+                .policy(300, 3, true)
+                .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("etcd/data/kept.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

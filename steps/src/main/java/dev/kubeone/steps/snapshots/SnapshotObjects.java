@@ -1,0 +1,124 @@
+package dev.kubeone.steps.snapshots;
+
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * What a restore must know about the objects in a snapshot. It contains no secrets. Text is "" if its object is absent or
+ * encrypted.
+ *
+ * @param clusterUid the UID of the namespace kube-system
+ * @param cas the CAs that pods trust, in PEM
+ * @param kubeProxy kube-proxy's configuration
+ * @param grants the objects of {@link #GRANTS}, as keys without the prefix /registry/
+ * @param encryptionKeys the keys that values need, such as "secretbox:kubeone-1"
+ * @param plainSecrets whether a Secret is not encrypted
+ */
+public record SnapshotObjects(
+        String clusterUid,
+        String cas,
+        String kubeProxy,
+        List<Node> nodes,
+        List<String> grants,
+        Set<String> encryptionKeys,
+        boolean plainSecrets) {
+    /** The resources whose deletion can revoke access. */
+    public static final List<String> GRANTS =
+            List.of("clusterrolebindings", "rolebindings", "secrets", "serviceaccounts");
+
+    private static final String NAMESPACE = "namespaces/kube-system";
+    private static final String CAS = "configmaps/kube-system/kube-root-ca.crt";
+    private static final String PROXY = "configmaps/kube-system/kube-proxy";
+    private static final String NODES = "minions/";
+    private static final String REGISTRY = "/registry/";
+    /** etcd stores values by revision: two numbers and a separator. A deletion has one more byte. */
+    private static final int REVISION = 17;
+
+    /** @param maybeMachine whether machine-controller or Cluster API has marked it, or it is encrypted */
+    public record Node(String name, Map<String, String> labels, boolean maybeMachine) {}
+
+    private record Revision(String key, boolean deleted, String encryptionKey, String text, Optional<Node> node) {}
+
+    /** Returns empty if the snapshot has an unknown format. */
+    public static Optional<SnapshotObjects> read(Consumer<OutputStream> snapshot) {
+        var bucket = new BoltBucket<>("key", SnapshotObjects::revision);
+        snapshot.accept(bucket);
+        return bucket.entries().map(SnapshotObjects::of);
+    }
+
+    private static Optional<Revision> revision(ByteBuffer revision, ByteBuffer keyValue) {
+        if (revision.limit() < REVISION || revision.get(Long.BYTES) != '_') {
+            return Optional.empty();
+        }
+        var message = new Protobuf(keyValue);
+        var path = message.field(1).text();
+        if (!path.startsWith(REGISTRY)) {
+            return Optional.empty();
+        }
+        var key = path.substring(REGISTRY.length());
+        var object = new StoredObject(message.field(5).bytes());
+        var found = new Revision(
+                key, revision.limit() > REVISION, object.encryptionKey(), text(key, object), node(key, object));
+        var relevant = found.deleted()
+                || !found.encryptionKey().isEmpty()
+                || found.node().isPresent()
+                || key.equals(NAMESPACE)
+                || key.startsWith("configmaps/")
+                || isGrant(key);
+        return relevant ? Optional.of(found) : Optional.empty();
+    }
+
+    private static String text(String key, StoredObject object) {
+        return switch (key) {
+            case NAMESPACE -> object.uid();
+            case CAS -> object.data("ca.crt");
+            case PROXY -> object.data("config.conf");
+            default -> "";
+        };
+    }
+
+    private static Optional<Node> node(String key, StoredObject object) {
+        if (!key.startsWith(NODES)) {
+            return Optional.empty();
+        }
+        var labels = object.labels();
+        var marked = labels.containsKey("machine-controller/owned-by")
+                || object.annotations().containsKey("cluster.x-k8s.io/machine");
+        return Optional.of(new Node(key.substring(NODES.length()), labels, marked || !object.readable()));
+    }
+
+    private static boolean isGrant(String key) {
+        return GRANTS.contains(key.substring(0, Math.max(0, key.indexOf('/'))));
+    }
+
+    private static SnapshotObjects of(List<Revision> oldestFirst) {
+        var latest = new TreeMap<String, Revision>();
+        oldestFirst.forEach(revision -> latest.put(revision.key(), revision));
+        var all = latest.values();
+        all.removeIf(Revision::deleted);
+        UnaryOperator<String> text =
+                key -> Optional.ofNullable(latest.get(key)).map(Revision::text).orElse("");
+        return new SnapshotObjects(
+                text.apply(NAMESPACE),
+                text.apply(CAS),
+                text.apply(PROXY),
+                all.stream().flatMap(each -> each.node().stream()).toList(),
+                latest.keySet().stream().filter(SnapshotObjects::isGrant).toList(),
+                all.stream()
+                        .map(Revision::encryptionKey)
+                        .filter(key -> !key.isEmpty())
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                all.stream()
+                        .anyMatch(each -> each.key().startsWith("secrets/")
+                                && each.encryptionKey().isEmpty()));
+    }
+}

@@ -82,6 +82,7 @@ public final class ClusterImages {
                 .etcd()
                 .imageTag(cluster.versions().kubernetes())
                 .stream()
+                .flatMap(ClusterImages::withEtcdutl)
                 .map(tag -> new ClusterImage(from + "/etcd:" + tag, Part.base))
                 .toList();
     }

@@ -44,7 +44,7 @@ record ControlPlaneFiles(
         var result = session.run(new Command(
                 "read-backup-files",
                 Script.file("backup/read-backup-files.sh")
-                        .with("access/api-server-files.sh", "etcd/etcd.sh", "backup/identity.sh")
+                        .with("access/api-server-files.sh", "etcd/etcd.sh", "backup/identity.sh", "pki/user-files.sh")
                         .text(),
                 Map.of("FILES", String.join(" ", REQUIRED)),
                 Duration.ofSeconds(30)));

@@ -19,13 +19,7 @@ for flag in admission-control-config-file audit-policy-file audit-webhook-config
   authorization-config oidc-ca-file; do
   print_file "$(api_server_file "$flag")"
 done
-# The operator's own files. kubeadm generates the certificates of each host again.
-while read -r file; do
-  case ${file#/etc/kubernetes/pki/} in
-    apiserver.* | apiserver-etcd-client.* | apiserver-kubelet-client.* | front-proxy-client.*) ;;
-    *) if [[ -f $file ]]; then print_file "$file"; fi ;;
-  esac
-done < <(grep -oE "/etc/kubernetes/pki/[^ ,:'\"]+" "$manifest")
+while read -r file; do print_file "/etc/kubernetes/pki/$file"; done < <(named_user_files)
 
 # Retired keys decrypt older snapshots, and an open rotation must be able to continue on new hosts.
 own=/etc/kubernetes/pki/kubeone

@@ -20,7 +20,8 @@ import java.util.TreeSet;
 final class ChangedKeys {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     /** Resources that change constantly and that no operator misses. */
-    private static final Set<String> TRANSIENT = Set.of("events", "leases", "masterleases");
+    private static final Set<String> TRANSIENT =
+            Set.of("certificatesigningrequests", "events", "leases", "masterleases");
 
     private ChangedKeys() {}
 

@@ -42,14 +42,21 @@ record EncryptionFile(Set<String> resources, Map<String, String> keys, List<Stri
     }
 
     private void add(String type, JsonNode provider) {
+        if (provider.isNull()) {
+            return;
+        }
         providers.add(type);
         if (type.equals("kms")) {
-            keys.put("kms:" + provider.path("name").asText(), "");
+            keys.put(name(type, provider), "");
         }
         provider.path("keys")
                 .forEach(key -> keys.put(
-                        type + ":" + key.path("name").asText(),
-                        ManagedFiles.digest(key.path("secret").asText())));
+                        name(type, key), ManagedFiles.digest(key.path("secret").asText())));
+    }
+
+    /** In a stored value, a colon in the name cannot be told from its end. */
+    private static String name(String type, JsonNode key) {
+        return type + ":" + key.path("name").asText().replaceFirst(":.*", "");
     }
 
     boolean readsPlain() {

@@ -31,14 +31,15 @@ if [[ -s $wanted ]] && ! cmp -s "$wanted" "$current"; then
   changed "encryption configuration of the backup"
 fi
 # An existing file stays: the backup's version could grant access that was revoked.
-while read -r path; do
-  saved=$WORK/${path#/etc/kubernetes/}
-  if [[ ! -e $path && -f $saved ]]; then
-    install -D -m 600 "$saved" "$path.kubeone-new"
+if [[ -d $WORK/pki ]]; then
+  while read -r name; do
+    path=/etc/kubernetes/pki/$name
+    if [[ -e $path ]] || ! grep -rqsF "$path" /etc/kubernetes/manifests "$WORK/pki"; then continue; fi
+    install -D -m 600 "$WORK/pki/$name" "$path.kubeone-new"
     mv "$path.kubeone-new" "$path"
     changed "$path of the backup"
-  fi
-done < <(grep -oE "/etc/kubernetes/pki/[^ ,:'\"]+" /etc/kubernetes/manifests/kube-apiserver.yaml)
+  done < <(find "$WORK/pki" -type f -printf '%P\n')
+fi
 if [[ -e $WORK/unencrypted && -n $current ]]; then touch "$KUBEONE_STATE/secrets-to-rewrite"; fi
 
 write_file "$KUBEONE_STATE/etcd-generation" 0644 "$GENERATION"$'\n' as-it-is || true

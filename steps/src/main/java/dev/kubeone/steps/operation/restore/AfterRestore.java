@@ -8,6 +8,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.dns.RestoreAddons;
+import dev.kubeone.steps.endpoint.PreviousEndpoints;
 import dev.kubeone.steps.etcd.data.RestartNodeAgents;
 import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
@@ -67,7 +68,9 @@ final class AfterRestore {
         podRanges(view, nodes, outline);
         addons(view, first, point.backup()).ifPresent(step -> {
             var lane = outline.stage("Update kubeadm's objects").lane("cluster").planned(step);
-            coreDns(view).forEach(lane::planned);
+            if (!point.backup().kubernetesVersion().equals(view.version())) {
+                coreDns(view).forEach(lane::planned);
+            }
             lane.end().end();
         });
         // With hosts missing, rollouts cannot finish, and CoreDNS may have no node until the next apply.
@@ -107,12 +110,18 @@ final class AfterRestore {
                 .filter(step -> step.subject().equals(Subject.component("coredns")));
     }
 
-    /** A backup from before an upgrade has the previous version's kubeadm configuration, kube-proxy and CoreDNS. */
+    /** Joins render their static pods from kubeadm's configuration. A backup from before an upgrade also has older addons. */
     private Optional<PlannedStep> addons(ClusterView view, HostView host, Backup backup) {
         var upgraded = RestorePoint.inPlace(view).stream()
                 .allMatch(each -> each.facts().components().allAt(view.version()));
-        if (!upgraded || backup.kubernetesVersion().equals(view.version())) {
+        if (!upgraded || PreviousEndpoints.on(view, host).isPresent()) {
             return Optional.empty();
+        }
+        if (backup.kubernetesVersion().equals(view.version())) {
+            return Need.of(addons, host, "control planes that join would get the backup's settings")
+                    .inputs(new RestoreAddons.Inputs(new KubeadmConfig(view).init(host), "kubeadm-config"))
+                    .policy(180, 4, true)
+                    .planned();
         }
         var proxy = view.manifest().clusterNetwork().kubeProxy().skipInstallation() ? "" : " kube-proxy-image";
         return Need.of(

@@ -197,6 +197,9 @@ class RestorePlanTest {
         var plan = inPlace(point(BACKUP.toBuilder().kubernetesVersion("1.33.1").build(), 900));
 
         assertThat(plan.steps().map(PlannedStep::name)).containsSequence("RestoreAddons", "ApplyComponent");
+        assertThat(inputs(plan, "RestoreAddons"))
+                .containsEntry("ADDONS", "kubeadm-config kubelet-config coredns kube-proxy-image");
+        assertThat(inputs(inPlace(point(BACKUP, 900)), "RestoreAddons")).containsEntry("ADDONS", "kubeadm-config");
     }
 
     @Test

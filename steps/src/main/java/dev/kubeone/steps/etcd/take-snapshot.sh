@@ -17,7 +17,8 @@ if [[ $(ask_etcd "/health?exclude=NOSPACE&serializable=${WITHOUT_QUORUM:-false}"
 fi
 
 # The member's directory can be anywhere, so etcd is asked for the size.
-used=$(ask_etcd /metrics -f | awk '$1 == "etcd_mvcc_db_total_size_in_bytes" {printf "%d", $2 / 1024}')
+used=$(etcd_status dbSize)
+used=$((used / 1024))
 free=$(df -Pk "$folder" | awk 'NR == 2 { print $4 }')
 if [ "$free" -lt $((used + used / 4 + 100000)) ]; then
   echo "$folder has $((free / 1024)) MB free, but the snapshot may need $((used / 1024)) MB" >&2

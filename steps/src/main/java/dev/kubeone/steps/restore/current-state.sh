@@ -15,7 +15,7 @@ namespace=$(system_namespace) || exit 0
 echo "namespace=$namespace"
 
 # etcd loads all values to filter the keys, so a large database is not queried.
-size=$(stat -c %s /var/lib/etcd/member/snap/db 2>/dev/null || echo 0)
+size=$(etcd_status dbSize) || exit 0
 if ((size >= 256 * 1048576)); then exit 0; fi
 print_keys changes /registry ",\"min_mod_revision\":$((REVISION + 1))"
 for resource in $RESOURCES; do print_keys "$resource" "/registry/$resource"; done

@@ -3,12 +3,7 @@
 # Inputs:  EXPECTED_CLUSTER_ID, EXPECTED_REVISION   optional; the revision is a minimum
 # Effect:  none by itself
 
-read_data_identity() {
-  local status
-  status=$(ask_etcd /v3/maintenance/status -d '{}') &&
-    [[ $status =~ \"cluster_id\":\ *\"([0-9]+) ]] && found_cluster=${BASH_REMATCH[1]} &&
-    [[ $status =~ \"revision\":\ *\"([0-9]+) ]] && found_revision=${BASH_REMATCH[1]}
-}
+read_data_identity() { found_cluster=$(etcd_status cluster_id) && found_revision=$(etcd_status revision); }
 
 # require_expected_data: stops the control plane otherwise, so that it accepts no more writes on the wrong data
 require_expected_data() {

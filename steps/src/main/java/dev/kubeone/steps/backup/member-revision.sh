@@ -3,7 +3,7 @@
 # Inputs:  none
 # Effect:  none; prints the revision, or fails if the member does not respond
 
-if ! status=$(ask_etcd /v3/maintenance/status -d '{}' 2>&1); then
+if ! status=$(ask_status '' 2>&1); then
   fail "etcd does not respond: ${status%%$'\n'*}" "check the members: kubeone-client etcd status"
 fi
-sed -nE 's/.*"revision":"([0-9]+)".*/\1/p' <<<"$status"
+etcd_field revision "$status"

@@ -4,14 +4,13 @@
 #          and those of etcd/data/expected.sh
 # Effect:  etcd has a leader, the API server is ready and can read all Secrets, and the work directory is deleted
 
-has_leader() { [[ $(ask_etcd /v3/maintenance/status -d '{}') == *'"leader":"'* ]]; }
 # shellcheck disable=SC2317 # clear_alarms calls it
 post_to_etcd() { ask_etcd "$1" -f --max-time 300 -d "$2"; }
 
 rm -rf "$WORK"
 unit_on kubelet
 require_expected_data
-wait_until 300 "etcd to elect a leader" has_leader ||
+wait_until 300 "etcd to elect a leader" etcd_has_leader ||
   fail "etcd has no leader: $(last_error etcd)" "check that the other control planes were started and can reach port 2380, then retry"
 clear_alarms post_to_etcd "$(flag_of etcd quota-backend-bytes $((1 << 31)))"
 for component in kube-apiserver kube-controller-manager kube-scheduler; do

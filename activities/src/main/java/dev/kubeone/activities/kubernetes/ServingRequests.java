@@ -46,17 +46,15 @@ record ServingRequests(KubernetesClient client) {
                         .isAfter(Instant.parse(node.getMetadata().getCreationTimestamp()));
     }
 
+    /** The client's own approve() reads the request again, and throws a NullPointerException if it has vanished. */
     private void approve(ServingRequest request) {
-        client.certificates()
-                .v1()
-                .certificateSigningRequests()
-                .resource(request.request())
-                .approve(new CertificateSigningRequestConditionBuilder()
-                        .withType("Approved")
-                        .withStatus("True")
-                        .withReason("KubeoneNode")
-                        .withMessage("the names and addresses match the node's host in the manifest")
-                        .build());
+        var approved = request.request().edit().editOrNewStatus().addNewCondition()
+                .withType("Approved")
+                .withStatus("True")
+                .withReason("KubeoneNode")
+                .withMessage("the names and addresses match the node's host in the manifest")
+                .endCondition().endStatus().build();
+        client.resource(approved).subresource("approval").update();
     }
 
     private static void refuse(String node, String excess) {

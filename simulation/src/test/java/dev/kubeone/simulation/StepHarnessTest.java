@@ -43,7 +43,7 @@ class StepHarnessTest {
             "PrepareRestore",
             "PrepareRotation",
             "PrepareSurvivor",
-            "PruneKeptData",
+            "ProtectEtcd", "PruneKeptData",
             "PublishCa",
             "PublishCertificates",
             "PublishCredentials",

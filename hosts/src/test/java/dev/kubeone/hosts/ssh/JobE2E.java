@@ -98,6 +98,23 @@ class JobE2E {
     }
 
     @Test
+    void aJobWhoseFilesCannotBeFlushedIsNotSuccessful() {
+        var failingDisk = """
+                install /dev/stdin /usr/local/bin/sync <<'END'
+                #!/bin/sh
+                if [ "$1" = -f ]; then echo 'Input/output error' >&2; exit 1; fi
+                END
+                """;
+        try {
+            var result = run(job("flush", failingDisk, Map.of()));
+            assertThat(result.exitCode()).isEqualTo(1);
+            assertThat(result.tail()).contains("Input/output error");
+        } finally {
+            host.run(new Command("repair", "rm /usr/local/bin/sync", Map.of(), Duration.ofSeconds(5)));
+        }
+    }
+
+    @Test
     void hasLowOverhead() {
         run(job("warm", "true", Map.of()));
         var times = new ArrayList<Long>();

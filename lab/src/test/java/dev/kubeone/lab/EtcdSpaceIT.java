@@ -48,7 +48,7 @@ class EtcdSpaceIT {
     void maintainsARealCluster(Path binary, @TempDir Path folder) throws IOException {
         try (var cluster = new LoopbackEtcd(binary, folder)) {
             etcd = cluster;
-            maintainer = new EtcdMaintainer(etcd.gateway(), line -> {});
+            maintainer = new EtcdMaintainer(etcd.gateway(), etcd.jobs(), line -> {});
             etcd.start();
             put("earlier", "kept");
 
@@ -85,9 +85,9 @@ class EtcdSpaceIT {
         assertThat(runSteps()).extracting(StepResult::changed).containsExactly(true, true, true, false);
 
         assertThat(etcd.requests())
-                .filteredOn(request -> request.endsWith("/defragment"))
+                .filteredOn(request -> request.endsWith("DefragmentMember"))
                 .isEqualTo(order.stream()
-                        .map(member -> member.host() + " /v3/maintenance/defragment")
+                        .map(member -> member.host() + " DefragmentMember")
                         .toList());
         var after = etcd.await(status -> status.health() == Health.HEALTHY);
         assertThat(after.members()).allMatch(member -> member.space().percent() < 20);

@@ -5,10 +5,18 @@ import dev.kubeone.hosts.CommandResult;
 import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostSession;
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.hosts.Job;
+import dev.kubeone.hosts.JobResult;
 import dev.kubeone.model.etcd.EtcdStatus;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.steps.Example;
+import dev.kubeone.steps.etcd.EtcdCheck;
+import dev.kubeone.steps.etcd.report.EtcdJson;
+import dev.kubeone.steps.etcd.space.DefragmentJobs;
 import dev.kubeone.steps.etcd.space.EtcdGateway;
+import dev.kubeone.steps.hosts.HostAddresses;
+import dev.kubeone.steps.observe.HostFactsParser;
+import dev.kubeone.steps.observe.HostObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
@@ -27,6 +35,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
@@ -36,10 +45,26 @@ import org.awaitility.Awaitility;
 final class LoopbackEtcd implements Hosts {
     static final long QUOTA = 16_000_000;
 
-    private static final List<String> NAMES = List.of("cp-1", "cp-2", "cp-3");
+    static final List<String> NAMES = List.of("cp-1", "cp-2", "cp-3");
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final Path binary;
+    /** Stands for containerd: runs the scratch etcd in a network namespace of its own. */
+    private static final String CTR = """
+            timeout() { shift; "$@"; }
+            ctr() {
+              case "$3 $4" in
+                run*)
+                  while [[ $1 != etcd ]]; do shift; done
+                  shift
+                  unshare --net sh -c 'echo $$ >"$0" && ip link set lo up && exec "$@"' "$WORK/pid" "$ETCD" "${@/#\\/work/$WORK}" ;;
+                'tasks list') echo "$scratch $(cat "$WORK/pid") RUNNING" ;;
+                'tasks delete') kill -9 "$(cat "$WORK/pid")" ;;
+              esac
+            }
+            """;
+
+    private Path binary;
+    private int snapshotCount = 10_000;
     private final Path folder;
     private final Map<String, Integer> clientPorts = new TreeMap<>();
     private final Map<String, Integer> peerPorts = new TreeMap<>();
@@ -58,7 +83,8 @@ final class LoopbackEtcd implements Hosts {
             Files.createDirectories(root.resolve("manifests"));
             Files.writeString(
                     root.resolve("manifests/etcd.yaml"),
-                    "    - --name=" + name + "\n    - --data-dir=" + root.resolve("data") + "\n");
+                    "    - --name=" + name + "\n    - --data-dir=" + root.resolve("data")
+                            + "\n    image: example/etcd:0\n");
             // curl requires these files to exist, even without TLS.
             var pki = Files.createDirectories(root.resolve("pki/etcd"));
             for (var file : List.of("ca.crt", "healthcheck-client.crt", "healthcheck-client.key")) {
@@ -94,7 +120,81 @@ final class LoopbackEtcd implements Hosts {
         await(status -> status.healthyLeaderLast().size() == NAMES.size());
     }
 
-    private void start(String name) {
+    /** Members that start from now on run this binary. */
+    void use(Path other) {
+        binary = other;
+    }
+
+    void start(String name) {
+        start(name, NAMES, "new");
+    }
+
+    /** Adds a member as kubeadm does: as a learner, which is promoted once it has caught up. */
+    void join(String name, Runnable afterEachChange) {
+        var id = EtcdJson.parse(accepted(
+                        "/v3/cluster/member/add", "{\"isLearner\":true,\"peerURLs\":[\"" + peerUrl(name) + "\"]}"))
+                .at("/member/ID")
+                .asText();
+        afterEachChange.run();
+        start(name, Stream.concat(running.keySet().stream(), Stream.of(name)).toList(), "existing");
+        await(status ->
+                status.members().stream().anyMatch(member -> member.host().equals(name) && member.raftIndex() > 0));
+        afterEachChange.run();
+        accepted("/v3/cluster/member/promote", "{\"ID\":\"" + id + "\"}");
+        afterEachChange.run();
+    }
+
+    /** Repeats a request, because etcd refuses membership changes for a few seconds after a member has connected. */
+    String accepted(String path, String body) {
+        return Awaitility.await()
+                .atMost(LIMIT)
+                .ignoreException(UncheckedIOException.class)
+                .until(() -> post(path, body), response -> response.contains("header"));
+    }
+
+    /** Members that start from now on write a raft snapshot after this many entries. */
+    void snapshotEvery(int entries) {
+        snapshotCount = entries;
+    }
+
+    Path data(String name) {
+        return folder.resolve(name + "/data");
+    }
+
+    Program process(String name) {
+        return running.get(name);
+    }
+
+    void stop(String name) {
+        running.remove(name).close();
+    }
+
+    String initialCluster(List<String> names) {
+        return "--initial-cluster="
+                + names.stream().map(each -> each + "=" + peerUrl(each)).collect(Collectors.joining(","));
+    }
+
+    /** Runs the collector of the etcd check, as an observation does. */
+    EtcdCheck.Facts observe(String name) {
+        var output = run(
+                        name,
+                        new Command(
+                                "observe",
+                                HostObserver.script(Stream.of(EtcdCheck.ETCD.invocation())),
+                                Map.of(),
+                                LIMIT))
+                .stdout();
+        if (output.contains("=incomplete")) {
+            throw new AssertionError(output);
+        }
+        return EtcdCheck.ETCD.of(HostFactsParser.parse(name, output, 0, Long.MAX_VALUE));
+    }
+
+    DefragmentJobs jobs() {
+        return new DefragmentJobs(controlPlanes(), host -> session(HostAddresses.of(host)), "");
+    }
+
+    void start(String name, List<String> initialCluster, String state) {
         var client = "http://127.0.0.1:" + clientPorts.get(name);
         running.put(
                 name,
@@ -108,16 +208,15 @@ final class LoopbackEtcd implements Hosts {
                                 "--advertise-client-urls=" + client,
                                 "--listen-peer-urls=" + peerUrl(name),
                                 "--initial-advertise-peer-urls=" + peerUrl(name),
-                                "--initial-cluster="
-                                        + NAMES.stream()
-                                                .map(each -> each + "=" + peerUrl(each))
-                                                .collect(Collectors.joining(",")),
+                                initialCluster(initialCluster),
+                                "--initial-cluster-state=" + state,
+                                "--snapshot-count=" + snapshotCount,
                                 // Keeps the leader on a busy machine.
                                 "--election-timeout=3000",
                                 "--quota-backend-bytes=" + QUOTA)));
     }
 
-    private String peerUrl(String name) {
+    String peerUrl(String name) {
         return "http://127.0.0.1:" + peerPorts.get(name);
     }
 
@@ -160,8 +259,15 @@ final class LoopbackEtcd implements Hosts {
         }
         var script = command.script()
                 .replace("https://127.0.0.1:2379", "http://127.0.0.1:" + clientPorts.get(host))
+                // These hosts have no API server.
+                .replace("https://127.0.0.1:6443", "http://127.0.0.1:" + clientPorts.get(host) + "/none")
+                .replace("/var/lib/etcd", data(host).toString())
+                .replaceAll("/(?:var/lib|var/log|run)/(kubeone|pods)", folder.resolve(host) + "/$1")
                 .replace("/etc/kubernetes", folder.resolve(host).toString());
-        var ended = Program.run(command.environment(), "bash", "-c", script);
+        var container = command.name().equals("etcd-member-data")
+                ? "ETCD=" + binary + "\nWORK=${WORK:+" + folder.resolve(host) + "/work}\n" + CTR
+                : "";
+        var ended = Program.run(command.environment(), "bash", "-c", container + script);
         return ended.code() == 0
                 ? new CommandResult(0, ended.output(), "")
                 : new CommandResult(ended.code(), "", ended.output());
@@ -171,6 +277,14 @@ final class LoopbackEtcd implements Hosts {
     public HostSession session(HostAddress address) {
         return (HostSession) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {HostSession.class}, (proxy, method, arguments) -> {
+                    if (arguments[0] instanceof Job job) {
+                        requests.add(address.name() + " " + job.name());
+                        var result = run(
+                                address.name(),
+                                new Command(job.name(), job.script(), job.environment(), job.timeout()));
+                        return new JobResult(
+                                result.exitCode(), result.stderr().lines().toList(), Duration.ZERO, false);
+                    }
                     if (!method.getName().equals("run")) {
                         throw new UnsupportedOperationException(method.getName());
                     }

@@ -300,6 +300,7 @@ record JobModel(
                         environment -> List.of("kubeone: changed keepalived and haproxy"),
                         HostModel::configureBalancer));
         BY_NAME.put("ProtectEtcd", unmodeled(35, "etcd configured"));
+        BY_NAME.put("DefragmentMember", unmodeled(2, "etcd defragmented"));
         BY_NAME.put("KubeadmUpgradeApply", kubeadmUpgrade(Duration.ofSeconds(75)));
         BY_NAME.put("KubeadmUpgradeNode", kubeadmUpgrade(Duration.ofSeconds(60)));
         BY_NAME.put(

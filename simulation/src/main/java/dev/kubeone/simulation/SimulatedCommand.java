@@ -4,7 +4,6 @@ import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.CommandResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.stream.Collectors;
 
 /** Simulates the short commands that run on a host outside jobs. */
 final class SimulatedCommand {
@@ -41,15 +40,11 @@ final class SimulatedCommand {
                                 ? SimulatedKeys.output(command.environment().getOrDefault("FILES", ""))
                                 : "");
             case "host-health" -> health();
-            case "etcd-state" -> etcdState();
+            case "etcd-state", "control-plane-state" -> etcdState();
+            case "etcd-activity" -> success(host.model().controlPlane() ? "serving" : "");
             case "etcd-request" -> success("{}");
-            case "etcd-health" ->
-                host.model().controlPlane()
-                        ? success(etcdHealth())
-                        : failed("curl: (7) Failed to connect to 127.0.0.1 port 2379");
             case "component-health" -> success("kube-apiserver ok\nkube-controller-manager ok\nkube-scheduler ok\n");
             case "policy-probe" -> success(policyBlocks() ? "silent" : "responds");
-            case "control-plane-state" -> success(controlPlaneState());
             case "etcd-snapshot" -> success(SimulatedSnapshot.taken(revision()));
             case "read-snapshot" -> success(SimulatedSnapshot.content(revision()));
             case "member-revision" ->
@@ -143,27 +138,11 @@ final class SimulatedCommand {
         return Base64.getEncoder().encodeToString("simulated shared certificates".getBytes(StandardCharsets.US_ASCII));
     }
 
-    private String etcdHealth() {
-        var cluster = world.cluster(host.model().membership().orElseThrow().cluster());
-        var members = cluster.members().stream()
-                .filter(member -> member.model().controlPlane())
-                .map(member -> "{\"ID\":\""
-                        + Integer.toUnsignedString(member.node().hashCode()) + "\",\"name\":\"" + member.node() + "\"}")
-                .collect(Collectors.joining(","));
-        return "{\"health\":\"true\",\"reason\":\"\"}\n{\"members\":[" + members + "]}\n";
-    }
-
     private boolean policyBlocks() {
         return SimulatedPolicyProbe.blocked(
                 world,
                 host.model().membership().orElseThrow().cluster(),
                 command.environment().getOrDefault("POD_UID", ""));
-    }
-
-    private String controlPlaneState() {
-        var answers = etcdHealth().split("\n");
-        return "health=" + answers[0] + "\nmembers=" + answers[1]
-                + "\nstatus={\"dbSize\":\"4194304\"}\nalarms={\"header\":{}}\n";
     }
 
     /** Derived from the number of objects, so that it is stable while the cluster is unchanged. */

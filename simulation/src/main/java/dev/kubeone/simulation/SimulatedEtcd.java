@@ -2,13 +2,13 @@ package dev.kubeone.simulation;
 
 import java.util.stream.Collectors;
 
-/** Generates the output of {@code etcd/space/state.sh} for a simulated host. A simulated etcd is never full. */
+/** Generates the output of {@code etcd/report/report.sh} for a simulated host. A simulated etcd is never full. */
 final class SimulatedEtcd {
     private SimulatedEtcd() {}
 
     static String state(SimulatedWorld world, HostModel model) {
         if (!model.controlPlane()) {
-            return "name=" + model.hostname() + "\nabsent=true\n";
+            return "etcd.name=" + model.hostname() + "\netcd.absent=true\n";
         }
         var own = model.membership().orElseThrow();
         var cluster = world.cluster(own.cluster());
@@ -21,13 +21,13 @@ final class SimulatedEtcd {
                         """.formatted(id(node), node)).collect(Collectors.joining(","));
         var name = own.config().nodeName();
         return """
-                name=%s
-                free=20000000000
-                status={"header":{"cluster_id":"%s","member_id":"%s","revision":"%d"},"version":"3.5.24",\
+                etcd.name=%s
+                etcd.free=20000000000
+                etcd.status={"header":{"cluster_id":"%s","member_id":"%s","revision":"%d"},"version":"3.5.24",\
                 "dbSize":"4194304","dbSizeInUse":"4194304","leader":"%s","raftIndex":"%4$d","raftTerm":"2"}
-                members={"members":[%s]}
-                health={"health":"true"}
-                quota=2.147483648e+09
+                etcd.members={"members":[%s]}
+                etcd.health={"health":"true"}
+                etcd.metrics=etcd_server_quota_backend_bytes 2.147483648e+09
                 """.formatted(
                         name,
                         id(own.cluster()),

@@ -40,6 +40,7 @@ import dev.kubeone.workflows.connection.ServerProfile;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.connection.WorkerSetup;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.lock.DefragmentLock;
 import dev.kubeone.workflows.payloads.UnneededPayloads;
 import dev.kubeone.workflows.schedules.ScheduleActivitiesImpl;
 import dev.kubeone.workflows.trust.RequestCheck;
@@ -133,6 +134,7 @@ final class Wiring implements AutoCloseable {
         Optional<Signatures> signatures = config.allowedSigners().map(file -> new KnownKeys(file, Clock.systemUTC()));
         var schedules = new ScheduleActivitiesImpl(
                 connection.client(), new ScheduleProofs(signatures, key::codes), Clock.systemUTC());
+        var defragmentLock = new DefragmentLock(connection.client(), DefragmentLock.WAIT);
         var factory = WorkerSetup.newFactory(
                 connection.client(presence.identity()),
                 Names.taskQueue(config.simulated()),
@@ -142,6 +144,7 @@ final class Wiring implements AutoCloseable {
                                 Telemetry.from(environment).map(StepTraces::new),
                                 monitoring.map(Monitoring::interceptor),
                                 Optional.of(requestCheck(signatures, config, connection, key)),
+                                Optional.of(defragmentLock),
                                 Optional.of(new ObservationHeartbeats()))
                         .<WorkerInterceptor>flatMap(Optional::stream)
                         .toList(),
@@ -149,6 +152,7 @@ final class Wiring implements AutoCloseable {
                 new AccessActivitiesImpl(services.hosts(), services.apis(), backups, Clock.systemUTC()),
                 new BackupActivitiesImpl(services.hosts(), backups, key),
                 new EtcdActivitiesImpl(services.hosts()),
+                defragmentLock,
                 new HostKeyActivitiesImpl(world.firstContact(), config.forbidNewHostKeys()),
                 rehearsals,
                 schedules,

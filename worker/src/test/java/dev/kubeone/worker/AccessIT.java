@@ -9,6 +9,7 @@ import dev.kubeone.model.access.ClientCertificateRequest;
 import dev.kubeone.model.access.PkiArchiveAnswer;
 import dev.kubeone.model.access.PkiArchiveRequest;
 import dev.kubeone.model.etcd.DefragmentRequest;
+import dev.kubeone.model.etcd.Defragmentation;
 import dev.kubeone.model.etcd.Defragmented;
 import dev.kubeone.model.etcd.DisarmRequest;
 import dev.kubeone.model.etcd.Disarmed;
@@ -95,6 +96,11 @@ class AccessIT {
                         .member())
                 .isEqualTo(member);
         assertRefused(start(limited, "EtcdDefragmentWorkflow", new DefragmentRequest(MANIFEST, member, false, true)));
+        assertThat(start(limited, "EtcdDefragmentAllWorkflow", new DefragmentRequest(MANIFEST, "", false, false))
+                        .getResult(Defragmentation.class)
+                        .done())
+                .hasSameSizeAs(status.voters());
+        assertRefused(start(limited, "EtcdDefragmentAllWorkflow", new DefragmentRequest(MANIFEST, "", false, true)));
         assertRefused(start(limited, "EtcdDisarmWorkflow", new DisarmRequest(MANIFEST, "", true)));
         assertThat(start(site.client(), "EtcdDisarmWorkflow", new DisarmRequest(MANIFEST, "", true))
                         .getResult(Disarmed.class)

@@ -9,6 +9,7 @@ import dev.kubeone.model.etcd.EtcdStatus;
 import dev.kubeone.model.etcd.EtcdStatusRequest;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.steps.etcd.space.DefragmentJobs;
 import dev.kubeone.steps.etcd.space.EtcdGateway;
 import dev.kubeone.steps.etcd.space.EtcdMaintainer;
 import dev.kubeone.steps.hosts.HostAddresses;
@@ -61,7 +62,12 @@ public final class EtcdActivitiesImpl implements EtcdActivities {
     }
 
     private EtcdMaintainer maintainer(KubeOneCluster manifest) {
-        return new EtcdMaintainer(gateway(manifest), line -> {
+        // On another port, a load balancer listens.
+        var endpoint =
+                manifest.apiEndpoint().port() == 6443 ? manifest.apiEndpoint().host() : "";
+        var jobs = new DefragmentJobs(
+                manifest.controlPlane().hosts(), host -> hosts.session(HostAddresses.of(host)), endpoint);
+        return new EtcdMaintainer(gateway(manifest), jobs, line -> {
             if (line != null) {
                 LOG.info("{}: {}", manifest.name(), line);
             }

@@ -4,6 +4,7 @@ import dev.kubeone.client.run.EtcdRequests;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.EtcdText;
 import dev.kubeone.client.text.ListedMember;
+import dev.kubeone.model.etcd.Defragmentation;
 import dev.kubeone.model.etcd.Defragmented;
 import dev.kubeone.model.etcd.EtcdAlarm;
 import dev.kubeone.model.etcd.EtcdStatus;
@@ -11,7 +12,6 @@ import dev.kubeone.model.etcd.MemberStatus;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Shows and maintains a cluster's etcd. Each method returns the exit code. */
@@ -54,22 +54,14 @@ public final class EtcdDialogue {
      */
     public int defragment(String member, boolean compact, boolean force) {
         var status = requests.status();
-        var members = member.isEmpty() ? all(status) : List.of(status.member(member, DEFRAGMENT));
-        var done = new ArrayList<Defragmented>();
-        for (var next : members) {
-            // A compaction applies to all members.
-            var result = requests.defragment(next.id(), compact && done.isEmpty(), force);
-            screen.say("Defragmented " + result.sentence() + ".");
-            done.add(result);
-        }
-        screen.answer(done, List.of());
+        var result = member.isEmpty()
+                ? requests.defragmentAll(compact, force, this::show)
+                : defragmentOne(status.member(member, DEFRAGMENT), compact, force);
+        screen.answer(result.done(), List.of());
         if (status.raised(EtcdAlarm.NOSPACE)) {
             warn("etcd stays read-only until its NOSPACE alarm is disarmed: kubeone-client etcd disarm --all");
         }
-        var skipped = status.voters().stream()
-                .filter(voter -> member.isEmpty() && !members.contains(voter))
-                .map(MemberStatus::label)
-                .toList();
+        var skipped = result.skipped();
         if (!skipped.isEmpty()) {
             throw new OperatorException(
                     FailureKind.DONE_IN_PART,
@@ -81,10 +73,14 @@ public final class EtcdDialogue {
         return 0;
     }
 
-    /** If no member is healthy, the worker reports why when it is asked for the first one. */
-    private static List<MemberStatus> all(EtcdStatus status) {
-        var healthy = status.healthyLeaderLast();
-        return healthy.isEmpty() ? status.listed(DEFRAGMENT).subList(0, 1) : healthy;
+    private Defragmentation defragmentOne(MemberStatus member, boolean compact, boolean force) {
+        var done = requests.defragment(member.id(), compact, force);
+        show(done);
+        return new Defragmentation(List.of(done), List.of());
+    }
+
+    private void show(Defragmented member) {
+        screen.say("Defragmented " + member.sentence() + ".");
     }
 
     /** @param member "" for all members */

@@ -2,18 +2,28 @@ package dev.kubeone.client.run;
 
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.etcd.DefragmentRequest;
+import dev.kubeone.model.etcd.Defragmentation;
 import dev.kubeone.model.etcd.Defragmented;
 import dev.kubeone.model.etcd.DisarmRequest;
 import dev.kubeone.model.etcd.Disarmed;
 import dev.kubeone.model.etcd.EtcdStatus;
 import dev.kubeone.model.etcd.EtcdStatusRequest;
-import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.workflows.contract.EtcdDefragmentAllWorkflow;
 import dev.kubeone.workflows.contract.EtcdDefragmentWorkflow;
 import dev.kubeone.workflows.contract.EtcdDisarmWorkflow;
 import dev.kubeone.workflows.contract.EtcdStatusWorkflow;
+import dev.kubeone.workflows.contract.Names;
+import io.temporal.client.WorkflowException;
+import io.temporal.client.WorkflowFailedException;
+import io.temporal.client.WorkflowStub;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /** Sends the requests of the {@code etcd} commands. Each method throws an {@link OperatorException} on failure. */
 public record EtcdRequests(Server server, KubeOneCluster manifest) {
@@ -28,33 +38,60 @@ public record EtcdRequests(Server server, KubeOneCluster manifest) {
         return STATUS.send(server, manifest.name(), new EtcdStatusRequest(manifest), EtcdStatus.class);
     }
 
-    /** Refuses while another member is being defragmented, or while a run could restart one. */
+    /** Refused while another member is being defragmented, or while a run could restart one. */
     public Defragmented defragment(String member, boolean compact, boolean force) {
-        var cluster = manifest.name();
-        var working = new Runs(server).atWork(cluster).filter(run -> !waitsForOperator(run));
-        if (working.isPresent()) {
-            throw new OperatorException(
-                    FailureKind.HELD_BY_ANOTHER_RUN,
-                    DEFRAGMENT.what(),
-                    cluster,
-                    "a run is in progress and may restart etcd members: "
-                            + working.get().summary(),
-                    "wait for it to finish: kubeone-client watch " + cluster);
+        var stub = start(DEFRAGMENT, new DefragmentRequest(manifest, member, compact, force));
+        return DEFRAGMENT.result(stub, manifest.name(), Defragmented.class);
+    }
+
+    /**
+     * Like {@link #defragment}, for all healthy members. The worker continues if this process exits.
+     *
+     * @param finished receives each member as soon as it is done
+     */
+    public Defragmentation defragmentAll(boolean compact, boolean force, Consumer<Defragmented> finished) {
+        var all = new WorkerRequest(
+                EtcdDefragmentAllWorkflow.class,
+                DEFRAGMENT.prefix(),
+                DEFRAGMENT.what(),
+                DEFRAGMENT.limit().multipliedBy(manifest.controlPlane().hosts().size()));
+        var stub = start(all, new DefragmentRequest(manifest, "", compact, force));
+        var shown = new LinkedHashSet<Defragmented>();
+        for (var open = true; open; ) {
+            open = staysOpen(stub);
+            doneSoFar(stub).stream().filter(shown::add).forEach(finished);
         }
-        return DEFRAGMENT.sendExclusively(
-                server, cluster, new DefragmentRequest(manifest, member, compact, force), Defragmented.class);
+        var result = all.result(stub, manifest.name(), Defragmentation.class);
+        result.done().stream().filter(shown::add).forEach(finished);
+        return result;
+    }
+
+    private WorkflowStub start(WorkerRequest kind, DefragmentRequest request) {
+        return kind.startExclusively(server, manifest.name(), Names.defragmentWorkflow(manifest.name()), request);
+    }
+
+    private static boolean staysOpen(WorkflowStub stub) {
+        try {
+            stub.getResult(2, TimeUnit.SECONDS, Defragmentation.class);
+            return false;
+        } catch (TimeoutException open) {
+            return true;
+        } catch (WorkflowFailedException reportedWithTheResult) {
+            return false;
+        }
+    }
+
+    private static List<Defragmented> doneSoFar(WorkflowStub stub) {
+        try {
+            return stub.query(EtcdDefragmentAllWorkflow.PROGRESS, Defragmentation.class)
+                    .done();
+        } catch (WorkflowException noWorker) {
+            // A query needs a worker, which may be restarting. The result has the same list.
+            return List.of();
+        }
     }
 
     public Disarmed disarm(String member, boolean force) {
         return DISARM.send(server, manifest.name(), new DisarmRequest(manifest, member, force), Disarmed.class);
-    }
-
-    private boolean waitsForOperator(RunDescription run) {
-        return new Runs(server)
-                .run(run.reference())
-                .snapshot()
-                .status()
-                .filter(status -> status.state().waitsForPerson())
-                .isPresent();
     }
 }

@@ -5,11 +5,14 @@ import static io.temporal.api.enums.v1.WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_P
 
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.Forecast;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunAttributes;
 import dev.kubeone.workflows.contract.RunSummary;
+import dev.kubeone.workflows.lock.DefragmentLock;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowOptions;
@@ -40,12 +43,27 @@ public final class Runs {
         var id = request.planOnly()
                 ? Names.planWorkflow(cluster, UUID.randomUUID().toString())
                 : Names.clusterWorkflow(cluster);
+        if (!request.planOnly()) {
+            requireNoDefragmentation(kind, cluster);
+        }
         try {
             return startWithAttributes(kind, id, request);
         } catch (WorkflowExecutionAlreadyStarted held) {
             var execution = held.getExecution();
             throw new ClusterHeldException(
                     cluster, new RunReference(execution.getWorkflowId(), execution.getRunId()), held);
+        }
+    }
+
+    /** The worker would only make the run wait. */
+    private void requireNoDefragmentation(RunKind kind, String cluster) {
+        if (DefragmentLock.defragments(server.client(), cluster)) {
+            throw new OperatorException(
+                    FailureKind.HELD_BY_ANOTHER_RUN,
+                    kind.verb(),
+                    cluster,
+                    "etcd is being defragmented",
+                    "retry when that has finished");
         }
     }
 

@@ -27,10 +27,10 @@ public record WorkerRequest(Class<?> workflow, String prefix, String what, Durat
         return result(start(server, cluster, request), cluster, result);
     }
 
-    /** Like {@link #send}, but refuses while an earlier request of this kind is open for the cluster. */
-    public <R> R sendExclusively(Server server, String cluster, Object request, Class<R> result) {
+    /** Starts the request, unless a workflow with this ID is open. */
+    WorkflowStub startExclusively(Server server, String cluster, String id, Object request) {
         try {
-            return send(server, cluster, prefix + "/" + cluster, request, result);
+            return start(server, cluster, id, request);
         } catch (WorkflowExecutionAlreadyStarted cause) {
             throw new OperatorException(
                     new Failure(
@@ -41,10 +41,6 @@ public record WorkerRequest(Class<?> workflow, String prefix, String what, Durat
                             "retry when it has finished"),
                     cause);
         }
-    }
-
-    private <R> R send(Server server, String cluster, String id, Object request, Class<R> result) {
-        return result(start(server, cluster, id, request), cluster, result);
     }
 
     /** Starts the request without waiting for its {@link #result}. */

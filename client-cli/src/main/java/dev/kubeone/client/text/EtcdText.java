@@ -64,7 +64,11 @@ public record EtcdText(EtcdStatus status) {
     private List<String> advice() {
         var lines = new ArrayList<String>();
         status.alarms().forEach(alarm -> lines.add("Alarm: " + cell(alarm.sentence())));
-        if (status.quorum() == EtcdStatus.Quorum.LOST) {
+        if (!status.wrongVoters().isEmpty()) {
+            lines.add("The raft voters on " + String.join(", ", status.wrongVoters())
+                    + " differ from the member list, so etcd can lose acknowledged writes.");
+            lines.add("To repair this, " + EtcdStatus.VOTERS_REMEDY);
+        } else if (status.quorum() == EtcdStatus.Quorum.LOST) {
             lines.add("Start the missing members. If they are gone for good, run: kubeone-client etcd recover");
         } else if (status.raised(EtcdAlarm.CORRUPT)) {
             lines.add(

@@ -14,9 +14,11 @@ import dev.kubeone.model.rehearsal.Rehearsal;
 import dev.kubeone.workflows.connection.WorkflowJson;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RehearseActivities;
+import dev.kubeone.workflows.lock.DefragmentLock;
 import dev.kubeone.workflows.orchestration.ApplyWorkflowImpl;
 import dev.kubeone.workflows.orchestration.CertificatesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ClientCertificateWorkflowImpl;
+import dev.kubeone.workflows.orchestration.EtcdDefragmentAllWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdDefragmentWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdDisarmWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdStatusWorkflowImpl;
@@ -37,10 +39,13 @@ import dev.kubeone.workflows.orchestration.UpgradeWorkflowImpl;
 import dev.kubeone.workflows.orchestration.WorkerKeyWorkflowImpl;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
+import io.temporal.common.interceptors.ActivityInboundCallsInterceptor;
+import io.temporal.common.interceptors.WorkerInterceptorBase;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
+import io.temporal.worker.WorkerFactoryOptions;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -49,6 +54,7 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -88,6 +94,14 @@ abstract class CommandCase {
             """;
 
     final TestWorkflowEnvironment temporal = TestWorkflowEnvironment.newInstance(TestEnvironmentOptions.newBuilder()
+            .setWorkerFactoryOptions(WorkerFactoryOptions.newBuilder()
+                    .setWorkerInterceptors(new WorkerInterceptorBase() {
+                        @Override
+                        public ActivityInboundCallsInterceptor interceptActivity(ActivityInboundCallsInterceptor next) {
+                            return defragmentLock().interceptActivity(next);
+                        }
+                    })
+                    .build())
             .setWorkflowClientOptions(WorkflowClientOptions.newBuilder()
                     .setDataConverter(WorkflowJson.dataConverter())
                     .build())
@@ -130,13 +144,24 @@ abstract class CommandCase {
                 HealthWorkflowImpl.class,
                 EtcdStatusWorkflowImpl.class,
                 EtcdDefragmentWorkflowImpl.class,
+                EtcdDefragmentAllWorkflowImpl.class,
                 EtcdDisarmWorkflowImpl.class,
                 MachinesWorkflowImpl.class,
                 RehearseWorkflowImpl.class,
                 WorkerKeyWorkflowImpl.class);
         worker.registerActivitiesImplementations(
-                cluster, (RehearseActivities) this::rehearsed, hostKeys, access, etcd, cluster.steps());
+                cluster,
+                (RehearseActivities) this::rehearsed,
+                hostKeys,
+                access,
+                etcd,
+                defragmentLock(),
+                cluster.steps());
         temporal.start();
+    }
+
+    private DefragmentLock defragmentLock() {
+        return new DefragmentLock(temporal.getWorkflowClient(), Duration.ofMillis(100));
     }
 
     @AfterEach

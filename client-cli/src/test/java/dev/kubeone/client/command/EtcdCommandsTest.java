@@ -5,14 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.client.Samples;
 import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.model.etcd.DefragmentRequest;
+import dev.kubeone.model.etcd.Defragmentation;
 import dev.kubeone.model.etcd.EtcdAlarm;
 import dev.kubeone.model.etcd.EtcdStatus;
 import dev.kubeone.model.health.Condition;
 import dev.kubeone.model.health.Health;
+import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.workflows.connection.WorkflowJson;
+import dev.kubeone.workflows.contract.DefragmentLockActivities;
+import dev.kubeone.workflows.contract.Names;
+import io.temporal.api.history.v1.HistoryEvent;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -132,6 +142,110 @@ final class EtcdCommandsTest extends KubeOneCase {
         assertThat(client("start-install -y")).isEqualTo(23);
 
         assertThat(client("etcd defragment cp-2")).isZero();
+    }
+
+    @Test
+    void noRunStartsDuringADefragmentationWhichNeedsNoClient() throws Exception {
+        var defragmentation = detachedDefragmentation();
+
+        assertThat(client("start-install -y")).isEqualTo(22);
+        assertThat(err()).contains("etcd is being defragmented");
+
+        etcd.gate.countDown();
+        assertThat(defragmentation.getResult(Defragmentation.class).done()).hasSize(3);
+    }
+
+    @Test
+    void aRetriedRunWaitsForTheDefragmentation() throws Exception {
+        cluster.plans(Samples.reset("cp-1"), Samples.reset());
+        var step = Samples.reset("cp-1").steps().findFirst().orElseThrow().name();
+        cluster.failing(step);
+        assertThat(client("start-reset -y")).isEqualTo(23);
+        detachedDefragmentation();
+        cluster.healed(step);
+
+        assertThat(client("retry prod")).isZero();
+        awaitDeferrals();
+
+        assertThat(cluster.ran).isEmpty();
+        etcd.gate.countDown();
+        assertThat(client("watch prod")).isZero();
+        assertThat(cluster.ran).contains(step);
+    }
+
+    @Test
+    void aRunThatNoClientHasCheckedWaitsBeforeItObserves() throws Exception {
+        cluster.plans(Samples.reset());
+        assertThat(client("start-reset -y")).isZero();
+        var request = WorkflowJson.dataConverter()
+                .fromPayloads(
+                        0,
+                        Optional.of(history()
+                                .get(0)
+                                .getWorkflowExecutionStartedEventAttributes()
+                                .getInput()),
+                        RunRequest.class,
+                        RunRequest.class);
+        detachedDefragmentation();
+
+        start("ResetWorkflow", Names.clusterWorkflow("prod"), request);
+        awaitDeferrals();
+
+        assertThat(history()).noneMatch(HistoryEvent::hasActivityTaskCompletedEventAttributes);
+        etcd.gate.countDown();
+        assertThat(client("watch prod")).isZero();
+    }
+
+    /** Returns while the first of all members is being defragmented. */
+    private WorkflowStub detachedDefragmentation() throws InterruptedException {
+        assertThat(client("etcd disarm --all")).isZero();
+        var request = new DefragmentRequest(etcd.disarmed.get(0).manifest(), "", false, false);
+        etcd.gate = new CountDownLatch(1);
+        var stub = start("EtcdDefragmentAllWorkflow", Names.defragmentWorkflow("prod"), request);
+        etcd.started.await();
+        return stub;
+    }
+
+    private WorkflowStub start(String type, String id, Object request) {
+        var stub = temporal.getWorkflowClient()
+                .newUntypedWorkflowStub(
+                        type,
+                        WorkflowOptions.newBuilder()
+                                .setWorkflowId(id)
+                                .setTaskQueue(Names.TASK_QUEUE)
+                                .build());
+        stub.start(request);
+        return stub;
+    }
+
+    private void awaitDeferrals() {
+        Awaitility.await()
+                .until(() -> history().stream()
+                                .map(event -> event.getActivityTaskFailedEventAttributes()
+                                        .getFailure()
+                                        .getApplicationFailureInfo()
+                                        .getType())
+                                .filter(DefragmentLockActivities.DEFERRED::equals)
+                                .count()
+                        >= 2);
+    }
+
+    private List<HistoryEvent> history() {
+        return temporal.getWorkflowClient()
+                .fetchHistory(Names.clusterWorkflow("prod"))
+                .getEvents();
+    }
+
+    @Test
+    void statusNamesTheRemedyForWrongVoters() {
+        etcd.third = Condition.unhealthy("cp-2 has no vote");
+        etcd.wrongVoters = List.of("cp-3");
+        etcd.quorum = EtcdStatus.Quorum.LOST;
+
+        assertThat(client("etcd status")).isEqualTo(11);
+        assertThat(out())
+                .contains("raft voters on cp-3", "backup create", "restore latest")
+                .doesNotContain("etcd recover");
     }
 
     @Test

@@ -26,6 +26,7 @@ final class ScriptedEtcd implements EtcdActivities {
     volatile Condition third = Condition.HEALTHY;
     volatile EtcdStatus.Quorum quorum = EtcdStatus.Quorum.PRESENT;
     volatile List<EtcdAlarm> alarms = List.of();
+    volatile List<String> wrongVoters = List.of();
     volatile boolean refuses;
     volatile CountDownLatch gate = new CountDownLatch(0);
     final CountDownLatch started = new CountDownLatch(1);
@@ -36,7 +37,7 @@ final class ScriptedEtcd implements EtcdActivities {
                 member(1, "ffffffffffffffff", MemberStatus.LEADER, Condition.HEALTHY),
                 member(2, "1e", MemberStatus.FOLLOWER, Condition.HEALTHY),
                 member(3, "2f", MemberStatus.FOLLOWER, third));
-        return new EtcdStatus(request.manifest().name(), "c1", quorum, members, alarms, List.of());
+        return new EtcdStatus(request.manifest().name(), "c1", quorum, members, alarms, List.of(), wrongVoters);
     }
 
     private static MemberStatus member(int number, String id, String role, Condition condition) {

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  * @param clusterId in hexadecimal; "" if no member responded
  * @param members one for each control plane host, followed by the members on no such host
  * @param unreachable why hosts of the manifest could not be checked
+ * @param wrongVoters the hosts whose member has, or will restart with, raft voters that differ from the member list
  */
 public record EtcdStatus(
         String cluster,
@@ -22,7 +23,13 @@ public record EtcdStatus(
         Quorum quorum,
         List<MemberStatus> members,
         List<EtcdAlarm> alarms,
-        List<Failure> unreachable) {
+        List<Failure> unreachable,
+        List<String> wrongVoters) {
+
+    /** What to do about {@link #wrongVoters}. A member that joins again would get the leader's voters. */
+    public static final String VOTERS_REMEDY =
+            "do not restart etcd or reboot a control plane; run kubeone-client backup create,"
+                    + " then kubeone-client restore latest";
 
     public enum Quorum {
         /** A member has a leader. */
@@ -37,6 +44,8 @@ public record EtcdStatus(
         members = List.copyOf(members);
         alarms = List.copyOf(alarms);
         unreachable = List.copyOf(unreachable);
+        // Absent from the results of older workers.
+        wrongVoters = wrongVoters == null ? List.of() : List.copyOf(wrongVoters);
     }
 
     /** Returns the worst result of all checks. */

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.check;
 
+import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -53,6 +54,15 @@ public abstract class HostCheck<F extends Record> {
     /** Override this to add the shell functions that the collector uses. */
     public Script collector() {
         return Script.file(Script.directory(getClass()) + "collect.sh").with("check/functions.sh");
+    }
+
+    /**
+     * Derives more facts from raw output, which is not stored.
+     *
+     * @param report the lines that the collector printed with {@code say report.<name>}; at least one
+     */
+    public List<CheckFact> derived(List<String> report) {
+        return List.of();
     }
 
     /** The collector's inputs. */

@@ -1,9 +1,12 @@
 package dev.kubeone.steps.etcd;
 
+import dev.kubeone.model.etcd.EtcdStatus;
+import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.network.IpAddress;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
+import dev.kubeone.steps.etcd.report.MemberReport;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
@@ -28,6 +31,8 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
      * @param corruptMembers IDs of the members with a CORRUPT alarm
      * @param damage the error with which a member without a leader reports unusable data
      * @param generation increases with each restore and recovery; absent before the first one
+     * @param wrongVoters how raft's voters differ from the member list, now or after a restart
+     * @param unknownVoters why they could not be compared
      */
     public record Facts(
             Optional<String> alarm,
@@ -38,7 +43,21 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
             List<String> peers,
             List<String> corruptMembers,
             Optional<String> damage,
-            Optional<String> generation) {
+            Optional<String> generation,
+            Optional<String> wrongVoters,
+            Optional<String> unknownVoters) {
+
+        /** Whether the member does not serve because its data directory is empty. */
+        public boolean lostItsData() {
+            return damage.filter("no write-ahead log"::equals).isPresent();
+        }
+
+        public Optional<Problem> votersProblem() {
+            return wrongVoters
+                    .map(how ->
+                            new Problem("etcd can lose acknowledged writes, because " + how, EtcdStatus.VOTERS_REMEDY))
+                    .or(() -> unknownVoters.map(why -> Problem.unknown("etcd's voters", why)));
+        }
 
         public long generationNumber() {
             return generation.map(Long::parseLong).orElse(0L);
@@ -51,7 +70,7 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
      * @param leader "" if the member has no leader
      * @param size of the database file, in bytes
      * @param sizeInUse the part of it that defragmenting keeps
-     * @param quota in bytes; the member's flag, or etcd's default
+     * @param quota in bytes; 0 if it is unknown or disabled
      */
     public record Status(
             String clusterId,
@@ -94,7 +113,12 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
 
     @Override
     public Script collector() {
-        return super.collector().with("check/curl.sh", "etcd/etcd.sh", "etcd/etcd-store.sh");
+        return MemberReport.printedBy(super.collector()).with("etcd/etcd-store.sh");
+    }
+
+    @Override
+    public List<CheckFact> derived(List<String> report) {
+        return ObservedMember.facts(MemberReport.of(String.join("\n", report)));
     }
 
     /** With an alarm etcd is read-only, and so is the API. */
@@ -122,9 +146,10 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
                                 "move it elsewhere"));
     }
 
-    /** All members return the same list, so only the first control plane reports it. */
     @Override
     public void findings(ClusterView view, HostView host, BiConsumer<String, Problem> report) {
+        of(host).votersProblem().ifPresent(problem -> report.accept("voters", problem));
+        // All members return the same list, so only the first control plane reports it.
         if (view.firstControlPlane().filter(host::equals).isPresent()) {
             of(host).unstartedMembers()
                     .forEach(url -> report.accept(

@@ -27,9 +27,28 @@ public final class EtcdQuorum implements Guard {
     public static Optional<Problem> problem(ClusterView view) {
         var clusters = EtcdCluster.all(view);
         if (clusters.isEmpty()) {
-            return lost(view);
+            return withoutData(view).or(() -> lost(view));
         }
         return EtcdCluster.current(view).isPresent() ? Optional.empty() : Optional.of(split(view, clusters));
+    }
+
+    /** A member without data exits, and can only join again while the others have a quorum. */
+    private static Optional<Problem> withoutData(ClusterView view) {
+        var members = EtcdCluster.candidates(view).stream()
+                .filter(host -> host.member() || !host.facts().reachable())
+                .toList();
+        // During an installation, the member may not have started yet.
+        var empty = members.stream()
+                .filter(host ->
+                        host.facts().cluster().complete() && ETCD.of(host).lostItsData())
+                .toList();
+        if (empty.isEmpty() || empty.size() * 2 < members.size()) {
+            return Optional.empty();
+        }
+        return Problem.of(
+                "etcd cannot start on " + hostNames(empty.stream()) + ", because its data is missing",
+                "if the data is on a disk that is not mounted, mount it; otherwise run: kubeone-client "
+                        + (empty.size() == members.size() ? "restore latest" : "etcd recover --from HOST"));
     }
 
     private static Optional<Problem> lost(ClusterView view) {

@@ -2,13 +2,12 @@
 # Purpose: read the members from the database file of this host's etcd. Up to 3.5, etcd uses and reports a separate
 #          store. From 3.6 on, it uses the database. The two can differ:
 #          https://etcd.io/blog/2025/zombie_members_upgrade/
-# Inputs:  ETCD_DATABASE   the database file; defaults to kubeadm's location
+#          No tool in the image of etcd 3.5 prints them.
+# Inputs:  none
 # Effect:  none
 
 # The file is a bbolt database. Each page has a 16-byte header, followed by 16 bytes per entry that locate its key and value.
 # Branch entries point to other pages. A bucket's value starts with its root page number or contains an inline page.
-database=${ETCD_DATABASE:-/var/lib/etcd/member/snap/db}
-
 # etcd reuses pages while they are read, so each page is read with one call and validated before any number in it is trusted.
 
 # load <offset> <length>: into the array "bytes"
@@ -77,9 +76,9 @@ each_bucket() {
   visit_page "$n" 0 "$1"
 }
 
-# stored_members [seconds]: a line of JSON for each, once two reads agree. Fails if they do not in time.
+# stored_members <database file> <seconds>: a line of JSON for each, once two reads agree. Fails if they do not in time.
 stored_members() {
-  local deadline=$((SECONDS + ${1:-10})) found before=
+  local database=$1 deadline=$((SECONDS + $2)) found before=
   while ((SECONDS < deadline)); do
     if found=$(each_bucket print_if_members) && [[ -n $found ]]; then
       if [[ $found == "$before" ]]; then

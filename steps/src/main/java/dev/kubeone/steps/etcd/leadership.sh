@@ -23,9 +23,9 @@ newest_peer() {
 # If this fails, etcd still hands over when it exits.
 hand_over_leadership() {
   local status own peer response
-  status=$(ask_etcd /v3/maintenance/status -f -d '{}' 2>/dev/null) || return 0
-  own=$(json_strings member_id <<<"$status")
-  if [[ $status != *"\"leader\":\"$own\""* ]]; then return 0; fi
+  status=$(ask_status '' 2>/dev/null) || return 0
+  own=$(etcd_field member_id "$status")
+  if [[ $(etcd_field leader "$status") != "$own" ]]; then return 0; fi
   if ! peer=$(newest_peer "$own") || [[ -z $peer ]]; then return 0; fi
   if response=$(ask_etcd /v3/maintenance/transfer-leadership -f -d "{\"targetID\":\"$peer\"}" 2>&1); then
     printf 'etcd member %x is now the leader\n' "$peer"

@@ -3,6 +3,7 @@ package dev.kubeone.steps.health;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.etcd.EtcdAlarm;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ComponentFacts;
 import dev.kubeone.model.failure.OperatorException;
@@ -13,6 +14,8 @@ import dev.kubeone.model.health.ClusterHealth.StaticPod;
 import dev.kubeone.model.health.Condition;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.steps.etcd.report.MemberReport;
+import dev.kubeone.steps.etcd.report.MemberReports;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.kubernetes.ClusterApis;
@@ -29,8 +32,7 @@ import java.util.stream.Stream;
 
 /** Checks a cluster over SSH and its API. It writes nothing, and relies on no record of an earlier run. */
 public final class HealthObserver {
-    static final Script SCRIPT =
-            Script.file("health/host-health.sh").with("check/curl.sh", "controlplane/health.sh", "etcd/etcd.sh");
+    static final Script SCRIPT = MemberReport.printedBy(Script.file("health/host-health.sh"));
 
     /** More than the sum of the limits of the script's probes. */
     private static final Duration LIMIT = Duration.ofSeconds(40);
@@ -69,7 +71,7 @@ public final class HealthObserver {
                         .toList(),
                 NodeHealth.of(reports, api.facts()),
                 controlPlanes.stream().flatMap(HealthObserver::staticPods).toList(),
-                EtcdMembers.of(controlPlanes),
+                etcd(manifest.name(), controlPlanes),
                 api.workloads().stream()
                         .sorted(Comparator.comparing(Workload::key))
                         .map(HealthObserver::component)
@@ -106,6 +108,33 @@ public final class HealthObserver {
         } catch (OperatorException e) {
             return ApiReport.unknown(e.failure().why());
         }
+    }
+
+    /** Returns a member for each host, followed by the members that belong to none of them. */
+    static List<ClusterHealth.EtcdMember> etcd(String cluster, List<HostReport> controlPlanes) {
+        var status = new MemberReports(controlPlanes.stream()
+                        .map(host -> new MemberReports.OnHost(host.host(), host.etcd()))
+                        .toList())
+                .status(cluster);
+        return status.members().stream()
+                .map(member -> new ClusterHealth.EtcdMember(
+                        member.name().isEmpty() ? String.join(",", member.peerUrls()) : member.name(),
+                        member.host(),
+                        member.id(),
+                        member.role(),
+                        member.version().isEmpty() ? imageVersion(member.host(), controlPlanes) : member.version(),
+                        member.healthy() && status.raised(EtcdAlarm.NOSPACE)
+                                ? Condition.unhealthy("its health check failed: ALARM NOSPACE")
+                                : member.condition()))
+                .toList();
+    }
+
+    private static String imageVersion(String name, List<HostReport> controlPlanes) {
+        return controlPlanes.stream()
+                .filter(host -> host.name().equals(name))
+                .map(host -> host.version("etcd").replaceFirst("-\\d+$", ""))
+                .findFirst()
+                .orElse("");
     }
 
     private static Stream<StaticPod> staticPods(HostReport host) {

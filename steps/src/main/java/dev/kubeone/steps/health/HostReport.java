@@ -1,11 +1,9 @@
 package dev.kubeone.steps.health;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.health.Condition;
 import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.steps.etcd.report.MemberReport;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -29,10 +27,10 @@ record HostReport(
         HostConfig host,
         boolean controlPlane,
         Map<String, String> values,
+        MemberReport etcd,
         @Nullable Failure failure) {
     static final Condition UNREACHABLE = Condition.unknown("the host could not be checked");
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Pattern NODE = Pattern.compile("CN=system:node:([^,]+)");
     private static final String CERTIFICATE = "certificate.";
 
@@ -42,11 +40,11 @@ record HostReport(
                 .map(line -> line.split("=", 2))
                 .filter(parts -> parts.length == 2)
                 .forEach(parts -> values.put(parts[0], parts[1].strip()));
-        return new HostReport(host, controlPlane, values, null);
+        return new HostReport(host, controlPlane, values, MemberReport.of(output), null);
     }
 
     static HostReport failed(HostConfig host, boolean controlPlane, Failure failure) {
-        return new HostReport(host, controlPlane, Map.of(), failure);
+        return new HostReport(host, controlPlane, Map.of(), MemberReport.failed(failure), failure);
     }
 
     String name() {
@@ -100,15 +98,6 @@ record HostReport(
             case "UNHEALTHY" -> Condition.unhealthy(reason);
             default -> Condition.unknown(reason);
         };
-    }
-
-    /** Returns etcd's "health", "members" or "status" response, or a missing node if there is none that is readable. */
-    JsonNode etcd(String response) {
-        try {
-            return JSON.readTree(values.getOrDefault("etcd." + response, ""));
-        } catch (JsonProcessingException unreadable) {
-            return JSON.missingNode();
-        }
     }
 
     List<String> certificateNames() {

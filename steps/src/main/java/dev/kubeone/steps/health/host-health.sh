@@ -19,11 +19,7 @@ has_manifest() {
     sed -nE "/^ +(- )?image: *\"?[^ \"@]*:v?([^:/\"@ ]+)(\"|@.*)?\$/ {s//version.$1=\2/p; q}" "$kubernetes/manifests/$1.yaml"
     return 0
   fi
-  if [[ $1 == etcd && $(flag_of kube-apiserver etcd-servers 127.0.0.1) != *127.0.0.1* ]]; then
-    echo "health.$1=UNKNOWN the cluster uses an external etcd"
-  else
-    echo "health.$1=UNHEALTHY $kubernetes/manifests/$1.yaml is missing"
-  fi
+  echo "health.$1=UNHEALTHY $kubernetes/manifests/$1.yaml is missing"
   return 1
 }
 
@@ -51,21 +47,6 @@ probe() {
     0:*) echo "health.$1=UNKNOWN $3 returned ${response##*$'\n'}" ;;
     *) no_response "$1" "$code" "$(grep -m 1 '^curl: ' <<<"$response" || true)" ;;
   esac
-}
-
-probe_etcd() {
-  local response code=0
-  has_manifest etcd || return 0
-  # A member without quorum takes seven seconds to report it.
-  response=$(ask_etcd /health --max-time 9 2>&1) || code=$?
-  if ((code != 0)); then
-    no_response etcd "$code" "$(grep -m 1 '^curl: ' <<<"$response" || true)"
-    return 0
-  fi
-  echo "etcd.health=${response//$'\n'/ }"
-  # These only add details. Without them, the member's ID and role are reported as unknown.
-  if response=$(ask_etcd /v3/cluster/member/list -f -d '{}' 2>/dev/null); then echo "etcd.members=${response//$'\n'/ }"; fi
-  if response=$(ask_etcd /v3/maintenance/status -f -d '{}' 2>/dev/null); then echo "etcd.status=${response//$'\n'/ }"; fi
 }
 
 # certificate <name>: prints the first certificate on standard input, and never a key that follows it
@@ -98,6 +79,9 @@ at_once() { printf '%s\n' "$("$@")"; }
 at_once probe kube-apiserver 6443 /readyz &
 at_once probe kube-controller-manager 10257 /healthz &
 at_once probe kube-scheduler 10259 /healthz &
-etcd=$(probe_etcd)
+etcd=$(
+  has_manifest etcd || true # for the version of a member that does not respond
+  report_etcd with-health
+)
 wait
 printf '%s\n' "$etcd"

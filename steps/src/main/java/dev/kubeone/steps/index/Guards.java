@@ -5,6 +5,7 @@ import dev.kubeone.steps.addons.UserDataPruned;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.cloud.AwsNodeNames;
 import dev.kubeone.steps.endpoint.SameEndpoint;
+import dev.kubeone.steps.etcd.data.EtcdVoters;
 import dev.kubeone.steps.helm.ChartsCanBeFetched;
 import dev.kubeone.steps.nodes.MovedNodes;
 import dev.kubeone.steps.nodes.NodeIdentity;
@@ -58,6 +59,7 @@ public final class Guards {
                                 new NotInAnotherCluster(),
                                 new SameRole(),
                                 new SameEndpoint(),
+                                new EtcdVoters(),
                                 HostGuard.of(
                                         "HostJoined",
                                         (view, host) -> host.member()
@@ -92,7 +94,12 @@ public final class Guards {
                         new ChartsCanBeFetched(),
                         new UserDataPruned());
             case INSTALL ->
-                Stream.of(new UnhealthyComponents(), new NodeIdentity(), new AwsNodeNames(), new UnsupportedFields());
+                Stream.of(
+                        new UnhealthyComponents(),
+                        new NodeIdentity(),
+                        new AwsNodeNames(),
+                        new UnsupportedFields(),
+                        new EtcdVoters());
             case JOIN -> Stream.of(new TakenOver());
         };
         return Stream.concat(others, HostChecks.ALL.stream().flatMap(check -> check.guards(scope)));

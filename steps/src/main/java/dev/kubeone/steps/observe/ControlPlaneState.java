@@ -1,12 +1,10 @@
 package dev.kubeone.steps.observe;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.model.facts.SafetyFacts.ApiUse;
 import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
 import dev.kubeone.model.facts.SafetyFacts.Probe;
-import dev.kubeone.steps.etcd.EtcdResponses;
+import dev.kubeone.model.health.Health;
+import dev.kubeone.steps.etcd.report.MemberReport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -15,27 +13,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** Reads what {@code control-plane-state.sh} prints about one host. */
 final class ControlPlaneState {
-    private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String UNKNOWN = "unknown.";
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
 
     private final String host;
     private final Map<String, String> values = new TreeMap<>();
     private final List<ApiUse> deprecated = new ArrayList<>();
-    private final List<JsonNode> stored = new ArrayList<>();
+    private final MemberReport member;
 
     ControlPlaneState(String host, String output) {
         this.host = host;
+        this.member = MemberReport.of(output);
         output.lines().forEach(line -> {
             if (line.startsWith("deprecated=")) {
                 deprecated(line);
-            } else if (line.startsWith("stored=")) {
-                stored.add(parse(line.substring(line.indexOf('=') + 1)));
             } else if (line.contains("=")) {
                 values.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
             }
@@ -59,57 +53,27 @@ final class ControlPlaneState {
     }
 
     EtcdFacts etcd() {
-        var problem = problem();
-        var unknown = unknown(problem.isEmpty());
-        if (!problem.isEmpty() || unknown.containsKey(Probe.MEMBER)) {
-            return new EtcdFacts(host, problem, 0, 0, List.of(), List.of(), unknown);
-        }
-        var alarms = StreamSupport.stream(answer("alarms").path("alarms").spliterator(), false)
-                .map(alarm -> alarm.path("alarm").asText())
-                .filter(alarm -> !alarm.isEmpty() && !alarm.equals("NONE"))
-                .distinct()
-                .sorted()
-                .toList();
-        return new EtcdFacts(
-                host,
-                "",
-                EtcdResponses.voting(answer("members")),
-                answer("status").path("dbSize").asLong(),
-                alarms,
-                EtcdResponses.unlike(answer("members"), stored),
-                unknown);
-    }
-
-    /** Only direct evidence counts: a refused connection, or etcd's own report. */
-    private String problem() {
-        var health = answer("health");
-        if (!health.has("health") || EtcdResponses.healthy(health)) {
-            return values.getOrDefault("refused", "");
-        }
-        var reason = health.path("reason").asText();
-        return reason.isEmpty() ? "it reports no reason" : reason;
-    }
-
-    private Map<Probe, String> unknown(boolean includingMember) {
+        var health = member.health();
         var unknown = new EnumMap<Probe, String>(Probe.class);
-        // Each response is an error object, or no JSON at all, unless it has this field.
-        Stream.of("health/health", "members/members", "status/dbSize", "alarms/header")
-                .map(path -> path.split("/"))
-                .filter(path -> !answer(path[0]).has(path[1]))
-                .findFirst()
-                .ifPresent(path -> unknown.put(Probe.MEMBER, unreadable(path[0])));
+        if (health.health() == Health.UNKNOWN) {
+            unknown.put(Probe.MEMBER, health.reason());
+        }
         for (var probe : Probe.values()) {
             Optional.ofNullable(values.get(UNKNOWN + probe)).ifPresent(reason -> unknown.put(probe, reason));
         }
-        if (!includingMember) {
-            unknown.remove(Probe.MEMBER);
+        if (health.health() != Health.HEALTHY) {
+            var problem = health.health() == Health.UNHEALTHY ? health.reason() : "";
+            return new EtcdFacts(host, problem, 0, 0, List.of(), List.of(), unknown);
         }
-        return unknown;
-    }
-
-    private String unreadable(String key) {
-        var message = answer(key).path("message").asText();
-        return "its " + key + " request returned " + (message.isEmpty() ? "no readable response" : message);
+        var status = member.status();
+        return new EtcdFacts(
+                host,
+                "",
+                member.startedVoters(),
+                status.bytes(),
+                status.alarmTypes(),
+                member.storedDifferences(),
+                unknown);
     }
 
     private void deprecated(String line) {
@@ -127,19 +91,6 @@ final class ControlPlaneState {
                     String.join("/", resource).replaceFirst("/$", ""),
                     removed,
                     host));
-        }
-    }
-
-    private JsonNode answer(String key) {
-        return parse(values.getOrDefault(key, "{}"));
-    }
-
-    private static JsonNode parse(String json) {
-        try {
-            return JSON.readTree(json);
-        } catch (JsonProcessingException e) {
-            // An unreadable response lacks the expected fields and is reported as unknown.
-            return JSON.createObjectNode();
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.kubeone.model.facts.HostFacts.Os;
 import dev.kubeone.model.facts.HostFacts.Software;
 import dev.kubeone.model.facts.RecordFacts;
 import dev.kubeone.model.facts.RecordFacts.FileDrift;
+import dev.kubeone.steps.index.HostChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +150,12 @@ public final class HostFactsParser {
                                 key.substring(CHECK.length()) + "." + parts.get(0), parts.subList(1, parts.size()))));
             }
         });
+        for (var check : HostChecks.ALL) {
+            var report = all("report." + check.name());
+            if (!report.isEmpty()) {
+                facts.addAll(check.derived(report));
+            }
+        }
         return facts;
     }
 

@@ -26,7 +26,7 @@ public final class Inspections {
             return view.inspecting(new RestorePointReader(services.hosts(), services.backups()).read(view));
         }
         if (kind.needs(RunKind.Facts.ETCD_DATA) && !Planner.isComplete(kind, view)) {
-            return view.inspecting(new Survivors(MemberDataReader.read(view, services.hosts())));
+            return view.inspecting(new Survivors(MemberDataReader.readIncludingStopped(view, services.hosts())));
         }
         if (kind.needs(RunKind.Facts.CREDENTIAL_USERS) && !Planner.isComplete(kind, view)) {
             return withDependents(view, services);

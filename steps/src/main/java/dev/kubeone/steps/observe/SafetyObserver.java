@@ -11,6 +11,7 @@ import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
 import dev.kubeone.model.manifest.DrainPolicy;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.steps.drain.Drain;
+import dev.kubeone.steps.etcd.report.MemberReport;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.kubeadm.KubeadmSettings;
 import dev.kubeone.steps.kubernetes.ClusterApi;
@@ -29,7 +30,7 @@ import java.util.TreeMap;
 /** Collects the facts that determine whether a running cluster can be changed safely. */
 public final class SafetyObserver {
     /** More than the sum of the limits of the script's probes. */
-    private static final Duration LIMIT = Duration.ofSeconds(50);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** Limits the size of the facts, which are stored in histories. */
     private static final int MOST = 500;
@@ -93,8 +94,8 @@ public final class SafetyObserver {
     }
 
     private ControlPlaneState state(HostConfig host) {
-        var script = Script.file("observe/control-plane-state.sh")
-                .with("etcd/etcd.sh", "etcd/etcd-store.sh")
+        var script = MemberReport.printedBy(Script.file("observe/control-plane-state.sh"))
+                .with("etcd/etcd-store.sh")
                 .text();
         try {
             var result = hosts.session(HostAddresses.of(host))

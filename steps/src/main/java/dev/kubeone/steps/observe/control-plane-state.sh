@@ -1,30 +1,13 @@
 #!/usr/bin/env bash
 # Purpose: check whether this control plane can be changed safely: its etcd member, and deprecated APIs in use.
 # Inputs:  none
-# Effect:  none; prints health=, members=, status=, alarms= with a line of JSON each, and stored= and deprecated= lines.
-#          A probe that fails prints unknown.<PROBE>=<reason>, or refused= if nothing listens on etcd's port.
+# Effect:  none; prints the report of etcd/report/report.sh, and deprecated= lines. A probe that fails prints
+#          unknown.<PROBE>=<reason>.
 
-# query <key> <path> [curl arguments…]: prints etcd's response and keeps it in "response"
-query() {
-  local code=0
-  response=$(ask_etcd "${@:2}" 2>&1) || code=$?
-  response=${response//$'\n'/ }
-  case $code in
-    0) echo "$1=$response" ;;
-    7) echo "refused=${response#curl: (*) }" ;;
-    *) echo "unknown.MEMBER=${response#curl: (*) }" ;;
-  esac
-  return "$code"
-}
-
-if query health /health && query members /v3/cluster/member/list -d '{}' &&
-  query alarms /v3/maintenance/alarm -d '{"action":"GET"}' && query status /v3/maintenance/status -d '{}' &&
-  [[ $response == *'"version":"3.5.'* ]]; then
-  if members=$(stored_members); then
-    echo "stored=${members//$'\n'/$'\n'stored=}"
-  else
-    echo "unknown.DATABASE=no two consistent reads of etcd's database file within 10 s"
-  fi
+report=$(report_etcd with-health)
+echo "$report"
+if [[ $(etcd_field version "$report") == 3.5.* ]] && ! report_stored_members 10; then
+  echo "unknown.DATABASE=no two consistent reads of etcd's database file within 10 s"
 fi
 
 # Query the local API server, because a load balancer could choose any backend.

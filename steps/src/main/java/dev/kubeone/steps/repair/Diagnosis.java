@@ -55,8 +55,11 @@ final class Diagnosis {
 
     private static Optional<Defect> ofMember(EtcdCluster cluster, HostView host, Optional<Member> member) {
         var facts = ETCD.of(host);
-        if (!host.facts().cluster().etcdData()) {
-            return Optional.of(new Defect(host, "its etcd data is missing", member, host.ready()));
+        // The kubelet may use the local API server, which needs the member. Its Node stays Ready for a while without
+        // it.
+        var drains = host.ready() && host.facts().cluster().apiHealthy();
+        if (!host.facts().cluster().etcdData() || facts.lostItsData()) {
+            return Optional.of(new Defect(host, "its etcd data is missing", member, drains));
         }
         if (cluster.contains(host)) {
             // With this alarm, etcd refuses the writes that a drain needs.
@@ -66,14 +69,14 @@ final class Diagnosis {
         if (facts.status()
                 .filter(status -> !cluster.isSame(status) || !status.leader().isEmpty())
                 .isPresent()) {
-            // API servers also read from that member until it is stopped.
+            // The host's API server reads from that member until it is stopped.
             return Optional.of(new Defect(host, "its etcd member belongs to a different etcd cluster", member, false));
         }
         if (member.isEmpty()) {
             return Optional.of(new Defect(host, "its etcd member was removed from the cluster", member, false));
         }
         return facts.damage()
-                .map(error -> new Defect(host, "its etcd data is unusable (" + error + ")", member, host.ready()));
+                .map(error -> new Defect(host, "its etcd data is unusable (" + error + ")", member, drains));
     }
 
     /** Returns the members that are down and belong to no host of the manifest. */

@@ -5,7 +5,7 @@ import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.steps.etcd.EtcdCluster;
 import dev.kubeone.steps.plan.ClusterView;
 
-/** API servers use the member on every control plane. If one has other data, objects appear to be missing at random. */
+/** If a member has other data, the objects that the API returns depend on which API server responds. */
 public final class MixedEtcd {
     private MixedEtcd() {}
 

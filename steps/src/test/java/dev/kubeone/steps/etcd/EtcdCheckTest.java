@@ -19,7 +19,7 @@ class EtcdCheckTest {
 
     @Test
     void anAlarmBlocksWithoutTheApi() {
-        member("echo '{\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}'");
+        member("echo '{\"header\":{\"member_id\":\"1\"},\"errors\":[\"memberID:1 alarm:NOSPACE \"]}'");
 
         assertThat(host.observe(ETCD).alarm()).contains("NOSPACE");
         assertThat(host.messages()).anyMatch(text -> text.matches("EtcdAlarm: .*NOSPACE.*"));
@@ -28,7 +28,7 @@ class EtcdCheckTest {
     @Test
     void aMemberWithoutANameNeverStarted() {
         member(
-                "echo '{\"members\":[{\"ID\":\"1\",\"name\":\"cp-1\",\"peerURLs\":[\"https://192.0.2.11:2380\"]},{\"ID\":\"2\",\"peerURLs\":[\"https://192.0.2.19:2380\"]}]}'");
+                "echo '{\"header\":{\"member_id\":\"1\"},\"leader\":\"1\",\"members\":[{\"ID\":\"1\",\"name\":\"cp-1\",\"peerURLs\":[\"https://192.0.2.11:2380\"]},{\"ID\":\"2\",\"peerURLs\":[\"https://192.0.2.19:2380\"]}]}'");
 
         assertThat(host.observe(ETCD).unstartedMembers()).containsExactly("https://192.0.2.19:2380");
         assertThat(host.messages()).anyMatch(text -> text.contains("https://192.0.2.19:2380"));

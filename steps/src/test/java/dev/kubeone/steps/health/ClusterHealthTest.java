@@ -25,8 +25,12 @@ class ClusterHealthTest {
 
     @Test
     void aMemberOnAnUnreachableHostIsUnknownAndIsListedOnce() {
-        var members = EtcdMembers.of(List.of(
-                etcd(1, "10", "true", MEMBERS), etcd(2, "18446744073709551615", "true", MEMBERS), unreachable(3)));
+        var members = HealthObserver.etcd(
+                "demo",
+                List.of(
+                        etcd(1, "10", "true", MEMBERS),
+                        etcd(2, "18446744073709551615", "true", MEMBERS),
+                        unreachable(3)));
 
         assertThat(members)
                 .extracting(
@@ -42,11 +46,14 @@ class ClusterHealthTest {
 
     @Test
     void aHealthyEtcdOutsideTheClusterIsUnhealthy() {
-        var members = EtcdMembers.of(List.of(
-                etcd(1, "10", "true", "[{\"ID\":\"10\",\"name\":\"cp-1\"}]"),
-                etcd(2, "77", "true", "[{\"ID\":\"77\",\"name\":\"cp-2\"}]")));
+        var members = HealthObserver.etcd(
+                "demo",
+                List.of(
+                        etcd(1, "10", "true", "[{\"ID\":\"10\",\"name\":\"cp-1\"}]"),
+                        etcd(2, "77", "true", "[{\"ID\":\"77\",\"name\":\"cp-2\"}]")));
 
-        assertThat(members.get(1).condition()).isEqualTo(Condition.unhealthy("not in the member list of cp-1"));
+        assertThat(members.get(1).condition())
+                .isEqualTo(Condition.unhealthy("its member list differs from that on cp-1"));
     }
 
     @Test
@@ -54,7 +61,7 @@ class ClusterHealthTest {
         var list =
                 "[{\"ID\":\"10\",\"name\":\"cp-1\"},{\"ID\":\"2\",\"name\":\"old\"},{\"ID\":\"3\",\"peerURLs\":[\"https://x:1\"]}]";
 
-        assertThat(EtcdMembers.of(List.of(etcd(1, "10", "false", list))))
+        assertThat(HealthObserver.etcd("demo", List.of(etcd(1, "10", "false", list))))
                 .extracting(EtcdMember::name, each -> each.condition().health())
                 .containsExactly(
                         tuple("cp-1", Health.UNHEALTHY),
@@ -64,7 +71,7 @@ class ClusterHealthTest {
 
     @Test
     void anUnreadableEtcdResponseIsUnknown() {
-        assertThat(EtcdMembers.of(List.of(report(1, "etcd.health=<html>")))
+        assertThat(HealthObserver.etcd("demo", List.of(report(1, "etcd.health=<html>")))
                         .get(0)
                         .condition()
                         .health())
@@ -112,8 +119,8 @@ class ClusterHealthTest {
     private static HostReport etcd(int host, String id, String healthy, String members) {
         return report(host, """
                 etcd.health={"health":"%s"}
-                etcd.members={"header":{"member_id":"%s"},"members":%s}
-                etcd.status={"version":"3.6.5","leader":"10"}
+                etcd.status={"header":{"cluster_id":"5","member_id":"%s"},"version":"3.6.5","leader":"10"}
+                etcd.members={"members":%s}
                 """.formatted(healthy, id, members));
     }
 

@@ -54,8 +54,8 @@ class HostHealthScriptTest {
 
     @Test
     void anEtcdThatTimesOutIsUnknown() throws Exception {
-        assertThat(report("echo 'curl: (28) Timed out'; return 28").condition("etcd"))
-                .isEqualTo(Condition.unknown("Timed out"));
+        assertThat(report("echo 'curl: (28) Timed out'; return 28").etcd().health())
+                .isEqualTo(Condition.unknown("its status request failed: Timed out"));
     }
 
     @Test

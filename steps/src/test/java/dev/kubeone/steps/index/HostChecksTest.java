@@ -27,7 +27,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The contract of every host check. */
 class HostChecksTest {
     /** Reported by Java code. */
-    private static final Set<String> NOT_LITERAL = Set.of("closed", "forwardingRefused");
+    private static final Set<String> NOT_LITERAL = Set.of(
+            "closed",
+            "forwardingRefused",
+            "alarm",
+            "unstartedMembers",
+            "status",
+            "members",
+            "peers",
+            "corruptMembers",
+            "wrongVoters",
+            "unknownVoters");
 
     static List<HostCheck<?>> checks() {
         return HostChecks.ALL;

@@ -22,14 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ControlPlaneStateTest {
     private static final int PAGE = 4096;
+    private static final String STATUS = "etcd.status={\"header\":{\"member_id\":\"1\"},\"leader\":\"1\"}\n";
 
     @Test
     void aHealthyMemberWithAnAlarmAndADeprecatedApi() {
         var state = new ControlPlaneState("cp-1", """
-                health={"health":"true","reason":""}
-                members={"header":{},"members":[{"ID":"1","name":"cp-1"},{"ID":"2","name":"cp-2"},{"ID":"3","name":"","isLearner":true}]}
-                status={"version":"3.6.5","dbSize":"2297856","leader":"1"}
-                alarms={"header":{},"alarms":[{"memberID":"1","alarm":"NOSPACE"},{"memberID":"2","alarm":"NOSPACE"}]}
+                etcd.health={"health":"true","reason":""}
+                etcd.members={"header":{},"members":[{"ID":"1","name":"cp-1"},{"ID":"2","name":"cp-2"},{"ID":"3","name":"","isLearner":true}]}
+                etcd.status={"version":"3.6.5","dbSize":"2297856","header":{"member_id":"1"},"errors":["memberID:1 alarm:NOSPACE ","memberID:2 alarm:NOSPACE "],"leader":"1"}
                 deprecated=group="flowcontrol.apiserver.k8s.io",removed_release="1.32",resource="flowschemas",subresource="",version="v1beta3"} 1
                 deprecated=group="",removed_release="",resource="endpoints",subresource="",version="v1"} 1
                 """);
@@ -45,14 +45,13 @@ class ControlPlaneStateTest {
     void findsMembersPresentOnlyInDatabase(@TempDir Path folder) throws Exception {
         var stored = storedMembers(database(folder), 10)
                 .lines()
-                .map(line -> "stored=" + line + "\n")
+                .map(line -> "etcd.stored=" + line + "\n")
                 .collect(Collectors.joining());
 
         var answers = """
-                health={"health":"true"}
-                status={"dbSize":"1"}
-                alarms={"header":{}}
-                members={"members":[{"ID":"2343026294211479585","name":"b"},{"ID":"15985099378392235387","name":"a"},\
+                etcd.health={"health":"true"}
+                etcd.status={"header":{"member_id":"1"},"leader":"1"}
+                etcd.members={"members":[{"ID":"2343026294211479585","name":"b"},{"ID":"15985099378392235387","name":"a"},\
                 {"ID":"7","name":"d","peerURLs":["http://127.0.0.1:12383"]}]}
                 """;
         assertThat(new ControlPlaneState("cp-1", answers + stored).etcd().unlike())
@@ -74,10 +73,12 @@ class ControlPlaneStateTest {
     @ValueSource(
             strings = {
                 "",
-                "health=<html>",
-                "unknown.MEMBER=Operation timed out after 5001 milliseconds",
-                "health={\"health\":\"true\"}\nunknown.MEMBER=Operation timed out after 5001 milliseconds",
-                "health={\"health\":\"true\"}\nmembers={\"code\":14,\"message\":\"etcdserver: request timed out\"}"
+                STATUS + "etcd.health=<html>",
+                "etcd.failed.status=28 Operation timed out after 5001 milliseconds",
+                STATUS
+                        + "etcd.health={\"health\":\"true\"}\netcd.failed.members=28 Operation timed out after 5001 milliseconds",
+                STATUS
+                        + "etcd.health={\"health\":\"true\"}\netcd.members={\"code\":14,\"message\":\"etcdserver: request timed out\"}"
             })
     void silenceAndUnreadableResponsesAreUnknown(String output) {
         var etcd = new ControlPlaneState("cp-1", output).etcd();
@@ -88,12 +89,14 @@ class ControlPlaneStateTest {
 
     @Test
     void aRefusedConnectionAndEtcdsOwnReportAreProblems() {
-        var refused = new ControlPlaneState("cp-1", "refused=Failed to connect to 127.0.0.1 port 2379").etcd();
-        var leaderless =
-                new ControlPlaneState("cp-1", "health={\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}").etcd();
+        var refused =
+                new ControlPlaneState("cp-1", "etcd.failed.status=7 Failed to connect to 127.0.0.1 port 2379").etcd();
+        var leaderless = new ControlPlaneState(
+                        "cp-1", STATUS + "etcd.health={\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}")
+                .etcd();
 
-        assertThat(refused.problem()).isEqualTo("Failed to connect to 127.0.0.1 port 2379");
-        assertThat(leaderless.problem()).isEqualTo("RAFT NO LEADER");
+        assertThat(refused.problem()).isEqualTo("connection refused");
+        assertThat(leaderless.problem()).isEqualTo("its health check failed: RAFT NO LEADER");
         assertThat(List.of(refused, leaderless)).allMatch(etcd -> etcd.unknown().isEmpty());
     }
 
@@ -106,7 +109,8 @@ class ControlPlaneStateTest {
     }
 
     private static String storedMembers(Path database, int seconds) throws IOException {
-        var script = Script.file("etcd/etcd-store.sh").text() + "\nstored_members " + seconds + " || echo no result";
+        var script = Script.file("etcd/etcd-store.sh").text() + "\nstored_members \"$ETCD_DATABASE\" " + seconds
+                + " || echo no result";
         var process = new ProcessBuilder("timeout", "50", "bash", "-c", script);
         process.environment().put("ETCD_DATABASE", database.toString());
         return new String(process.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -27,10 +27,9 @@ import org.junit.jupiter.api.Test;
 class ProbeRetryTest {
     private static final String TIMEOUT = "timeout";
     private static final String HEALTHY = """
-            health={"health":"true"}
-            members={"members":[{"ID":"1","name":"cp-1"}]}
-            status={"dbSize":"1"}
-            alarms={"header":{}}
+            etcd.health={"health":"true"}
+            etcd.members={"members":[{"ID":"1","name":"cp-1"}]}
+            etcd.status={"header":{"member_id":"1"},"leader":"1"}
             """;
 
     @Test

@@ -14,12 +14,14 @@ import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.etcd.EtcdCluster;
+import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
@@ -40,6 +42,7 @@ class RepairTest {
     private final ClusterView running = UpgradeExample.at("1.34.4").wanted();
     private final Map<String, HostFacts> hosts = new LinkedHashMap<>();
     private KubeOneCluster manifest = Example.manifest();
+    private Set<DriftKind> fix = Set.of();
     private ApiFacts api = running.facts().api();
 
     @BeforeEach
@@ -91,6 +94,69 @@ class RepairTest {
         assertThat(repairs(false))
                 .containsExactly(
                         "cp-1/RemoveEtcdMember/a3", "cp-3/ResetNode", "cp-3/RemoveNode/cp-3", "cp-3/JoinControlPlane");
+    }
+
+    @Test
+    void aMemberThatExitsWithoutDataJoinsAgainWithoutADrain() {
+        without("cp-1");
+        emptied("cp-1");
+
+        assertThat(repairs(false))
+                .containsExactly(
+                        "cp-2/RemoveEtcdMember/a1", "cp-1/ResetNode", "cp-1/RemoveNode/cp-1", "cp-1/JoinControlPlane");
+        assertThat(plan(RunKind.APPLY, false).steps().map(PlannedStep::name)).doesNotContain("DrainNode");
+    }
+
+    @Test
+    void theOnlyMemberWithoutDataNeedsItsDiskOrARestore() {
+        api = ApiFacts.NONE.toBuilder().problem("connection refused").build();
+        manifest = manifest.toBuilder()
+                .controlPlane(ControlPlane.of(List.of(manifest.leader())))
+                .build();
+        hosts.keySet().removeAll(List.of("cp-2", "cp-3"));
+        emptied("cp-1");
+
+        assertThat(repairs(true)).isEmpty();
+        assertThat(findings()).anyMatch(text -> text.matches("etcd cannot start on cp-1.*mount it.*restore latest"));
+    }
+
+    @Test
+    void aMajorityWithoutDataNeedsItsDisksOrARecovery() {
+        api = ApiFacts.NONE.toBuilder().problem("connection refused").build();
+        checks("cp-1", CheckFact.of("etcd.status", "c1", "a1", "", "7", "1", "1", "100"));
+        emptied("cp-2");
+        emptied("cp-3");
+
+        assertThat(repairs(true)).isEmpty();
+        assertThat(findings())
+                .anyMatch(
+                        text -> text.matches("etcd cannot start on cp-2 and cp-3.*mount it.*etcd recover --from HOST"));
+    }
+
+    @Test
+    void wrongVotersBlockChangesButNeitherAReportNorARestore() {
+        add("cp-2", CheckFact.of("etcd.wrongVoters", "cp-3 has no vote"));
+        assertThat(findings()).anyMatch(text -> text.matches(".*cp-3 has no vote.*backup create.*restore latest"));
+
+        fix = Set.of(DriftKind.values());
+        for (var kind : List.of(RunKind.APPLY, RunKind.RECONCILE, RunKind.INSTALL, RunKind.UPGRADE, RunKind.RENEW)) {
+            assertThat(plan(kind, false).blockers())
+                    .as(kind.name())
+                    .anyMatch(blocker -> blocker.guard().equals("EtcdVoters"));
+        }
+        assertThat(Operations.of(RunKind.RESTORE).guards(view(false)))
+                .noneMatch(guard -> guard.name().equals("EtcdVoters"));
+
+        change("cp-1", cluster -> cluster.toBuilder().expired(true).build());
+        assertThat(plan(RunKind.RECONCILE, false).blockers())
+                .as("a restore needs valid certificates")
+                .isEmpty();
+    }
+
+    /** etcd has recreated its directory and exited. The Node is still Ready. */
+    private void emptied(String host) {
+        checks(host, CheckFact.of("etcd.damage", "no write-ahead log"));
+        change(host, cluster -> cluster.toBuilder().apiHealthy(false).build());
     }
 
     @Test
@@ -325,7 +391,7 @@ class RepairTest {
     }
 
     private ClusterView view(boolean removeHosts) {
-        var options = RunOptions.of(new RunKind.ApplyOptions(Set.of(), removeHosts));
+        var options = RunOptions.of(new RunKind.ApplyOptions(fix, removeHosts));
         return ClusterView.of(
                 new DesiredCluster(manifest, Example.COMPONENTS, FileBundle.EMPTY, options),
                 new ClusterFacts(List.copyOf(hosts.values()), api),

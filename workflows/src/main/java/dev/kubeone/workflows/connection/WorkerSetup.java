@@ -5,6 +5,7 @@ import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.orchestration.BackupWorkflowImpl;
 import dev.kubeone.workflows.orchestration.CertificatesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ClientCertificateWorkflowImpl;
+import dev.kubeone.workflows.orchestration.EtcdDefragmentAllWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdDefragmentWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdDisarmWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdStatusWorkflowImpl;
@@ -97,6 +98,7 @@ public final class WorkerSetup {
                 HealthWorkflowImpl.class,
                 EtcdStatusWorkflowImpl.class,
                 EtcdDefragmentWorkflowImpl.class,
+                EtcdDefragmentAllWorkflowImpl.class,
                 EtcdDisarmWorkflowImpl.class,
                 MachinesWorkflowImpl.class,
                 RehearseWorkflowImpl.class,

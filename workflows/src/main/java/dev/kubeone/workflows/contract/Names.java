@@ -50,6 +50,11 @@ public final class Names {
         return id.startsWith(prefix) ? id.substring(prefix.length()) : "";
     }
 
+    /** Returns the ID of a defragmentation. While it is open, the cluster's run waits. */
+    public static String defragmentWorkflow(String cluster) {
+        return "etcd-defragment/" + cluster;
+    }
+
     /** Returns the ID of a plan-only run, which does not lock the cluster. */
     public static String planWorkflow(String cluster, String unique) {
         return "plan/" + cluster + "/" + unique;

@@ -1,9 +1,11 @@
 package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.workflows.contract.DefragmentLockActivities;
 import dev.kubeone.workflows.contract.EtcdActivities;
 import dev.kubeone.workflows.contract.FailureCodec;
 import io.temporal.failure.ActivityFailure;
+import io.temporal.workflow.Async;
 import io.temporal.workflow.Functions.Func1;
 import io.temporal.workflow.Promise;
 import io.temporal.workflow.Workflow;
@@ -21,7 +23,19 @@ final class EtcdCall {
      * @param what the action, as a verb phrase
      */
     static <R> R result(String what, Func1<EtcdActivities, Promise<R>> call) {
-        var activities = Workflow.newActivityStub(EtcdActivities.class, StepOptions.step(POLICY, "cluster: " + what));
+        return result(EtcdActivities.class, what, call);
+    }
+
+    /** See {@link DefragmentLockActivities#requireNoActiveRun}. */
+    static void requireNoActiveRun(String cluster) {
+        result(
+                DefragmentLockActivities.class,
+                "check for an active run",
+                lock -> Async.procedure(lock::requireNoActiveRun, cluster));
+    }
+
+    private static <A, R> R result(Class<A> type, String what, Func1<A, Promise<R>> call) {
+        var activities = Workflow.newActivityStub(type, StepOptions.step(POLICY, "cluster: " + what));
         try {
             return WorkerLoss.survived(() -> call.apply(activities)).get();
         } catch (ActivityFailure failed) {

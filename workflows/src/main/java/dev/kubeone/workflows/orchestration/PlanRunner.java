@@ -75,12 +75,12 @@ final class PlanRunner {
             walkStage(run.begin(n));
             run.leaveStage();
             if (run.decisions().cancelRequested()) {
-                new CancelledDrains(run, this::start).uncordon();
+                new CancelledDrains(run, this::startCleanup).uncordon();
                 break;
             }
         }
         if (run.decisions().cancelRequested()) {
-            CancelledCleanup.unblock(run, this::start);
+            CancelledCleanup.unblock(run, this::startCleanup);
         }
     }
 
@@ -110,6 +110,10 @@ final class PlanRunner {
                 && !run.decisions().cancelRequested()
                 && inFlight < MOST_AT_ONCE
                 && !continuation.due();
+    }
+
+    private Promise<StepResult> startCleanup(PlannedStep step) {
+        return WorkerLoss.admitted(() -> start(step));
     }
 
     private Promise<StepResult> start(PlannedStep step) {
@@ -216,7 +220,8 @@ final class PlanRunner {
                 step.finish(ended.get(), RunRecord.now());
             } else if (interrupted) {
                 step.interrupt(RunRecord.now());
-            } else if (StepFailure.workerLost(ended.getFailure()) && workersLost++ < WorkerLoss.MOST) {
+            } else if (StepFailure.deferred(ended.getFailure())
+                    || (StepFailure.workerLost(ended.getFailure()) && workersLost++ < WorkerLoss.MOST)) {
                 step.retry(RunRecord.now());
             } else {
                 stopped(StepFailure.read(

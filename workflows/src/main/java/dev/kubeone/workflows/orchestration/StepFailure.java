@@ -2,6 +2,7 @@ package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.workflows.contract.DefragmentLockActivities;
 import dev.kubeone.workflows.contract.FailureCodec;
 import dev.kubeone.workflows.payloads.LargePayloads;
 import io.temporal.api.enums.v1.TimeoutType;
@@ -29,6 +30,12 @@ final class StepFailure {
         return cause instanceof ApplicationFailure application
                 && application.getType() != null
                 && application.getType().endsWith(WORKER_SHUT_DOWN);
+    }
+
+    /** Returns whether the activity did nothing but wait for a defragmentation. */
+    static boolean deferred(Exception thrown) {
+        return thrown.getCause() instanceof ApplicationFailure application
+                && DefragmentLockActivities.DEFERRED.equals(application.getType());
     }
 
     private static Failure guess(Exception thrown, String what, String where) {

@@ -6,7 +6,8 @@ import io.temporal.workflow.Workflow;
 
 /**
  * Restarts an activity with a new set of attempts when its worker is lost, because that is not a failure of the
- * activity. An activity that repeatedly loses its worker may be the cause, and eventually fails.
+ * activity. An activity that repeatedly loses its worker may be the cause, and eventually fails. One that a defragmentation
+ * has deferred is restarted without a limit.
  */
 final class WorkerLoss {
     /** The maximum number of consecutive worker losses per activity. */
@@ -19,10 +20,18 @@ final class WorkerLoss {
         return survived(activity, MOST);
     }
 
+    /** Restarts the activity only if it was deferred. */
+    static <R> Promise<R> admitted(Func<Promise<R>> activity) {
+        return survived(activity, 0);
+    }
+
     private static <R> Promise<R> survived(Func<Promise<R>> activity, int left) {
         Promise<Promise<R>> outcome = activity.apply().handle((result, failure) -> {
             if (failure == null) {
                 return Workflow.newPromise(result);
+            }
+            if (StepFailure.deferred(failure)) {
+                return survived(activity, left);
             }
             return left > 0 && StepFailure.workerLost(failure)
                     ? survived(activity, left - 1)

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,7 @@ final class ProvenRuns {
     private static final String NOTICE = "NoticeWorkflow";
     private static final String HOST_KEYS = "HostKeysWorkflow";
     private static final String MACHINES = "MachinesWorkflow";
-    private static final String DEFRAGMENT = "EtcdDefragmentWorkflow";
+    private static final Set<String> DEFRAGMENT = Set.of("EtcdDefragmentWorkflow", "EtcdDefragmentAllWorkflow");
     private static final String DISARM = "EtcdDisarmWorkflow";
 
     /** The maximum combined clock skew and request latency between client and server. */
@@ -193,7 +194,7 @@ final class ProvenRuns {
         if (start.type().equals(HOST_KEYS)) {
             return start.input(HostKeysRequest.class);
         }
-        if (start.type().equals(DEFRAGMENT)) {
+        if (DEFRAGMENT.contains(start.type())) {
             return start.input(DefragmentRequest.class);
         }
         if (start.type().equals(DISARM)) {

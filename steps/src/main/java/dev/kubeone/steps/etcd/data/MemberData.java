@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a reachable control plane host reports about its etcd member. IDs are unsigned decimal numbers.
+ * What a reachable control plane host reports about its etcd member. IDs are hexadecimal.
  *
  * @param name the member's name in its static pod manifest, or ""
  * @param peerUrl its peer URL there, or ""
- * @param state empty if the host has no data, or if there is a problem
+ * @param state empty if the host has no data, if there is a problem, or if a stopped member was not inspected
  * @param problem why the state is unknown, or ""
  * @param led the members, of those that it knows, that responded and have a leader
  */

@@ -1,124 +1,111 @@
 package dev.kubeone.steps.etcd.data;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.hosts.Command;
-import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.steps.etcd.report.ListEntry;
+import dev.kubeone.steps.etcd.report.MemberReport;
+import dev.kubeone.steps.etcd.report.StatusResponse;
 import dev.kubeone.steps.hosts.HostAddresses;
-import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.ScriptReport;
+import dev.kubeone.steps.step.Parallel;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Reads {@link MemberData} from the control plane hosts. It needs neither quorum nor a running etcd. */
+/** Reads {@link MemberData} from the control plane hosts. It needs no quorum. */
 public final class MemberDataReader {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final Script SCRIPT = Script.file("etcd/data/member-data.sh")
-            .with("etcd/etcd.sh", "etcd/etcd-store.sh", "controlplane/health.sh");
+    private static final Script SCRIPT =
+            MemberReport.printedBy(Script.file("etcd/data/member-data.sh")).with("etcd/data/scratch.sh");
+
+    /** Long enough to copy and open a large database, and shorter than the timeout of the planning activity. */
+    private static final Duration LIMIT = Duration.ofMinutes(4);
 
     private MemberDataReader() {}
 
-    /** Returns an entry for each reachable control plane, the leader first. */
+    /** Returns an entry for each reachable control plane, the leader first. Only members that respond have a state. */
     public static List<MemberData> read(ClusterView view, Hosts hosts) {
-        return view.controlPlanesLeaderFirst().stream()
-                .filter(host -> host.facts().reachable())
-                .map(host -> read(host, hosts))
-                .toList();
+        return read(view, hosts, "");
     }
 
-    private static MemberData read(HostView host, Hosts hosts) {
+    /** Like {@link #read}, but starts etcd on a temporary copy of the data of each member that does not respond. */
+    public static List<MemberData> readIncludingStopped(ClusterView view, Hosts hosts) {
+        return read(view, hosts, "/var/lib/kubeone/etcd-inspect");
+    }
+
+    private static List<MemberData> read(ClusterView view, Hosts hosts, String work) {
+        var command = new Command("etcd-member-data", SCRIPT.text(), Map.of("WORK", work), LIMIT);
+        var reachable = view.controlPlanesLeaderFirst().stream()
+                .filter(host -> host.facts().reachable())
+                .toList();
         try {
-            var result = hosts.session(HostAddresses.of(host.config()))
-                    .run(new Command("etcd-member-data", SCRIPT.text(), Map.of(), Duration.ofSeconds(60)));
-            return result.succeeded()
-                    ? parse(host.name(), result.stdout())
-                    : MemberData.unknown(
+            return Parallel.map(
+                    reachable.size(),
+                    reachable,
+                    host -> of(
                             host.name(),
-                            ScriptReport.failure("read the etcd member", host.name(), result)
-                                    .why());
-        } catch (HostException e) {
-            return MemberData.unknown(
-                    host.name(), HostFailures.of("read the etcd member", e).why());
+                            MemberReport.read(
+                                    host.name(),
+                                    () -> hosts.session(HostAddresses.of(host.config()))
+                                            .run(command))));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new OperatorException(
+                    new Failure(FailureKind.RUNTIME, "check etcd", "", "the worker is stopping", "retry"), e);
         }
     }
 
-    static MemberData parse(String host, String output) {
+    static MemberData of(String host, MemberReport report) {
+        if (report.failure().isPresent()) {
+            return MemberData.unknown(host, report.failure().get().why());
+        }
         try {
-            var values = new TreeMap<String, String>();
-            var led = new ArrayList<MemberData.Led>();
-            for (var line : output.lines().toList()) {
-                var pair = line.split("=", 2);
-                if (pair.length < 2) {
-                    continue;
-                }
-                values.put(pair[0], pair[1]);
-                if (pair[0].equals("peer") || pair[0].equals("status")) {
-                    led(JSON.readTree(pair[1])).ifPresent(led::add);
-                }
-            }
-            var state = values.containsKey("status") ? Optional.of(responding(values)) : stored(values);
-            var damaged = values.containsKey("wal") && state.isEmpty();
             return new MemberData(
                     host,
-                    Long.parseLong(values.getOrDefault("generation", "0")),
-                    values.getOrDefault("name", ""),
-                    values.getOrDefault("peerUrl", ""),
-                    state,
-                    damaged
-                            ? "etcd does not respond and its write-ahead log is unreadable"
-                            : values.getOrDefault("problem", ""),
-                    led);
-        } catch (JsonProcessingException | IllegalArgumentException e) {
+                    Long.parseLong(report.value("generation")),
+                    report.value("name"),
+                    report.value("peerUrl"),
+                    state(report),
+                    report.value("problem"),
+                    Stream.concat(Stream.of(report.status()), report.peerStatuses().stream())
+                            .filter(StatusResponse::hasLeader)
+                            .map(status -> new MemberData.Led(status.clusterId(), status.memberId()))
+                            .toList());
+        } catch (NumberFormatException e) {
             return MemberData.unknown(host, "the member's state is malformed");
         }
     }
 
-    private static Optional<MemberData.Led> led(JsonNode status) {
-        var header = status.path("header");
-        return status.path("leader").asText("0").equals("0")
-                ? Optional.empty()
-                : Optional.of(new MemberData.Led(
-                        header.path("cluster_id").asText(),
-                        header.path("member_id").asText()));
-    }
-
-    private static MemberData.State responding(Map<String, String> values) throws JsonProcessingException {
-        var status = JSON.readTree(values.getOrDefault("status", ""));
-        var header = status.path("header");
-        return new MemberData.State(
-                header.path("cluster_id").asText(),
-                header.path("member_id").asText(),
-                true,
-                status.path("raftAppliedIndex").asLong(),
-                header.path("revision").asLong(),
-                voters(JSON.readTree(values.getOrDefault("members", "")).path("members"), "ID"));
-    }
-
-    private static Optional<MemberData.State> stored(Map<String, String> values) throws JsonProcessingException {
-        var voters = voters(JSON.readTree(values.getOrDefault("stored", "[]")), "id");
-        var index = Long.parseLong(values.getOrDefault("index", "0"));
-        return WalHeader.parse(HexFormat.of().parseHex(values.getOrDefault("wal", "")))
-                .map(wal -> new MemberData.State(wal.clusterId(), wal.memberId(), false, index, 0, voters));
-    }
-
-    private static Map<String, String> voters(JsonNode members, String id) {
-        var voters = new TreeMap<String, String>();
-        for (var member : members) {
-            if (!member.path("isLearner").asBoolean()) {
-                voters.put(member.path(id).asText(), member.path("name").asText());
-            }
+    private static Optional<MemberData.State> state(MemberReport report) {
+        if (report.value("members").isEmpty()) {
+            return Optional.empty();
         }
-        return voters;
+        var voters = report.members().stream()
+                .filter(member -> !member.learner())
+                .collect(Collectors.toMap(ListEntry::id, ListEntry::name));
+        var status = report.status();
+        return Optional.of(
+                report.responds()
+                        ? new MemberData.State(
+                                status.clusterId(),
+                                status.memberId(),
+                                true,
+                                status.position().appliedIndex(),
+                                status.position().revision(),
+                                voters)
+                        : new MemberData.State(
+                                report.value("copy.cluster"),
+                                report.value("copy.member"),
+                                false,
+                                Long.parseLong(report.value("copy.index")),
+                                0,
+                                voters));
     }
 }

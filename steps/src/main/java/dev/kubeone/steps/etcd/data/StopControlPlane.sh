@@ -4,7 +4,7 @@
 #          UNLESS_QUORUM   true: fail instead if this host's etcd member has a leader
 # Effect:  the kubelet is stopped and disabled; etcd, the API server and the controllers have exited
 
-if [[ $UNLESS_QUORUM == true && $(ask_etcd /v3/maintenance/status -d '{}' 2>/dev/null || true) == *'"leader":"'* ]]; then
+if [[ $UNLESS_QUORUM == true ]] && etcd_has_leader; then
   fail --decision "etcd has regained quorum since the plan was created" "cancel this run, then check the members: kubeone-client etcd status"
 fi
 stop_control_plane "$NODE"

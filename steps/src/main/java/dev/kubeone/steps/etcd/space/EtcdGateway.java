@@ -9,6 +9,9 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.steps.etcd.report.EtcdJson;
+import dev.kubeone.steps.etcd.report.MemberReport;
+import dev.kubeone.steps.etcd.report.MemberReports;
 import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Parallel;
@@ -20,12 +23,7 @@ import java.util.function.BiFunction;
 
 /** Reaches each etcd member through its JSON gateway, with curl on the member's own host. */
 public final class EtcdGateway {
-    private static final Script STATE =
-            Script.file("etcd/space/state.sh").with("check/curl.sh", "controlplane/health.sh", "etcd/etcd.sh");
     private static final Script REQUEST = Script.file("etcd/space/request.sh").with("check/curl.sh", "etcd/etcd.sh");
-
-    /** More than the sum of the limits of the script's probes. */
-    private static final Duration STATE_LIMIT = Duration.ofSeconds(40);
 
     /** Lets curl report a timeout before the command is killed. */
     private static final Duration MARGIN = Duration.ofSeconds(10);
@@ -54,16 +52,9 @@ public final class EtcdGateway {
         }
     }
 
-    private MemberReport report(HostConfig host) {
-        var what = "check etcd";
-        try {
-            var result = shell.apply(host, new Command("etcd-state", STATE.text(), Map.of(), STATE_LIMIT));
-            return result.succeeded()
-                    ? MemberReport.of(host, result.stdout())
-                    : MemberReport.failed(host, ScriptReport.failure(what, host.displayName(), result));
-        } catch (HostException e) {
-            return MemberReport.failed(host, HostFailures.of(what, e));
-        }
+    private MemberReports.OnHost report(HostConfig host) {
+        return new MemberReports.OnHost(
+                host, MemberReport.read(host.displayName(), () -> shell.apply(host, MemberReport.COMMAND)));
     }
 
     /**
@@ -86,7 +77,7 @@ public final class EtcdGateway {
      */
     boolean send(MemberStatus member, Request request) {
         var output = run(member, request);
-        var response = MemberReport.parse(output);
+        var response = EtcdJson.parse(output);
         var error = response.path("message").asText();
         if (response.isObject() && !response.has("code")) {
             return true;

@@ -34,9 +34,11 @@ public final class EtcdMaintainer {
             Base64.getEncoder().encodeToString("/kubeone/write-check".getBytes(StandardCharsets.UTF_8));
 
     private final EtcdGateway gateway;
+    private final DefragmentJobs jobs;
     private final Progress progress;
 
-    public EtcdMaintainer(EtcdGateway gateway, Progress progress) {
+    public EtcdMaintainer(EtcdGateway gateway, DefragmentJobs jobs, Progress progress) {
+        this.jobs = jobs;
         this.gateway = gateway;
         this.progress = progress;
     }
@@ -48,6 +50,7 @@ public final class EtcdMaintainer {
                         input.cluster(),
                         input.controlPlanes(),
                         (host, command) -> context.session(host).run(command)),
+                new DefragmentJobs(input.controlPlanes(), context::session, ""),
                 context.progress());
     }
 
@@ -69,6 +72,7 @@ public final class EtcdMaintainer {
      */
     public Optional<Long> compact() {
         var what = "compact etcd";
+        jobs.awaitEarlier(progress);
         var members = MaintenanceRules.requireHealthyMembers(status(), what);
         var revision = members.stream().mapToLong(MemberStatus::revision).max().orElseThrow();
         var request = new Request(
@@ -93,6 +97,7 @@ public final class EtcdMaintainer {
      */
     public Defragmented defragment(String name, boolean force, String override) {
         var what = "defragment etcd";
+        jobs.awaitEarlier(progress);
         var status = status();
         var member = status.member(name, what);
         MaintenanceRules.requireHealthyMembers(status, what);
@@ -103,7 +108,7 @@ public final class EtcdMaintainer {
         MaintenanceRules.requireDisk(member, what);
 
         progress.line("defragmenting " + member.label());
-        gateway.send(member, new Request(what, "/v3/maintenance/defragment", "{}", LONG));
+        jobs.run(member, !status.raised(EtcdAlarm.NOSPACE), progress);
         var after = new AtomicReference<>(member);
         progress.await("etcd member " + member.label() + " to be healthy", RECOVERY, () -> {
             var now = status().member(member.id(), what);

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Purpose: send one request to the JSON gateway of this host's etcd member.
-# Inputs:  REQUEST_PATH      such as /v3/maintenance/defragment
+# Inputs:  REQUEST_PATH      such as /v3/kv/compaction
 #          REQUEST_BODY      JSON
 #          REQUEST_SECONDS   the timeout
 # Effect:  that of the request; prints the response, which may be an error

@@ -4,6 +4,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdCheck;
+import dev.kubeone.steps.etcd.data.EtcdVoters;
 import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.nodes.RenamedHosts;
@@ -15,18 +16,23 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.versions.ControlPlaneAtVersion;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Repairs the requested kinds of drift and reports the others. Unreachable hosts are findings, not blockers. */
 public final class ReconcileOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
-        return Guards.toConfigure(
+        var guards = Guards.toConfigure(
                 new ClusterExists(),
                 EtcdCheck.ETCD.alarm(),
                 new ForeignCordons(false),
                 new ControlPlaneAtVersion(),
                 new RenamedHosts(false),
                 new EncryptionSwitch(false));
+        var reportsOnly = view.options(RunKind.ReconcileOptions.class).fix().isEmpty();
+        return reportsOnly
+                ? guards
+                : Stream.concat(guards.stream(), Stream.of(new EtcdVoters())).toList();
     }
 
     @Override

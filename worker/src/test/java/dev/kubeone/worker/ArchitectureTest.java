@@ -226,6 +226,7 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder(
                         "ClusterObservation",
                         "ConflictRetry",
+                        "DefragmentLock",
                         "ObjectApply",
                         "SimulatedClock",
                         "SshConnection",

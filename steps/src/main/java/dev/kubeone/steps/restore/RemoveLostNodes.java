@@ -53,7 +53,7 @@ public final class RemoveLostNodes implements HostStep<RemoveLostNodes.Inputs>, 
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("etcd/data/scratch.sh", "etcd/data/alarms.sh");
+        return Script.of(getClass()).with("etcd/etcd.sh", "etcd/data/scratch.sh", "etcd/data/alarms.sh");
     }
 
     @Override

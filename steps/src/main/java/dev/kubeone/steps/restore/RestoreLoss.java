@@ -1,5 +1,7 @@
 package dev.kubeone.steps.restore;
 
+import dev.kubeone.steps.etcd.EtcdCheck;
+
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.steps.backup.BackupSource;
 import dev.kubeone.steps.etcd.data.MemberData;
@@ -53,9 +55,10 @@ public final class RestoreLoss implements Guard {
                     "no etcd member responds, so the current state is not backed up; its data directories are kept");
         }
         var names = point.members().stream().map(MemberData::name).toList();
-        point.members().stream()
-                .flatMap(member -> member.state().stream())
-                .flatMap(state -> state.voters().values().stream())
+        view.controlPlanes().stream()
+                .flatMap(host -> EtcdCheck.ETCD.of(host).members().stream())
+                .filter(EtcdCheck.Member::votes)
+                .map(EtcdCheck.Member::name)
                 .filter(name -> !name.isEmpty() && !names.contains(name))
                 .distinct()
                 .sorted()

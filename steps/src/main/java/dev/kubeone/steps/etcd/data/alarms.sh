@@ -6,10 +6,10 @@
 # clear_alarms <function that posts JSON to a path> <quota in bytes>: if a member is still too large when another one has
 # disarmed NOSPACE, it raises the alarm again, and disarms it after its own defragmentation.
 clear_alarms() {
-  local ask=$1 status alarms members id alarm revision=0 size=0
+  local ask=$1 status alarms members id alarm revision size
   status=$("$ask" /v3/maintenance/status '{}')
-  if [[ $status =~ \"revision\":\ *\"([0-9]+) ]]; then revision=${BASH_REMATCH[1]}; fi
-  if [[ $status =~ \"dbSize\":\ *\"([0-9]+) ]]; then size=${BASH_REMATCH[1]}; fi
+  revision=$(etcd_field revision "$status")
+  size=$(etcd_field dbSize "$status")
   if [[ $status == *NOSPACE* ]] || ((size > $2 * 8 / 10)); then
     # Rejected if this revision is already compacted, but only after that compaction has finished.
     "$ask" /v3/kv/compaction "{\"revision\":\"$revision\",\"physical\":true}" >/dev/null 2>&1 || true

@@ -29,8 +29,7 @@ public final class ReconcileOperation implements Operation {
                 new ControlPlaneAtVersion(),
                 new RenamedHosts(false),
                 new EncryptionSwitch(false));
-        var reportsOnly = view.options(RunKind.ReconcileOptions.class).fix().isEmpty();
-        return reportsOnly
+        return onlyReports(view)
                 ? guards
                 : Stream.concat(guards.stream(), Stream.of(new EtcdVoters())).toList();
     }

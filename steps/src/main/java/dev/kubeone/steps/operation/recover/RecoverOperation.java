@@ -1,5 +1,7 @@
 package dev.kubeone.steps.operation.recover;
 
+import java.math.BigInteger;
+
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.data.ControlPlaneIntact;
 import dev.kubeone.steps.etcd.data.ExpectedData;
@@ -126,7 +128,7 @@ public final class RecoverOperation implements Operation, Sequence {
 
     private static ExpectedData expected(MemberData survivor) {
         var state = survivor.state().orElseThrow();
-        return ExpectedData.of(state.clusterId(), state.revision());
+        return ExpectedData.of(new BigInteger(state.clusterId(), 16).toString(), state.revision());
     }
 
     private static RunKind.RecoverOptions options(ClusterView view) {

@@ -30,9 +30,9 @@ class RecoverPlanTest {
                 generation,
                 "cp-" + number,
                 "https://192.0.2.1" + number + ":2380",
-                Optional.of(new State("7", Integer.toString(number), false, index, 0, voters)),
+                Optional.of(new State("c1", Integer.toString(number), false, index, 0, voters)),
                 "",
-                Stream.of(led).map(id -> new Led("7", id)).toList());
+                Stream.of(led).map(id -> new Led("c1", id)).toList());
     }
 
     /** Control planes that are not given are unreachable. */
@@ -51,6 +51,12 @@ class RecoverPlanTest {
                 .filter(each -> each.name().equals(step))
                 .map(PlannedStep::host)
                 .toList();
+    }
+
+    @Test
+    void expectsTheClusterIdAsEtcdPrintsIt() {
+        assertThat(plan("", member(1, 90, 0, THREE)).steps())
+                .anyMatch(step -> "193".equals(step.inputs().get("EXPECTED_CLUSTER_ID")));
     }
 
     @Test

@@ -16,13 +16,11 @@ import dev.kubeone.workflows.contract.EtcdDisarmWorkflow;
 import dev.kubeone.workflows.contract.EtcdStatusWorkflow;
 import dev.kubeone.workflows.contract.Names;
 import io.temporal.client.WorkflowException;
-import io.temporal.client.WorkflowFailedException;
 import io.temporal.client.WorkflowStub;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** Sends the requests of the {@code etcd} commands. Each method throws an {@link OperatorException} on failure. */
@@ -57,8 +55,10 @@ public record EtcdRequests(Server server, KubeOneCluster manifest) {
                 DEFRAGMENT.limit().multipliedBy(manifest.controlPlane().hosts().size()));
         var stub = start(all, new DefragmentRequest(manifest, "", compact, force));
         var shown = new LinkedHashSet<Defragmented>();
-        for (var open = true; open; ) {
-            open = staysOpen(stub);
+        // One long poll: a busy server rejects short ones. A failure is reported with the result below.
+        var closed = stub.getResultAsync(Defragmentation.class).handle((any, failure) -> true);
+        for (var over = false; !over; ) {
+            over = closed.copy().completeOnTimeout(false, 2, TimeUnit.SECONDS).join();
             doneSoFar(stub).stream().filter(shown::add).forEach(finished);
         }
         var result = all.result(stub, manifest.name(), Defragmentation.class);
@@ -68,17 +68,6 @@ public record EtcdRequests(Server server, KubeOneCluster manifest) {
 
     private WorkflowStub start(WorkerRequest kind, DefragmentRequest request) {
         return kind.startExclusively(server, manifest.name(), Names.defragmentWorkflow(manifest.name()), request);
-    }
-
-    private static boolean staysOpen(WorkflowStub stub) {
-        try {
-            stub.getResult(2, TimeUnit.SECONDS, Defragmentation.class);
-            return false;
-        } catch (TimeoutException open) {
-            return true;
-        } catch (WorkflowFailedException reportedWithTheResult) {
-            return false;
-        }
     }
 
     private static List<Defragmented> doneSoFar(WorkflowStub stub) {

@@ -1,9 +1,8 @@
 package dev.kubeone.steps.restore;
 
-import dev.kubeone.steps.etcd.EtcdCheck;
-
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.steps.backup.BackupSource;
+import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.etcd.data.MemberData;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;

@@ -1,7 +1,5 @@
 package dev.kubeone.steps.operation.recover;
 
-import java.math.BigInteger;
-
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.data.ControlPlaneIntact;
 import dev.kubeone.steps.etcd.data.ExpectedData;
@@ -28,6 +26,7 @@ import dev.kubeone.steps.recover.QuorumLost;
 import dev.kubeone.steps.recover.SurvivorKnown;
 import dev.kubeone.steps.recover.Survivors;
 import dev.kubeone.steps.step.Step;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -88,21 +88,16 @@ required_images() { # <version>
 
 # Uses the image names and tags that this kubeadm version requires.
 kubernetes_images() { # <version>
-  local version=$1 binaries=$mirror/release/$1/bin/linux/amd64 reference name tools tag
+  local version=$1 binaries=$mirror/release/$1/bin/linux/amd64 reference name
   while read -r reference; do
-    name=${reference##*/} tag=${reference##*:}
+    name=${reference##*/}
     name=${name%%:*}
     case $name in
       kube-proxy) based_image "$reference" $'COPY kube-proxy /usr/local/bin/\nENTRYPOINT ["/usr/local/bin/kube-proxy"]' "$binaries/kube-proxy" ;;
       kube-*) static_image "$reference" "ENTRYPOINT [\"/usr/local/bin/$name\"]" "$binaries/$name" ;;
       coredns) static_image "$reference" 'ENTRYPOINT ["/usr/local/bin/coredns"]' "$mirror/build/coredns/coredns" ;;
       pause) static_image "$reference" 'ENTRYPOINT ["/usr/local/bin/pause"]' "$mirror/build/pause/pause" ;;
-      etcd)
-        tag=v${tag%-*}
-        tools=$mirror/build/etcdctl-${etcd_tools[${tag%.*}]}
-        etcd "$tag"
-        static_image "$reference" 'CMD ["/usr/local/bin/etcd"]' "$mirror/build/etcd-$tag/etcd" "$tools"/{etcdctl,etcdutl}
-        ;;
+      etcd) etcd_image "$reference" ;;
     esac
   done < <(required_images "$version")
 }

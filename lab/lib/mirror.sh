@@ -26,6 +26,8 @@ set -euo pipefail
 . "$lab/lib/mirror-rpms.sh"
 # shellcheck source=lab/lib/mirror-images.sh
 . "$lab/lib/mirror-images.sh"
+# shellcheck source=lab/lib/mirror-etcd.sh
+. "$lab/lib/mirror-etcd.sh"
 # shellcheck source=lab/lib/mirror-conformance.sh
 . "$lab/lib/mirror-conformance.sh"
 
@@ -152,7 +154,7 @@ check() {
       continue
     fi
     while read -r reference; do
-      if [[ ! -s $(archive_of "$reference") ]]; then missing+=("$reference"); fi
+      if ! has_image "$reference"; then missing+=("$reference"); fi
     done < <(required_images "$version")
   done
   for reference in registry.k8s.io/lab/cni:1 docker.io/library/busybox:1.35 "registry.k8s.io/metrics-server/metrics-server:$metrics_server_version" \

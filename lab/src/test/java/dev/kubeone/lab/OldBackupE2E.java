@@ -49,6 +49,9 @@ class OldBackupE2E {
             onControlPlane("install -D -m 600 <(echo not-a-secret,robot,1) " + TOKENS);
             apply(hosts.manifest("aged").replace("1.34.3", "1.33.4") + RestoredCluster.ENCRYPTION
                     + "controlPlaneComponents: {apiServer: {flags: {token-auth-file: " + TOKENS + "}}}\n");
+            assertThat(onControlPlane("ls /proc/$(pgrep -x etcd)/root/usr/local/bin")
+                            .lines())
+                    .containsExactly("etcd", "etcdctl");
             data.writeData();
             data.kubectl("create serviceaccount leaked");
             data.kubectl("-n kube-system get configmap kube-proxy -o yaml | sed 's/strictARP: false/strictARP: true/'"

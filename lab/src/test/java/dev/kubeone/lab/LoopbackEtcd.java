@@ -52,6 +52,7 @@ final class LoopbackEtcd implements Hosts {
     private static final String CTR = """
             timeout() { shift; "$@"; }
             ctr() {
+              echo 'level=warning msg=DEPRECATION' >&2
               case "$3 $4" in
                 run*)
                   while [[ $1 != etcd ]]; do shift; done

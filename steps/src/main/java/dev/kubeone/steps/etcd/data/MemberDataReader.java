@@ -66,6 +66,9 @@ public final class MemberDataReader {
         if (report.failure().isPresent()) {
             return MemberData.unknown(host, report.failure().get().why());
         }
+        if (!report.value("members").isEmpty() && report.members().isEmpty()) {
+            return MemberData.unknown(host, "its member list is unreadable: " + report.whyNoResult("members"));
+        }
         try {
             return new MemberData(
                     host,

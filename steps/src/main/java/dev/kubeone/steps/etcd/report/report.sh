@@ -10,7 +10,8 @@ member_directory() { pod_file etcd data-dir | grep . || echo /var/lib/etcd; }
 # report_response <key> <command…>: without a response, prints etcd.failed.<key>=<exit code of curl> <reason> and fails
 report_response() {
   local response code=0
-  response=$("${@:2}" 2>&1) || code=$?
+  # Warnings, such as those of ctr, must not become part of the response.
+  response=$({ "${@:2}" 2>&1 >&3 | sed -n '/^curl: /p'; } 3>&1) || code=$?
   if ((code == 0)); then
     echo "etcd.$1=${response//$'\n'/ }"
   else

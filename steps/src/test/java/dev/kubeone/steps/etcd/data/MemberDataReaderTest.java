@@ -40,7 +40,8 @@ class MemberDataReaderTest {
     @ValueSource(
             strings = {
                 "etcd.status=<html>\netcd.members=<html>",
-                "etcd.members=[]\netcd.copy.index=",
+                "etcd.members=[{}]\netcd.copy.index=",
+                "etcd.members=warning [{}]\netcd.copy.index=5",
                 "etcd.generation=x"
             })
     void damagedOutputIsUnknown(String lines) {

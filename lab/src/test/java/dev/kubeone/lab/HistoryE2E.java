@@ -110,7 +110,7 @@ class HistoryE2E {
     }
 
     private JsonNode newestBackup() throws IOException {
-        return new ObjectMapper().readTree(run("backup", "list", "-o", "json")).get(0);
+        return new ObjectMapper().readTree(run("backup", "list", "-o", "json")).at("/backups/0");
     }
 
     private String run(String... command) {

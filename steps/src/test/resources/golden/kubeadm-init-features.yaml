@@ -127,6 +127,8 @@ etcd:
       value: 8h
     - name: cipher-suites
       value: TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256
+    - name: initial-cluster-state
+      value: existing
     - name: quota-backend-bytes
       value: "8589934592"
 dns:

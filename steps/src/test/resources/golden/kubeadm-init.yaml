@@ -41,7 +41,7 @@ apiServer:
   - 127.0.0.1
   extraArgs:
   - name: etcd-servers
-    value: "https://127.0.0.1:2379,https://192.0.2.11:2379,https://192.0.2.12:2379,https://192.0.2.13:2379"
+    value: https://127.0.0.1:2379
   - name: kubelet-certificate-authority
     value: /etc/kubernetes/pki/ca.crt
   - name: profiling
@@ -64,6 +64,11 @@ scheduler:
   extraArgs:
   - name: profiling
     value: "false"
+etcd:
+  local:
+    extraArgs:
+    - name: initial-cluster-state
+      value: existing
 ---
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration

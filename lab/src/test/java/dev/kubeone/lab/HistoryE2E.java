@@ -106,7 +106,7 @@ class HistoryE2E {
     private void restore(WriteLedger ledger, JsonNode backup, String name) {
         var revision = backup.findValue("revision").asLong();
         ledger.announceRestoreOf(revision);
-        assertThat(run("restore", name, "-y")).contains(backup.path("name").asText(), "configmaps/default/write-");
+        assertThat(run("restore", name, "-y")).contains(backup.path("name").asText(), "newer objects");
     }
 
     private JsonNode newestBackup() throws IOException {

@@ -13,7 +13,10 @@ pod_flag() {
 }
 
 # pod_file <component> <flag>: like api_server_file
-pod_file() { host_path "/etc/kubernetes/manifests/$1.yaml" "$(pod_flag "$1" "$2")"; }
+pod_file() {
+  local manifest=/etc/kubernetes/manifests/$1.yaml
+  host_path "$manifest" "$(pod_flag "$1" "$2")"
+}
 
 # host_path <manifest> <path in the container>
 host_path() {

@@ -38,7 +38,7 @@ public final class ResetNode implements HostStep<ResetNode.Inputs>, ScriptStep {
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("kubelet/static-pods.sh", "pki/user-files.sh");
+        return Script.of(getClass()).with("kubelet/static-pods.sh", "pki/user-files.sh", "etcd/data/kept.sh");
     }
 
     @Override

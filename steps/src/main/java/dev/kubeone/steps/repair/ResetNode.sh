@@ -22,7 +22,9 @@ wait_until 30 "etcd to exit" no_etcd
 
 kept=/var/lib/etcd-kept/$(date -u +%Y%m%dT%H%M%SZ)
 if [[ -d /var/lib/etcd/member ]]; then
-  install -d -m 700 "${kept%/*}" "$kept"
+  install -d -m 700 "${kept%/*}"
+  prune_kept "${kept%/*}"
+  install -d -m 700 "$kept"
   if ! error=$(mv -T /var/lib/etcd/member "$kept/member" 2>&1); then
     fail "could not move the etcd data to $kept: ${error:0:300}" "free disk space or move /var/lib/etcd/member elsewhere, then retry"
   fi

@@ -36,7 +36,7 @@ public final class ReplaceEtcdData implements HostStep<ReplaceEtcdData.Inputs>, 
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("etcd/data/stop.sh", "access/api-server-files.sh");
+        return Script.of(getClass()).with("etcd/data/stop.sh", "access/api-server-files.sh", "kubeadm/render.sh");
     }
 
     @Override

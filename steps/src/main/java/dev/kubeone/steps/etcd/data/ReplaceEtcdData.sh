@@ -11,6 +11,10 @@ if [[ ! -d $WORK/data/member ]]; then
   fail --decision "the prepared data in $WORK is missing" "cancel this run and start it again"
 fi
 stop_control_plane "$NODE"
+# The member is stopped, so a manifest from an older release is corrected without another restart.
+for manifest in {"$KUBEONE_STATE/record/files",}/etc/kubernetes/manifests/etcd.yaml; do
+  if [[ -e $manifest ]]; then never_found "$manifest"; fi
+done
 keep_data "$KEPT"
 install -d -m 700 /var/lib/etcd
 place "$WORK/data/member" /var/lib/etcd/member

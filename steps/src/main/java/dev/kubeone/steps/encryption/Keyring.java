@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The keys of an EncryptionConfiguration, by resource. Only their names ever appear in a message. */
-final class Keyring {
+public final class Keyring {
     private static final Key PLAIN = new Key("", "");
 
     /** Resources that wildcards certainly cover, and whose directory in etcd has their name. */
@@ -24,7 +24,16 @@ final class Keyring {
     private final Map<String, List<Key>> byResource = new LinkedHashMap<>();
 
     /** @param prefix of the values that it encrypts; "" for the identity provider */
-    private record Key(String prefix, String digest) {
+    public record Key(String prefix, String digest) {
+        public boolean plain() {
+            return prefix.isEmpty();
+        }
+
+        /** Such as "secretbox:kubeone-1". In a stored value, a colon in the name cannot be told from its end. */
+        public String name() {
+            return prefix.replaceFirst("(?s)^k8s:enc:([^:]*):[^:]*:([^:]*):.*", "$1:$2");
+        }
+
         /** @param stored a value's prefix, cut at the first colon of the key's name */
         boolean wrote(String stored) {
             return stored.isEmpty() ? prefix.isEmpty() : prefix.startsWith(stored);
@@ -34,7 +43,7 @@ final class Keyring {
     private Keyring() {}
 
     /** Returns empty if the text is not a configuration. The parser's message is dropped, because it could quote a key. */
-    static Optional<Keyring> parse(String text) {
+    public static Optional<Keyring> parse(String text) {
         var ring = new Keyring();
         try {
             for (var entry : Yaml.read(text).path("resources")) {
@@ -73,6 +82,15 @@ final class Keyring {
                                 "k8s:enc:" + type + ":v1:" + key.path("name").asText() + ":",
                                 ManagedFiles.digest(key.path("secret").asText().strip())));
         };
+    }
+
+    public Set<String> resources() {
+        return Set.copyOf(byResource.keySet());
+    }
+
+    /** In the order of the file. */
+    public List<Key> allKeys() {
+        return byResource.values().stream().flatMap(List::stream).toList();
     }
 
     /** Describes what an API server with this configuration writes, and one with the other cannot read. */

@@ -57,7 +57,9 @@ class HistoryE2E {
                 cluster.workers.set(0, hosts.worker(2));
                 run("apply", "-y", "--remove-hosts");
                 var plan = run("restore", backup.path("name").asText(), "--dry-run");
-                assertThat(plan).contains(hosts.worker(1)).containsPattern(hosts.worker(2) + ".*labels");
+                assertThat(plan)
+                        .containsPattern("return with the backup.*" + hosts.worker(1))
+                        .containsPattern("lose their Node.*labels.*" + hosts.worker(2));
                 restore(ledger, backup, backup.path("name").asText());
                 ledger.assertComplete("the restore");
                 run("apply", "-y", "--remove-hosts");

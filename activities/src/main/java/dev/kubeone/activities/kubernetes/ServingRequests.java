@@ -4,7 +4,6 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.kubernetes.ServingCertificate;
-import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestConditionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.Set;
@@ -48,12 +47,17 @@ record ServingRequests(KubernetesClient client) {
 
     /** The client's own approve() reads the request again, and throws a NullPointerException if it has vanished. */
     private void approve(ServingRequest request) {
-        var approved = request.request().edit().editOrNewStatus().addNewCondition()
+        var approved = request.request()
+                .edit()
+                .editOrNewStatus()
+                .addNewCondition()
                 .withType("Approved")
                 .withStatus("True")
                 .withReason("KubeoneNode")
                 .withMessage("the names and addresses match the node's host in the manifest")
-                .endCondition().endStatus().build();
+                .endCondition()
+                .endStatus()
+                .build();
         client.resource(approved).subresource("approval").update();
     }
 

@@ -77,7 +77,7 @@ public final class Planner {
     }
 
     /** Other blockers would only distract from a missing adoption. */
-    private static List<Guard> guards(Operation operation, ClusterView view) {
+    static List<Guard> guards(Operation operation, ClusterView view) {
         if (Ownership.isForeign(view) && !operation.acceptsForeignCluster(view)) {
             return List.of(new Ownership());
         }

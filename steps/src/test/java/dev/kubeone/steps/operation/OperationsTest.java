@@ -20,7 +20,7 @@ class OperationsTest {
         var text = new StringBuilder();
         for (var kind : List.of(RunKind.INSTALL, RunKind.UPGRADE, RunKind.RECONCILE, RunKind.RESET, RunKind.APPLY)) {
             text.append(kind).append('\n');
-            Operations.of(kind).guards(Example.bareCluster()).stream()
+            Planner.guards(Operations.of(kind), Example.bareCluster()).stream()
                     .map(Guard::name)
                     .sorted()
                     .forEach(name -> text.append("  ").append(name).append('\n'));

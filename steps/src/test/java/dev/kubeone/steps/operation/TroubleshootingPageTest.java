@@ -19,7 +19,7 @@ class TroubleshootingPageTest {
         var entries =
                 Pattern.compile("(?m)^\\| `(\\w+)`").matcher(page).results().map(match -> match.group(1));
         var guards = Arrays.stream(RunKind.values())
-                .flatMap(kind -> Operations.of(kind).guards(Example.bareCluster()).stream())
+                .flatMap(kind -> Planner.guards(Operations.of(kind), Example.bareCluster()).stream())
                 .map(Guard::name)
                 .distinct();
 

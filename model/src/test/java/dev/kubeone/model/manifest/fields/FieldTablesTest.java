@@ -33,6 +33,7 @@ class FieldTablesTest {
             "hostPolicy.",
             "features.podSecurity.",
             "features.cisHardening.",
+            "controlPlaneComponents.etcd.version",
             "clusterNetwork.cni.flannel.",
             "clusterNetwork.kubeProxy.nftables");
 

@@ -1,21 +1,30 @@
 package dev.kubeone.steps.etcd.storage;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kubeone.steps.scripts.Script;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Runs the checks around a member's restart against responses in the format of etcd's gateway. */
 class MemberRestartTest {
     private static String bash(String script) throws IOException {
-        var functions = Script.file("etcd/storage/member.sh").with("etcd/etcd.sh").text();
-        var process = new ProcessBuilder("bash", "-c", functions + script).redirectErrorStream(true).start();
+        var functions =
+                Script.file("etcd/storage/member.sh").with("etcd/etcd.sh").text();
+        var process = new ProcessBuilder("bash", "-c", functions + script)
+                .redirectErrorStream(true)
+                .start();
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 100, ''", "10, 99, its revision fell from 100 to 99", "11, 200, it belongs to cluster b instead of a"})
+    @CsvSource({
+        "10, 100, ''",
+        "10, 99, its revision fell from 100 to 99",
+        "11, 200, it belongs to cluster b instead of a"
+    })
     void theMemberMustReturnWithItsData(int cluster, int revision, String why) throws IOException {
         assertThat(bash("""
                 ask_member() { echo '{"header":{"cluster_id":"%d","revision":"%d"}}'; }

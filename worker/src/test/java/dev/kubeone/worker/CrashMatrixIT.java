@@ -78,6 +78,7 @@ class CrashMatrixIT {
             "UninstallHelmReleases",
             "RemoveComponents",
             "ConfigureKubeProxy",
+            "ProtectEtcd",
             "RegisterNode",
             "RenewCertificates",
             "RenewExpiredCertificates",

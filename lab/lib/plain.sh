@@ -60,7 +60,7 @@ apt-get update -qq
 printf 'overlay\nbr_netfilter\n' >/etc/modules-load.d/k8s.conf
 modprobe overlay
 modprobe br_netfilter
-printf 'net.ipv4.ip_forward=1\nnet.bridge.bridge-nf-call-iptables=1\nfs.inotify.max_user_instances=1024\n' >/etc/sysctl.d/99-k8s.conf
+printf 'net.ipv4.ip_forward=1\nnet.bridge.bridge-nf-call-iptables=1\nfs.inotify.max_user_instances=8192\n' >/etc/sysctl.d/99-k8s.conf
 sysctl -q --system
 apt-get install -y -qq containerd.io kubelet=${version#v}-1.1 kubeadm=${version#v}-1.1 kubectl=${version#v}-1.1
 printf '%s\n' 'version = 3' '[plugins."io.containerd.cri.v1.images".pinned_images]' '  sandbox = "registry.k8s.io/pause:3.10.1"' \

@@ -8,16 +8,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The length-delimited fields of a protobuf message. Methods throw {@link IllegalArgumentException} if it is malformed. */
-final class Protobuf {
+/** The fields of a protobuf message. Methods throw {@link IllegalArgumentException} if it is malformed. */
+public final class Protobuf {
+    private static final int NUMBER = 0;
+    private static final int BYTES = 2;
+
     private final ByteBuffer bytes;
 
-    Protobuf(ByteBuffer bytes) {
+    public Protobuf(ByteBuffer bytes) {
         this.bytes = bytes.slice();
     }
 
     /** An absent field is empty, as in protobuf. */
-    Protobuf field(int number) {
+    public Protobuf field(int number) {
         var all = repeated(number);
         return all.isEmpty() ? new Protobuf(ByteBuffer.allocate(0)) : all.get(all.size() - 1);
     }
@@ -29,33 +32,48 @@ final class Protobuf {
         return map;
     }
 
-    ByteBuffer bytes() {
+    public ByteBuffer bytes() {
         return bytes.duplicate();
     }
 
-    String text() {
+    public String text() {
         return UTF_8.decode(bytes()).toString();
     }
 
+    /** The values of an integer field that is not packed. */
+    public List<Long> numbers(int number) {
+        return values(number, NUMBER).stream().map(Protobuf::varint).toList();
+    }
+
     private List<Protobuf> repeated(int number) {
-        var found = new ArrayList<Protobuf>();
+        return values(number, BYTES).stream().map(Protobuf::new).toList();
+    }
+
+    private List<ByteBuffer> values(int number, int wireType) {
+        var found = new ArrayList<ByteBuffer>();
         var rest = bytes();
         while (rest.hasRemaining()) {
             var tag = varint(rest);
-            switch ((int) (tag & 7)) {
-                case 0 -> varint(rest);
-                case 1 -> take(rest, Long.BYTES);
-                case 5 -> take(rest, Integer.BYTES);
-                case 2 -> {
-                    var content = take(rest, varint(rest));
-                    if (tag >>> 3 == number) {
-                        found.add(new Protobuf(content));
-                    }
-                }
-                default -> throw new IllegalArgumentException("unknown protobuf wire type");
+            var value = value(rest, (int) (tag & 7));
+            if (tag >>> 3 == number && (tag & 7) == wireType) {
+                found.add(value);
             }
         }
         return found;
+    }
+
+    private static ByteBuffer value(ByteBuffer rest, int wireType) {
+        return switch (wireType) {
+            case NUMBER -> {
+                var start = rest.position();
+                varint(rest);
+                yield rest.slice(start, rest.position() - start);
+            }
+            case BYTES -> take(rest, varint(rest));
+            case 1 -> take(rest, Long.BYTES);
+            case 5 -> take(rest, Integer.BYTES);
+            default -> throw new IllegalArgumentException("unknown protobuf wire type");
+        };
     }
 
     private static ByteBuffer take(ByteBuffer rest, long length) {

@@ -1,12 +1,9 @@
 package dev.kubeone.steps.etcd.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.steps.snapshots.Protobuf;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -29,18 +26,17 @@ record RaftSnapshot(List<String> voters, List<ListEntry> members) {
      * @throws IllegalArgumentException if the file is damaged
      */
     static RaftSnapshot parse(byte[] file) {
-        var envelope = Message.parse(file);
+        var envelope = new Protobuf(ByteBuffer.wrap(file));
+        var snapshot = envelope.field(2);
         var checksum = new CRC32C();
-        checksum.update(envelope.bytes(2));
+        checksum.update(snapshot.bytes());
         if (!envelope.numbers(1).equals(List.of(checksum.getValue()))) {
             throw new IllegalArgumentException("its checksum is wrong");
         }
-        var snapshot = Message.parse(envelope.bytes(2));
-        var metadata = Message.parse(snapshot.bytes(2));
-        var configuration = Message.parse(metadata.bytes(1));
+        var configuration = snapshot.field(2).field(1);
         return new RaftSnapshot(
                 configuration.numbers(1).stream().map(Long::toHexString).toList(),
-                members(new String(snapshot.bytes(1), StandardCharsets.UTF_8)));
+                members(snapshot.field(1).text()));
     }
 
     private static List<ListEntry> members(String store) {
@@ -74,50 +70,5 @@ record RaftSnapshot(List<String> voters, List<ListEntry> members) {
                 .filter(id -> !ids.isEmpty() && !ids.contains(id))
                 .map(id -> "the removed member " + id + " has a vote");
         return Stream.concat(missing, removed).sorted().toList();
-    }
-
-    /** A Protocol Buffers message whose fields are all numbers or bytes. */
-    private record Message(Map<Long, List<Long>> varints, Map<Long, byte[]> contents) {
-
-        static Message parse(byte[] encoded) {
-            var message = new Message(new TreeMap<>(), new TreeMap<>());
-            var input = ByteBuffer.wrap(encoded);
-            while (input.hasRemaining()) {
-                var tag = varint(input);
-                var value = varint(input);
-                if ((tag & 7) == 0) {
-                    message.varints
-                            .computeIfAbsent(tag >>> 3, any -> new ArrayList<>())
-                            .add(value);
-                } else if ((tag & 7) == 2 && value >= 0 && value <= input.remaining()) {
-                    var content = new byte[(int) value];
-                    input.get(content);
-                    message.contents.put(tag >>> 3, content);
-                } else {
-                    throw new IllegalArgumentException("it is truncated or malformed");
-                }
-            }
-            return message;
-        }
-
-        private static long varint(ByteBuffer input) {
-            var value = 0L;
-            for (var shift = 0; shift < Long.SIZE && input.hasRemaining(); shift += 7) {
-                var next = input.get();
-                value |= (next & 0x7fL) << shift;
-                if (next >= 0) {
-                    return value;
-                }
-            }
-            throw new IllegalArgumentException("it is truncated or malformed");
-        }
-
-        List<Long> numbers(long field) {
-            return varints.getOrDefault(field, List.of());
-        }
-
-        byte[] bytes(long field) {
-            return contents.getOrDefault(field, new byte[0]);
-        }
     }
 }

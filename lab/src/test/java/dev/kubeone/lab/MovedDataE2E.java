@@ -2,7 +2,10 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
@@ -17,14 +20,15 @@ class MovedDataE2E {
     private static final int BLOCKED = 21;
     private static final int PARKED = 23;
     private static final String KEYS = "/etc/kubernetes/pki/kubeone/encryption";
+    /** Takes the new directory, and a command to run while etcd is stopped. Leaves stale data in /var/lib/etcd. */
     private static final String MOVE = """
             set -e
             mv /etc/kubernetes/manifests/etcd.yaml /root/
             timeout 60 sh -c 'while pgrep -x etcd; do sleep 0.5; done'
-            cp -a /var/lib/etcd /var/lib/etcd-restored
-            sed -i 's| path: /var/lib/etcd$|&-restored|' /root/etcd.yaml
+            cp -a /var/lib/etcd %1$s
+            %2$s
+            sed -i 's| path: /var/lib/etcd.*| path: %1$s|' /root/etcd.yaml
             mv /root/etcd.yaml /etc/kubernetes/manifests/
-            timeout 240 sh -c 'until kubectl --kubeconfig /etc/kubernetes/admin.conf get --raw /readyz; do sleep 1; done'
             """;
 
     private LabCluster lab;
@@ -33,12 +37,12 @@ class MovedDataE2E {
     private String encryption = "";
 
     @Test
-    void everyObjectStaysReadable() {
+    void everyObjectStaysReadable() throws IOException {
         try (var started = new LabCluster(1, 1, Map.of())) {
             lab = started;
             new PlainCluster(lab.hosts(), 1).run("install", version);
-            onHost(MOVE);
-            onHost(ChangingCluster.KUBECTL + "create secret generic later --from-literal=word=since-the-move");
+            moveOffAMountPoint();
+            moveOffADirectory();
 
             adopt();
             replaceKey();
@@ -49,10 +53,36 @@ class MovedDataE2E {
         }
     }
 
-    private void adopt() {
+    /** Lab hosts mount a volume on /var/lib/etcd. */
+    private void moveOffAMountPoint() throws IOException {
+        restartEtcd(MOVE.formatted("/var/lib/etcd-restored", ""));
+        onHost(ChangingCluster.KUBECTL + "create secret generic later --from-literal=word=since-the-move");
+
+        assertThat(apply(BLOCKED, "--adopt"))
+                .contains("EtcdDataDirectory", "its data in /var/lib/etcd-restored", "docs/existing-hosts.md");
+        var guide = Files.readString(Checkout.ROOT.resolve("docs/existing-hosts.md"));
+        restartEtcd(guide.replaceFirst("(?s).*```sh\n(data=.*?)```.*", "$1"));
+        assertThat(lab.client("drift", "-m", manifest().toString()).output())
+                .contains("not adopted yet")
+                .doesNotContain("stores its data in");
+    }
+
+    private void moveOffADirectory() {
+        restartEtcd(MOVE.formatted(
+                "/var/lib/again", "umount /var/lib/etcd; cp -a /var/lib/etcd-stale /var/lib/etcd/member"));
+
         var refusal = apply(BLOCKED, "--adopt");
-        assertThat(refusal).contains("EtcdDataDirectory", "etcd stores its data in /var/lib/etcd-restored");
+        assertThat(refusal).contains("EtcdDataDirectory", "its data in /var/lib/again");
         onHost(refusal.replaceFirst("(?s).*needs no restart: (.*?' /var/lib/etcd).*", "$1"));
+    }
+
+    private void restartEtcd(String script) {
+        onHost(script);
+        onHost("timeout 240 sh -c 'until pgrep -x etcd && " + ChangingCluster.KUBECTL
+                + "get --raw /readyz; do sleep 1; done'");
+    }
+
+    private void adopt() {
         apply(0, "--adopt");
         etcd = "quotaBackendBytes: 4294967296";
         keys("a");
@@ -127,12 +157,15 @@ class MovedDataE2E {
         return Base64.getEncoder().encodeToString(name.repeat(32).getBytes(StandardCharsets.US_ASCII));
     }
 
-    private String apply(int expected, String... flags) {
-        var manifest = lab.write(
+    private Path manifest() {
+        return lab.write(
                 "moved",
                 lab.hosts().manifest("moved").replace("1.34.3", version).replace("flannel: {}", "external: {}")
                         + "controlPlaneComponents: {etcd: {" + etcd + "}}\n" + encryption);
-        var arguments = Stream.concat(Stream.of("apply", "-y", "-m", manifest.toString()), Stream.of(flags));
+    }
+
+    private String apply(int expected, String... flags) {
+        var arguments = Stream.concat(Stream.of("apply", "-y", "-m", manifest().toString()), Stream.of(flags));
         try (var client = lab.startClient(arguments.toList())) {
             var ended = client.await(Duration.ofMinutes(20));
             assertThat(ended.code()).as(ended.output()).isEqualTo(expected);

@@ -22,7 +22,7 @@ public final class StorageCheck extends HostCheck<StorageCheck.Facts> {
     /** @param tooLittleSpace for the copy that an upgrade takes */
     public record Facts(Optional<Elsewhere> elsewhere, Optional<Space> tooLittleSpace) {}
 
-    /** @param kind data, wal, hidden or unset */
+    /** @param kind data if a link can replace /var/lib/etcd and move if not; wal, hidden or unset */
     public record Elsewhere(String kind, String path) {}
 
     /** In MiB. */
@@ -66,14 +66,19 @@ public final class StorageCheck extends HostCheck<StorageCheck.Facts> {
 
     private static Problem problem(Elsewhere found) {
         var path = found.path();
+        var stale = "etcd stores its data in " + path + ", but runs would start it on /var/lib/etcd";
+        var quoted = "'" + path.replace("'", "'\\''") + "'";
         return switch (found.kind()) {
             case "data" ->
                 new Problem(
-                        "etcd stores its data in " + path + ", but runs would start it on /var/lib/etcd",
-                        path.startsWith("/var/lib/etcd/")
-                                ? "stop the member, move its data up to /var/lib/etcd, and set that path in /etc/kubernetes/manifests/etcd.yaml"
-                                : "link the directory, which needs no restart: mv -T /var/lib/etcd /var/lib/etcd.unused; ln -sT '"
-                                        + path.replace("'", "'\\''") + "' /var/lib/etcd");
+                        stale,
+                        "link the directory, which needs no restart: mv -T /var/lib/etcd /var/lib/etcd.unused; ln -sT "
+                                + quoted + " /var/lib/etcd");
+            case "move" ->
+                new Problem(
+                        stale,
+                        "move the data to /var/lib/etcd while the member is stopped, on one control plane at a time;"
+                                + " the commands are in docs/existing-hosts.md, under \"etcd's data directory\"");
             case "wal" ->
                 new Problem(
                         "etcd stores its write-ahead log in " + path

@@ -17,7 +17,12 @@ data_elsewhere() {
   if [[ -z $path ]]; then
     echo "unset /etc/kubernetes/manifests/etcd.yaml"
   elif ! is_etcd_directory "$path"; then
-    echo "data $path"
+    # A link cannot replace a mount point or a parent of the data.
+    if [[ $(realpath -m "$path") == "$(realpath -m "$etcd_directory")"/* ]] || mountpoint -q "$etcd_directory"; then
+      echo "move $path"
+    else
+      echo "data $path"
+    fi
   elif path=$(pod_file etcd wal-dir) && [[ -n $path && ! $path -ef $etcd_directory/member/wal ]]; then
     echo "wal $path"
   elif process=$(pgrep -o -f '^([^ ]*/)?etcd .*--peer-trusted-ca-file=/etc/kubernetes/pki/'); then

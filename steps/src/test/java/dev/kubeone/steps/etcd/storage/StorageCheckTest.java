@@ -41,6 +41,16 @@ class StorageCheckTest {
     }
 
     @Test
+    void aMountPointOrAParentOfTheDataIsNotToBeReplacedByALink() {
+        var inside = host("/var/lib/etcd/restored", "name=a");
+        assertThat(inside.observe(STORAGE).elsewhere()).contains(new Elsewhere("move", "/var/lib/etcd/restored"));
+
+        var mounted = host("/var/lib/restored", "name=a").command("mountpoint", "true");
+        assertThat(mounted.observe(STORAGE).elsewhere()).contains(new Elsewhere("move", "/var/lib/restored"));
+        assertThat(mounted.messages()).noneMatch(text -> text.contains("ln -s"));
+    }
+
+    @Test
     void aLinkToTheVolumeIsAccepted() throws IOException {
         var host = host("/var/lib/restored", "name=a");
         Files.createSymbolicLink(root.resolve("var/lib/etcd"), Path.of("restored"));

@@ -107,6 +107,12 @@ final class InheritedSettings implements Guard {
 
     private static Stream<String> beforeAdoption(ClusterView view) {
         var warnings = Stream.<String>builder();
+        view.controlPlanes().stream()
+                .filter(host ->
+                        ComponentFlags.etcdCouldFoundCluster(host.facts().components()))
+                .forEach(host -> warnings.add(host.name()
+                        + ": etcd would found an empty cluster if its data were missing, until an apply restarts it;"
+                        + " run kubeone-client apply soon after the adoption"));
         var wanted = new KubeadmConfig(view).settings();
         var names = view.facts().api().safety().kubeadmSettings().stream()
                 .filter(setting -> setting.startsWith("apiServer.certSANs: ") && !wanted.contains(setting))

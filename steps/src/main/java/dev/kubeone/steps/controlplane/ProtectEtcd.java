@@ -29,12 +29,7 @@ public final class ProtectEtcd implements HostStep<ProtectEtcd.Inputs>, ScriptSt
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        var seen = host.facts().components();
-        var flags = seen.flags().get(ComponentFlags.ETCD);
-        if (flags == null
-                || !host.member()
-                || !seen.versions().containsKey(ComponentFlags.ETCD)
-                || ComponentFlags.EXISTING.equals(flags.get(ComponentFlags.CLUSTER_STATE))) {
+        if (!host.member() || !ComponentFlags.etcdCouldFoundCluster(host.facts().components())) {
             return Optional.empty();
         }
         var rendered = NodeVersion.controlPlaneDiffers(view, host)

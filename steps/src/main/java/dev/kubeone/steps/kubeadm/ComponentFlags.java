@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubeadm;
 
+import dev.kubeone.model.facts.ComponentFacts;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.apiserver.ApiServerFeatures;
@@ -46,6 +47,12 @@ public final class ComponentFlags {
     public static final String EXISTING = "existing";
 
     private ComponentFlags() {}
+
+    /** Whether the host's etcd member is known to lack {@link #CLUSTER_STATE}. */
+    public static boolean etcdCouldFoundCluster(ComponentFacts seen) {
+        var flags = seen.flags().get(ETCD);
+        return flags != null && seen.versions().containsKey(ETCD) && !EXISTING.equals(flags.get(CLUSTER_STATE));
+    }
 
     /** Returns the desired flags by component and name. */
     public static Map<String, Map<String, String>> wanted(KubeOneCluster manifest) {

@@ -214,6 +214,28 @@ class AdoptionPlanTest {
                 .containsSubsequence("w-1/ConfigureKubelet", "w-1/ApproveServingCertificate");
     }
 
+    @Test
+    void aMemberThatCouldFoundAClusterIsNamedAndTheNextApplyProtectsIt() {
+        changes.put("cp-1", facts -> withEtcdFlags(facts, Map.of()));
+        changes.put("cp-2", facts -> withEtcdFlags(facts, Map.of("initial-cluster-state", "existing")));
+
+        assertThat(adoption().warnings())
+                .filteredOn(warning -> warning.contains("empty cluster"))
+                .singleElement()
+                .matches(warning -> warning.startsWith("cp-1: ") && warning.contains("kubeone-client apply"));
+        assertThat(plan(RunKind.APPLY, AS_KUBEONE).steps().map(PlannedStep::id))
+                .filteredOn(id -> id.endsWith("/ProtectEtcd"))
+                .containsExactly("cp-1/ProtectEtcd", "cp-1/CheckControlPlane/ProtectEtcd");
+    }
+
+    private static HostFacts withEtcdFlags(HostFacts host, Map<String, String> flags) {
+        return host.toBuilder()
+                .components(host.components().toBuilder()
+                        .flags(Map.of("etcd", flags))
+                        .build())
+                .build();
+    }
+
     private void encrypts(String custom) {
         manifest = manifest.toBuilder()
                 .features(manifest.features().toBuilder()

@@ -33,7 +33,7 @@ public final class ApproveDialogue {
         var runs = new Runs(server);
         var run = runs.latest(cluster);
         var plan = plan(run, cluster);
-        var part = run.snapshot().status().map(RunStatus::awaitedPart).orElse("");
+        var part = run.awaitSnapshot().status().map(RunStatus::awaitedPart).orElse("");
         if (!part.isEmpty()) {
             requireYes(part, cluster, sure);
         } else if (!agreed(plan, hash, sure)) {

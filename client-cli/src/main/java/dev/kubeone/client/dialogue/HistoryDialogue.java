@@ -46,7 +46,7 @@ public final class HistoryDialogue {
     public int run(String cluster, String runId, Server server) {
         var run = new Runs(server).run(new RunReference(Names.clusterWorkflow(cluster), runId));
         var description = run.describe();
-        var snapshot = run.snapshot();
+        var snapshot = run.awaitSnapshot();
         var others = server.complete() ? new RunCatalogue(server).runsOf(cluster) : List.of(description);
         var document = new HistoryDocument(cluster, others, snapshot.silence(), snapshot.answer(), run.retries());
         screen.answer(document, lines(document));

@@ -28,7 +28,7 @@ public final class StatusDialogue {
     public int run(String cluster, Server server) {
         var run = new Runs(server).latest(cluster);
         var description = run.describe();
-        var snapshot = run.snapshotWithHeartbeats();
+        var snapshot = run.awaitSnapshot();
         var left = left(server, run, snapshot);
         var document = document(server, description, snapshot).leaving(left);
         var lines = new ArrayList<>(lines(document, description));

@@ -35,7 +35,7 @@ final class Takeover {
         var run = runs.run(new RunReference(holder.workflowId(), ""));
         var description = run.describe();
         var reference = new RunReference(holder.workflowId(), description.runId());
-        var status = run.snapshot().status();
+        var status = run.awaitSnapshot().status();
         if (status.filter(Takeover::isActiveReset).isPresent()) {
             return false;
         }

@@ -3,13 +3,11 @@ package dev.kubeone.client.local;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.Pause;
 import dev.kubeone.client.server.HostKind;
+import dev.kubeone.client.server.Pollers;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import io.temporal.api.enums.v1.TaskQueueType;
-import io.temporal.api.taskqueue.v1.TaskQueue;
-import io.temporal.api.workflowservice.v1.DescribeTaskQueueRequest;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -140,15 +138,6 @@ final class LocalWorker {
     }
 
     static boolean polled(Server server) {
-        var client = server.client();
-        return client.getWorkflowServiceStubs()
-                        .blockingStub()
-                        .describeTaskQueue(DescribeTaskQueueRequest.newBuilder()
-                                .setNamespace(client.getOptions().getNamespace())
-                                .setTaskQueue(TaskQueue.newBuilder().setName(server.taskQueue()))
-                                .setTaskQueueType(TaskQueueType.TASK_QUEUE_TYPE_WORKFLOW)
-                                .build())
-                        .getPollersCount()
-                > 0;
+        return Pollers.any(server.client(), server.taskQueue());
     }
 }

@@ -105,7 +105,7 @@ public final class Decisions {
 
     // Without a worker, an update would stay queued on the server and take effect long after the command has exited.
     private RunStatus seen(String verb) {
-        var snapshot = run.snapshot();
+        var snapshot = run.awaitSnapshot();
         if (snapshot.answer() == null) {
             throw failure(
                     FailureKind.HOST_UNREACHABLE,

@@ -1,6 +1,7 @@
 package dev.kubeone.client.run;
 
 import dev.kubeone.client.console.Pause;
+import dev.kubeone.client.server.Pollers;
 import dev.kubeone.client.text.Retry;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
@@ -37,6 +38,7 @@ public final class TemporalRun implements RunSource {
     private static final long RESULT_SECONDS = 3;
     private static final long CLOSING_SECONDS = 60;
     private static final long LONG_MS = 10_000;
+    private static final int REPLAY_QUERIES = 7;
 
     private final WorkflowClient client;
     private volatile WorkflowStub stub;
@@ -55,6 +57,27 @@ public final class TemporalRun implements RunSource {
         return snapshot.status().filter(status -> isBusySince(status, longAgo)).isPresent()
                 ? withHeartbeats(snapshot)
                 : snapshot;
+    }
+
+    /**
+     * For commands that query only once. A new worker must replay the run before it responds, which can outlast a query, so
+     * the query is repeated while the server lists a worker. Includes the progress of running steps.
+     */
+    public RunSnapshot awaitSnapshot() {
+        var snapshot = queryState();
+        for (var query = 1; query < REPLAY_QUERIES && snapshot.silence().equals(NO_WORKER) && polled(); query++) {
+            snapshot = queryState();
+        }
+        return withHeartbeats(snapshot);
+    }
+
+    private boolean polled() {
+        try {
+            return Pollers.any(client, stub.describe().getTaskQueue());
+        } catch (WorkflowException | StatusRuntimeException unanswered) {
+            // The in-memory server does not list workers. The snapshot already reports that none has responded.
+            return false;
+        }
     }
 
     private static boolean isBusySince(RunStatus status, long atMs) {

@@ -2,6 +2,7 @@ package dev.kubeone.model.facts;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
@@ -72,6 +73,13 @@ public record HostFacts(
     /** Returns the failure for a host that is not {@link #reachable}. */
     public Failure silence() {
         return Objects.requireNonNull(unreachable, () -> host + " is reachable");
+    }
+
+    /** Describes the {@link #silence}. A host that accepts connections is not called unreachable. */
+    public String whyUnobserved() {
+        var unconnected = silence().kind() == FailureKind.HOST_UNREACHABLE;
+        return (unconnected ? "the host is unreachable: " : "could not check the host: ")
+                + silence().why();
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.kubeone.steps.network;
 import static dev.kubeone.steps.network.NetworkCheck.NETWORK;
 import static dev.kubeone.steps.services.ServicesCheck.SERVICES;
 
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
@@ -13,6 +14,7 @@ import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, ScriptStep {
     /**
-     * @param alone whether the cluster has no other node
+     * @param alone whether there is no other node to route to
      * @param services the Service subnet; absent in histories of older versions
      */
     public record Inputs(
@@ -45,7 +47,7 @@ public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, Scri
                         && "10-flannel.conflist".equals(host.facts().cluster().networkFile())
                 ? Stream.of(Difference.because("the node is registered again and may get a different pod range"))
                 : Stream.<Difference>empty();
-        var alone = view.facts().api().nodes().size() < 2;
+        var alone = alone(view, host);
         var routes = NETWORK.of(host).missingRoutes().stream()
                 .filter(network -> host.member() && !alone)
                 .map(network -> Difference.because(network + " has lost its routes to pods on other nodes"));
@@ -60,6 +62,16 @@ public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, Scri
                 .flatMap(each -> each)
                 .findFirst()
                 .flatMap(why -> planned(view, host, why, alone));
+    }
+
+    /** flannel creates routes only to nodes on which it has started, so their absence can be the fault of those nodes. */
+    private static boolean alone(ClusterView view, HostView host) {
+        var nodes = view.facts().api().nodes();
+        var announced = nodes.stream()
+                .filter(node -> node.annotations().containsKey("flannel.alpha.coreos.com/public-ip"))
+                .map(NodeFacts::name)
+                .toList();
+        return nodes.size() < 2 || announced.equals(List.of(host.nodeName()));
     }
 
     public Optional<PlannedStep> planned(ClusterView view, HostView host, Difference why, boolean alone) {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /** Observes a host with one SSH command, in which the collectors of all checks run in parallel. */
 public final class HostObserver {
     /** The script enforces the collectors' limits. This one only covers a host that stops responding. */
-    private static final Duration LIMIT = Duration.ofSeconds(130);
+    private static final Duration LIMIT = Duration.ofSeconds(250);
 
     private static final Script BASE = Script.file("observe/host.sh")
             .with(
@@ -66,7 +66,9 @@ public final class HostObserver {
     /** Runs the invocations in parallel, and fails if one of them cannot report its result. */
     public static String script(Stream<String> invocations) {
         return Script.file("observe/run-collectors.sh").withoutPrelude()
-                + invocations.map(line -> line + " &\nstarted+=($!)\n").collect(Collectors.joining())
+                + invocations
+                        .map(line -> "await_processor\n" + line + " &\nstarted+=($!)\n")
+                        .collect(Collectors.joining())
                 + "for pid in \"${started[@]}\"; do wait \"$pid\"; done\n";
     }
 

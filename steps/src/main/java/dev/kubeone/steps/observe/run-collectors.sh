@@ -37,4 +37,22 @@ collect() {
   for line in ${lines[@]+"${lines[@]}"}; do printf '%s\n' "${line/#fact=/check.$1=}"; done
 }
 
+# await_processor: delays the next collector while earlier ones saturate the processors, for two minutes in total. Otherwise
+# the collectors of a slow host would use up each other's time limits. Collectors that hang use no processor and delay nothing.
+await_processor() {
+  local pid runnable active
+  while ((SECONDS < 120)) && [[ -r /proc/loadavg ]]; do
+    active=0
+    for pid in ${started[@]+"${started[@]}"}; do
+      if kill -0 "$pid" 2>/dev/null; then active=$((active + 1)); fi
+    done
+    IFS=' /' read -r _ _ _ runnable _ </proc/loadavg
+    if ((active <= 2 * processors || runnable <= processors)); then return; fi
+    if [[ -z ${never:-} ]]; then exec {never}<> <(:); fi
+    read -rt 0.02 -u "$never" || true
+  done
+}
+
+started=()
+processors=$(getconf _NPROCESSORS_ONLN)
 echo "clock.ms=$(date +%s%3N)"

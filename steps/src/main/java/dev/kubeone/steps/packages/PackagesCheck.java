@@ -72,6 +72,11 @@ public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
 
     private Optional<Problem> unreachable(ClusterView view, HostView host) {
         var missing = host.facts().unreachableSources();
+        if (!missing.isEmpty() && missing.stream().allMatch(source -> source.contains("(connected, "))) {
+            return Problem.of(
+                    "could not check " + String.join(", ", missing),
+                    "check the load of the host and of the source or proxy, then try again");
+        }
         return missing.isEmpty()
                 ? Optional.empty()
                 : Problem.of(

@@ -24,15 +24,19 @@ ask_sources() {
   wait
 }
 
-# ask_source <url>: any HTTP response counts, except that a 404 for an image means that the version is not published. Registry
+# ask_source <url> [seconds]: any HTTP response counts, except that a 404 for an image means that the version is not published. Registry
 # certificates are not verified here because containerd has separate trust settings.
 ask_source() {
-  local said trust=--no-insecure kinds=application/vnd.oci.image.index.v1+json,application/vnd.oci.image.manifest.v1+json
+  local said code=0 trust=--no-insecure kinds=application/vnd.oci.image.index.v1+json,application/vnd.oci.image.manifest.v1+json
   kinds+=,application/vnd.docker.distribution.manifest.list.v2+json,application/vnd.docker.distribution.manifest.v2+json
   if [[ $BRINGS_CA == true || $1 == */v2/* ]]; then trust=--insecure; fi
-  if ! said=$(curl "$trust" -sSL -o /dev/null -w '%{http_code}' --max-time 8 -H "Accept: $kinds" "$1" 2>&1); then
+  said=$(curl "$trust" -sSL -o /dev/null -w '%{http_code} %{time_connect}' --max-time "${2:-8}" -H "Accept: $kinds" "$1" 2>&1) || code=$?
+  # A timeout after the TCP handshake is no evidence against DNS or the firewall.
+  if ((code == 28)) && [[ ${said##* } == *[1-9]* ]]; then
+    if [[ -z ${2:-} ]]; then ask_source "$1" 30; else say unreachable "$1 (connected, but no response within $2 s)"; fi
+  elif ((code != 0)); then
     say unreachable "$1 ($(sed -nE 's/ after [0-9]+ m[a-z]*//; s,//[^/]*@,//,; s/.*curl: \([0-9]+\) //p' <<<"$said"))"
-  elif [[ $said == 404 && $1 == */manifests/* ]]; then
+  elif [[ $said == 404\ * && $1 == */manifests/* ]]; then
     say unreachable "$1 (version not found)"
   fi
 }

@@ -88,7 +88,7 @@ public final class ClusterFindings {
                     "silent",
                     DriftKind.hosts,
                     host.name(),
-                    "the host is unreachable: " + facts.silence().why(),
+                    facts.whyUnobserved(),
                     facts.silence().next());
         } else if (!host.member()) {
             found(

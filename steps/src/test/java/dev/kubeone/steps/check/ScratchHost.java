@@ -85,7 +85,11 @@ public final class ScratchHost {
         var script = HOST_PATH
                 .matcher(HostObserver.script(Stream.of(check.invocation())))
                 .replaceAll(root + "/");
-        facts = facts.toBuilder().checks(run(functions + script).checks()).build();
+        var observed = run(functions + script);
+        facts = facts.toBuilder()
+                .checks(observed.checks())
+                .unreachableSources(observed.unreachableSources())
+                .build();
         assertThat(facts.checks()).noneMatch(fact -> fact.is(CheckFact.INCOMPLETE));
         return check.of(facts);
     }
@@ -119,6 +123,7 @@ public final class ScratchHost {
                 .map(host -> host.host().equals("cp-1")
                         ? host.toBuilder()
                                 .checks(facts.checks())
+                                .unreachableSources(facts.unreachableSources())
                                 .cluster(host.cluster().toBuilder().caHash("ca").build())
                                 .build()
                         : host)

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.check.ScratchHost;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PackagesCheckTest {
     private ScratchHost host;
@@ -32,5 +35,25 @@ class PackagesCheckTest {
         assertThat(host.messages())
                 .anyMatch(text -> text.startsWith("PackagesPinned: "))
                 .anyMatch(text -> text.contains("/usr/local/bin/crictl"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0.000000 | 99 | the host cannot reach https://example.test (Timed out)
+        0.004000 | 99 | could not check https://example.test (connected, but no response within 30 s)
+        0.004000 | 30 | ''
+        """)
+    void aSlowSourceIsNotReportedAsBlocked(String connected, int neededSeconds, String blocker) {
+        host.input("SOURCES", "https://example.test")
+                .command("dpkg-query", "true")
+                .command("apt-get", "true")
+                .command(
+                        "curl",
+                        "[[ $* == *'--max-time %d '* ]] || { echo 'curl: (28) Timed out'; echo 000 %s; return 28; }"
+                                .formatted(neededSeconds, connected))
+                .observe(PACKAGES);
+
+        assertThat(host.messages().stream().filter(text -> text.startsWith("SourcesReachable")))
+                .isEqualTo(blocker.isEmpty() ? List.of() : List.of("SourcesReachable: " + blocker));
     }
 }

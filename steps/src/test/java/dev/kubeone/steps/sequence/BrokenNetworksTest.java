@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.Symptom;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.UpgradeExample;
@@ -13,6 +16,7 @@ import dev.kubeone.steps.network.RenewPodRange;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -89,6 +93,33 @@ class BrokenNetworksTest {
                 .isEqualTo("/opt/cni/bin/flannel is missing, so pods get no network");
         assertThat(repaired(CheckFact.of("services.rulesMissing", "https://10.96.0.1", "Connection refused")))
                 .isEqualTo("kube-proxy rules are missing and https://10.96.0.1 is unreachable: Connection refused");
+    }
+
+    @Test
+    void aHostIsNotBlamedForRoutesToNodesOnWhichFlannelNeverStarted() {
+        var view = cluster(
+                CheckFact.of("network.missingRoutes", "flannel"),
+                List.of(),
+                node -> node.toBuilder()
+                        .annotations(Map.of("flannel.alpha.coreos.com/public-ip", "192.0.2.14"))
+                        .build());
+
+        assertThat(view.hosts())
+                .allSatisfy(host ->
+                        assertThat(new RenewPodRange().needed(view, host)).isEmpty());
+    }
+
+    @Test
+    void aHostWhoseObservationTimesOutIsNotCalledUnreachable() {
+        var view = cluster(LOST, List.of(), node -> node);
+        var slow = new Failure(
+                FailureKind.COMMAND_FAILED, "observe the host", "w-1", "timed out after 60 s", "check its load");
+        var hosts = view.facts().hosts().stream()
+                .map(host -> host.host().equals("w-1") ? HostFacts.unreachable("w-1", slow) : host)
+                .toList();
+
+        assertThat(found(view.seeing(new ClusterFacts(hosts, view.facts().api()))))
+                .containsExactly("w-1: could not check the host: timed out after 60 s → check its load");
     }
 
     @Test

@@ -2,6 +2,7 @@
 # Purpose: build the Docker image for lab hosts from Debian or Ubuntu packages and the files in lab/image.
 # Usage:   host-image.sh SYSTEM   build the image for pre-provisioned servers; see LAB_SYSTEMS
 #          host-image.sh cloud    build the image for cloud servers, which run their user data with cloud-init
+#          host-image.sh vm       build only the root file system for vm.sh, with a kernel
 # Inputs:  see settings.sh; LAB_REBUILD=1: build even if the image exists
 # Effect:  creates a local Docker image and caches its root file system. The first build takes about a minute, and
 #          later builds take seconds. Requires root.
@@ -31,6 +32,7 @@ case $1 in
     if [[ $suite == noble ]]; then packages+=(systemd-resolved); fi
     ;;
   dnf) packages+=(dnf dnf-plugins-core rpm cpio firewalld python3-cffi-backend) ;;
+  vm) packages+=(linux-image-cloud-amd64 initramfs-tools zstd udev apparmor) ;;
   cloud)
     image=$cloud_image
     # debootstrap does not resolve virtual packages.
@@ -97,6 +99,10 @@ YAML
 
 build() {
   local files
+  if [[ $variant == vm ]]; then
+    if [[ ! -s $rootfs_tar ]]; then make_rootfs; fi
+    return
+  fi
   files=$(cat "$lab"/image/* | sha256sum | cut -c1-16)
   if [[ ${LAB_REBUILD:-0} != 1 && $(docker image inspect -f '{{index .Config.Labels "lab.files"}}' "$image" 2>/dev/null) == "$files" ]]; then return; fi
   say "building the image $image (about a minute)"

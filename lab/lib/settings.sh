@@ -49,11 +49,11 @@ start_process() {
   echo $! >"$state/$name.pid"
 }
 
-stop_process() { # NAME
+stop_process() { # NAME [SIGNAL]
   local pid
   if alive "$1"; then
     pid=$(<"$state/$1.pid")
-    kill "$pid"
+    kill -s "${2:-TERM}" "$pid"
     for _ in {1..100}; do
       if ! kill -0 "$pid" 2>/dev/null; then break; fi
       sleep 0.1

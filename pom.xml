@@ -17,6 +17,7 @@
   </licenses>
 
   <modules>
+    <module>testing</module>
     <module>catalog</module>
     <module>helm</module>
     <module>model</module>
@@ -67,7 +68,9 @@
     <temporal.version>1.38.0</temporal.version>
     <tink.version>1.17.0</tink.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <excluded.tests>long</excluded.tests>
+    <!-- The JUnit tag expression of the integration tests to run; see Tier. -->
+    <tier>none()</tier>
+    <test.log>${maven.multiModuleProjectDirectory}/testing/target/tests.tsv</test.log>
     <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF</errorprone.plugin>
     <!-- Fields that Temporal or picocli sets count as set. -->
     <nullaway.options>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:KnownInitializers=io.temporal.common.interceptors.ActivityInboundCallsInterceptor.init -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec,picocli.CommandLine.ArgGroup</nullaway.options>
@@ -131,6 +134,11 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.kubeone</groupId>
+        <artifactId>testing</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.kubeone</groupId>
@@ -441,6 +449,7 @@
           <trimStackTrace>true</trimStackTrace>
           <argLine>-Xshare:auto -XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
+            <kubeone.testLog>${test.log}</kubeone.testLog>
             <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
             <!-- A test that hangs fails and says where; the longest unit test takes a minute on a busy machine. -->
             <junit.jupiter.execution.timeout.default>10 m</junit.jupiter.execution.timeout.default>
@@ -461,6 +470,7 @@
           <trimStackTrace>true</trimStackTrace>
           <argLine>-Xshare:auto -XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
+            <kubeone.testLog>${test.log}</kubeone.testLog>
             <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
             <junit.jupiter.execution.timeout.default>40 m</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
@@ -468,7 +478,7 @@
             <include>**/*IT.java</include>
             <include>**/*E2E.java</include>
           </includes>
-          <excludedGroups>${excluded.tests}</excludedGroups>
+          <groups>${tier}</groups>
         </configuration>
         <executions>
           <execution>

@@ -69,6 +69,11 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.kubeone</groupId>
+      <artifactId>testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -86,6 +91,27 @@
             <junit.jupiter.execution.parallel.config.fixed.parallelism>8</junit.jupiter.execution.parallel.config.fixed.parallelism>
           </systemPropertyVariables>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- This module is built last. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-summary</id>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <phase>post-integration-test</phase>
+            <configuration>
+              <mainClass>dev.kubeone.testing.TestSummary</mainClass>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>${test.log}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Adopts clusters that plain kubeadm installed. */
-@OnLabHosts
+@OnLabHosts.HighlyAvailable
+@Tag(Tier.HOSTS)
 class AdoptionE2E {
     private static final String NAME = "adopted";
     private static final String FROM = "1.33.4";
@@ -27,42 +29,12 @@ class AdoptionE2E {
             """;
 
     @Test
-    void adoptionRestartsNothingAndNoRequestFails() {
-        try (var cluster = new LabCluster(1, 1, Map.of())) {
-            new PlainCluster(cluster.hosts(), 1).run("install", TO);
-            var manifest = manifest(cluster, TO).toString();
-
-            var refused = cluster.client("start-reset", "-y", "-m", manifest);
-            assertThat(refused.code()).isEqualTo(BLOCKED);
-            assertThat(refused.output()).contains("apply --adopt").doesNotContain("kubeadm reset");
-
-            var drift = cluster.client("drift", "-m", manifest);
-            assertThat(drift.code()).as(drift.output()).isEqualTo(DRIFT);
-            assertThat(drift.output()).contains("not adopted yet", "kubelet serverTLSBootstrap");
-            cluster.hosts().onHost(cluster.hosts().controlPlane(1), "test ! -e /var/lib/kubeone");
-            assertThat(kubectl(cluster, "get namespaces,configmaps,pods -A -o name"))
-                    .doesNotContain("kubeone");
-
-            assertThat(adopt(cluster, manifest)).as("failed requests").isEmpty();
-
-            assertThat(cluster.client("apply", "--adopt", "-y", "-m", manifest)
-                            .mustSucceed()
-                            .output())
-                    .contains("Nothing to do");
-            assertThat(cluster.client("plan", "-m", manifest).mustSucceed().output())
-                    .contains("configure the API server")
-                    .doesNotContain("flags that the manifest lacks", "kubeadm init", "kubeadm join");
-        }
-    }
-
-    @Test
-    @Tag("long")
     void anAdoptedClusterIsAppliedToUpgradedAndReset() {
         try (var cluster = new LabCluster(3, 1, Map.of())) {
             var hosts = cluster.hosts();
             new PlainCluster(hosts, 3).run("install", FROM);
             var manifest = manifest(cluster, FROM);
-            var failed = adopt(cluster, manifest.toString());
+            assertRefusedUntilAdopted(cluster, manifest.toString());
 
             apply(cluster, manifest);
             assertThat(kubectl(cluster, "exec deployment/web -- echo reached")).contains("reached");
@@ -79,8 +51,30 @@ class AdoptionE2E {
             for (var host : List.of(hosts.controlPlane(1), hosts.controlPlane(3), hosts.worker(1))) {
                 hosts.onHost(host, "test ! -e /etc/kubernetes -a ! -e /var/lib/etcd/member && ! pgrep -x kubelet");
             }
-            assertThat(failed).as("requests that failed during the adoption").isEmpty();
         }
+    }
+
+    private static void assertRefusedUntilAdopted(LabCluster cluster, String manifest) {
+        var refused = cluster.client("start-reset", "-y", "-m", manifest);
+        assertThat(refused.code()).isEqualTo(BLOCKED);
+        assertThat(refused.output()).contains("apply --adopt").doesNotContain("kubeadm reset");
+
+        var drift = cluster.client("drift", "-m", manifest);
+        assertThat(drift.code()).as(drift.output()).isEqualTo(DRIFT);
+        assertThat(drift.output()).contains("not adopted yet", "kubelet serverTLSBootstrap");
+        cluster.hosts().onHost(cluster.hosts().controlPlane(1), "test ! -e /var/lib/kubeone");
+        assertThat(kubectl(cluster, "get namespaces,configmaps,pods -A -o name"))
+                .doesNotContain("kubeone");
+
+        assertThat(adopt(cluster, manifest)).as("failed requests").isEmpty();
+
+        assertThat(cluster.client("apply", "--adopt", "-y", "-m", manifest)
+                        .mustSucceed()
+                        .output())
+                .contains("Nothing to do");
+        assertThat(cluster.client("plan", "-m", manifest).mustSucceed().output())
+                .contains("configure the API server")
+                .doesNotContain("flags that the manifest lacks", "kubeadm init", "kubeadm join");
     }
 
     /** Returns the requests that failed meanwhile. */

@@ -65,11 +65,10 @@ final class ApiProbe implements AutoCloseable {
 
     /** Continues with the current CAs and client certificate of the first control plane. */
     void reloadKubeconfig() {
-        tls = adminTls(hosts);
+        tls = adminTls(hosts, hosts.controlPlane(1));
     }
 
-    static SSLContext adminTls(LabHosts hosts) {
-        var host = hosts.controlPlane(1);
+    static SSLContext adminTls(LabHosts hosts, String host) {
         return tls(
                 hosts.onHost(host, ON_HOST + "get certificate-authority-data"),
                 hosts.onHost(host, ON_HOST + "get client-certificate-data"),

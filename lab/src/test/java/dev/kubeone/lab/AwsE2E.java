@@ -3,6 +3,7 @@ package dev.kubeone.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.Program.Ended;
+import dev.kubeone.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,19 +14,17 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Runs the real AWS cloud controller manager against moto, which emulates the AWS API. The lab hosts are registered as
  * moto instances.
  */
 @OnLabHosts
-@Tag("long")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Chained
+@Tag(Tier.ROTATION)
 class AwsE2E {
     private static final String PORT = "5995";
     private static final Path PYTHON =

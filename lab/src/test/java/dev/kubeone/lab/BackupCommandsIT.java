@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.model.backup.ScheduledBackup;
+import dev.kubeone.testing.NeedsLab;
+import dev.kubeone.testing.Tier;
 import dev.kubeone.workflows.schedules.BackupScheduleStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,18 +19,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The roles, signatures and errors of the backup commands, with a real server and worker and a simulated cluster. */
-@EnabledIfEnvironmentVariable(
-        named = "KUBEONE_LAB",
-        matches = "1",
-        disabledReason = "SKIPPED: only the lab provides the Temporal server")
+@NeedsLab
 @ResourceLock(LabHosts.USUAL)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
+@Tag(Tier.RECOVERY)
 class BackupCommandsIT {
 
     private SimulatedSite site;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.URI;
@@ -20,18 +21,15 @@ import java.util.stream.StreamSupport;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** Backups of a real cluster. The last test fills etcd to its quota and ends its quorum. */
 @OnLabHosts
-@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Chained
 class BackupE2E {
 
     private static final String PLANTED = "planted-in-a-config-map";
@@ -60,6 +58,7 @@ class BackupE2E {
 
     @Test
     @Order(1)
+    @Tag(Tier.RECOVERY)
     void aBackupIsVerifiedAndOpensWithAgeAndTar() throws IOException {
         assertThat(run("backup", "create", "--verify")).contains("Generated the backup key", "as the cluster does");
         assertThat(onHost("ls /var/lib/kubeone/scratch-etcd /var/lib/kubeone/snapshots; ctr -n k8s.io c ls -q"))
@@ -85,6 +84,7 @@ class BackupE2E {
 
     @Test
     @Order(2)
+    @Tag(Tier.RECOVERY)
     void aScheduleTakesVerifiedBackupsAndKeepsTheNewest() throws IOException {
         run("backup", "schedule", "create", "--every", "30s", "--keep", "2");
         var first = await(() -> backups(true), found -> !found.isEmpty()).get(0).at("/name");
@@ -101,6 +101,7 @@ class BackupE2E {
 
     @Test
     @Order(3)
+    @Tag(Tier.RECOVERY)
     void aDamagedBackupIsNoLongerVerifiedAndAnImportRepairsIt() throws IOException {
         var name = backups(false).get(0).at("/name").asText();
         try (var file = new RandomAccessFile(path("state/snapshots/_backups/kept/" + name + ".tar.age"), "rw")) {
@@ -122,6 +123,7 @@ class BackupE2E {
 
     @Test
     @Order(4)
+    @Tag(Tier.RECOVERY)
     void aWorkerWithANewKeyAndAnEmptyStoreImportsTheArchiveWhileTheApiIsDown() {
         cluster.killWorker();
         shell("rm -r state/snapshots state/worker-key*");
@@ -144,6 +146,7 @@ class BackupE2E {
 
     @Test
     @Order(5)
+    @Tag(Tier.RELEASE)
     void aFullDatabaseOfTwoGibibytesPassesThroughAWorkerOfLessThanOne() throws IOException {
         onHost("""
                 pki=/etc/kubernetes/pki/etcd

@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,8 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * budget. Writes one line per figure and round to {@code lab/target/bench.tsv}, from which {@code lab/bench} prints the
  * medians.
  */
-@OnLabHosts
-@Tag("long")
+@OnLabHosts.HighlyAvailable
+@Isolated("it measures time")
+@Tag(Tier.RELEASE)
 class BenchmarkE2E {
     private static final String FROM = "1.33.4";
     private static final String TO = "1.34.3";

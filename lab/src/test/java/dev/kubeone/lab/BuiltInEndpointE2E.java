@@ -2,23 +2,21 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** Takes one cluster from a single control plane to a virtual IP, and from there to a load balancer. */
-@OnLabHosts
-@Tag("long")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@OnLabHosts.HighlyAvailable
+@Chained
+@Tag(Tier.ROTATION)
 class BuiltInEndpointE2E {
     private static LabCluster lab;
     private static LabHosts hosts;
@@ -131,9 +129,7 @@ class BuiltInEndpointE2E {
                         .isTrue());
 
         try (var probe = new ApiProbe(hosts, 10)) {
-            // Without the cut, the kernel would close the host's connections.
-            hosts.lab("net", "cut", first);
-            hosts.lab("kill", first);
+            new HostFaults(hosts).cutPower(first);
             var sent = probe.sent();
             Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> probe.sent() > sent + 400);
             System.out.println(
@@ -144,14 +140,8 @@ class BuiltInEndpointE2E {
         assertThat(hosts.onHost(hosts.controlPlane(2), ChangingCluster.KUBECTL + "get node " + hosts.worker(1)))
                 .contains(" Ready");
         hosts.lab("start", first);
-        try {
-            Awaitility.await("the first host to return")
-                    .atMost(Duration.ofMinutes(4))
-                    .until(() -> cluster.apply().code() == 0);
-        } catch (ConditionTimeoutException e) {
-            var logs = "date; journalctl -u containerd -n 30 --no-pager; tail -n 30 /var/log/pods/*_etcd-*/etcd/*.log";
-            throw new AssertionError(hosts.tryOnHost(first, logs).output(), e);
-        }
+        new HostFaults(hosts).awaitRecovery(first);
+        cluster.assertHealthy();
     }
 
     @Test

@@ -18,6 +18,15 @@ final class ChangesByHand {
         worker = hosts.worker(1);
     }
 
+    /** Returns the hosts' manifest with the label and the taint that {@link #make} changes. */
+    String manifest(String cluster) {
+        var name = "      hostname: " + worker + "\n";
+        return hosts.manifest(cluster).replace(name, name + """
+                      labels: {rack: a1, zone: usual}
+                      taints: [{key: example.test/rack, value: a1, effect: PreferNoSchedule}]
+                """);
+    }
+
     void make() {
         hosts.onHost(first, "echo '# by hand' >>/etc/containerd/config.toml");
         hosts.onHost(second, "chmod 644 /etc/kubernetes/admin.conf");

@@ -26,7 +26,7 @@ final class ChangingCluster {
     private final LabHosts hosts;
     private final String name;
     private final String balancer;
-    private final String tail;
+    private String tail;
     private final String keyFile;
     private final Map<String, String> entries = new HashMap<>();
     private String head;
@@ -51,6 +51,11 @@ final class ChangingCluster {
     /** @param fields of apiEndpoint, in flow style */
     void endpoint(String fields) {
         head = head.replaceFirst("apiEndpoint:.*\n(  .*\n)*", "apiEndpoint: {" + fields + "}\n");
+    }
+
+    /** @param yaml what follows the hosts in the manifest */
+    void settings(String yaml) {
+        tail = yaml;
     }
 
     void version(String kubernetes) {
@@ -141,6 +146,12 @@ final class ChangingCluster {
     }
 
     void assertHealthy() {
+        assertMembers();
+        assertThat(apply().mustSucceed().output()).containsIgnoringCase("nothing to do");
+    }
+
+    /** Asserts that exactly the listed hosts are nodes and etcd members, and that each API server reads the data. */
+    void assertMembers() {
         assertThat(kubectl("get nodes --no-headers | awk '{print $1, $2}'").lines())
                 .containsExactlyInAnyOrderElementsOf(Stream.concat(controlPlanes.stream(), workers.stream())
                         .map(host -> host + " Ready")
@@ -160,7 +171,18 @@ final class ChangingCluster {
                                     + ":6443 -n kube-system get secret marker -o jsonpath='{.data.word}' | base64 -d"))
                     .isEqualTo(MARKER);
         }
-        assertThat(apply().mustSucceed().output()).containsIgnoringCase("nothing to do");
+    }
+
+    /** The member list can be complete while raft lacks voters, which only etcd's log shows. */
+    void assertVoters() {
+        for (var host : controlPlanes) {
+            assertThat(hosts.onHost(
+                                    host,
+                                    "grep -o 'switched to configuration[^\"]*' $(ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log | head -1) | tail -1")
+                            .strip())
+                    .as("raft's voters on " + host)
+                    .matches(".* voters=\\(\\d+( \\d+){" + (controlPlanes.size() - 1) + "}\\)");
+        }
     }
 
     /** Returns the names in the member list of the host's etcd. */

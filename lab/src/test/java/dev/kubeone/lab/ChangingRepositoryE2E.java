@@ -7,20 +7,20 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Patch versions are published after the install, and the signing key expires and is replaced. The real apt and dnf install
  * them; the later versions are the mirror's binaries under another package version.
  */
-@OnLabHosts.SideBySide
-@ResourceLock(LabHosts.USUAL)
+@OnLabHosts
+@Tag(Tier.HOSTS)
 class ChangingRepositoryE2E {
     private static final String INSTALLED = "1.33.4";
     private static final Duration KEY_VALID = Duration.ofSeconds(45);
@@ -67,7 +67,6 @@ class ChangingRepositoryE2E {
     }
 
     @Test
-    @Tag("long")
     void dnfFindsLaterVersionsAndFollowsTheSigningKey() {
         try (var hosts = new LabHosts(1, 0, "dnf");
                 var repository = new LabRepository(hosts, "dnf");

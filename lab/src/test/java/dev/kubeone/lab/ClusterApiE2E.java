@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests machines managed by the real Cluster API controllers, with a provider for the lab's emulated Hetzner Cloud. */
 @OnLabHosts
-@Tag("long")
+@Tag(Tier.ROTATION)
 class ClusterApiE2E {
     private static final String OLD = "1.33.4";
     private static final String NEW = "1.34.3";

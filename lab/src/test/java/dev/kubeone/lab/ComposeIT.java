@@ -2,6 +2,8 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.NeedsLab;
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -23,9 +24,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * Runs the commands of docs/production.md with Docker Compose. Environment, mounts, health checks and the worker's
  * Dockerfile are the shipped ones. Only the images and the published ports differ, and the Web UI is not started.
  */
-@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1", disabledReason = "SKIPPED: needs the lab's Docker")
+@NeedsLab
 @ResourceLock(LabHosts.USUAL)
-@Tag("long")
+@Tag(Tier.RELEASE)
 class ComposeIT {
     private static final String STAND_INS = """
             services:

@@ -3,6 +3,7 @@ package dev.kubeone.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,10 +15,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs Kubernetes' conformance tests against a cluster with default settings. Needs {@code lab mirror-conformance}. */
 @OnLabHosts
-@Tag("long")
+@Isolated("the suite needs both cores")
+@Tag(Tier.RELEASE)
 class ConformanceE2E {
     private static final Path SUITE =
             Path.of(System.getenv().getOrDefault("LAB_CACHE", "/var/cache/kubeone-lab"), "build/conformance");

@@ -3,18 +3,21 @@ package dev.kubeone.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.sealing.age.AgeKey;
+import dev.kubeone.testing.Tier;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Loses all hosts, the worker's state and the Temporal server, and rebuilds the cluster from an archive and its key. The
  * new worker is killed at every step.
  */
 @OnLabHosts
-@Tag("long")
+@Isolated("it has a small cluster and then a highly available one")
+@Tag(Tier.RECOVERY)
 class DisasterDrillE2E {
 
     private static final int CONTROL_PLANES = Integer.getInteger("drill.controlPlanes", 3);

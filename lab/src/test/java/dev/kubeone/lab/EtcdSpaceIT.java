@@ -19,6 +19,7 @@ import dev.kubeone.steps.etcd.space.FullEtcd;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepServices;
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -35,8 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the etcd maintenance scripts and steps against each etcd version of the lab's mirror. It starts no lab hosts. */
-@OnLabHosts.SideBySide
-@Tag("long")
+@OnLabHosts
+@Tag(Tier.RECOVERY)
 class EtcdSpaceIT {
     private static final String NO_SPACE = "database space exceeded";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.etcd.EtcdStatus;
 import dev.kubeone.model.health.Health;
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -21,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Makes a real etcd lose its voters, as an upgrade of a young cluster from 3.5 to 3.6 does. It starts no lab hosts. */
-@OnLabHosts.SideBySide
-@Tag("long")
+@OnLabHosts
+@Tag(Tier.RECOVERY)
 class EtcdVotersIT {
 
     @TempDir

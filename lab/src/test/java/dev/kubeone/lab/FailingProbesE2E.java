@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.Program.Ended;
 import dev.kubeone.model.facts.CheckFact;
+import dev.kubeone.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** On a healthy cluster a probe that times out is unknown. A repair needs direct evidence. */
 @OnLabHosts
-@Tag("long")
+@Tag(Tier.HOSTS)
 class FailingProbesE2E {
     private static LabCluster cluster;
     private static Path manifest;
@@ -109,9 +109,8 @@ class FailingProbesE2E {
                 cluster.hosts().onHost(host, "pkill -CONT -x 'etcd|kube-apiserver'");
             }
         }
-        Awaitility.await("the cluster to recover")
-                .atMost(Duration.ofMinutes(4))
-                .until(() -> cluster.client("drift", "-m", manifest.toString()).code() == 0);
+        new HostFaults(cluster.hosts()).awaitRecovery(host);
+        cluster.client("drift", "-m", manifest.toString()).mustSucceed();
     }
 
     private static Ended dropping(String host, String match, Supplier<Ended> command) {

@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Upgrades identical clusters with both values of {@code upgrade.controlPlane}, and compares the results. */
 @OnLabHosts
-@Tag("long")
+@Tag(Tier.UPGRADES)
 class FastUpgradeE2E {
     private static final String FROM = "1.33.4";
     private static final String TO = "1.34.3";

@@ -7,6 +7,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.workloads.CheckHttp;
 import dev.kubeone.steps.workloads.CheckJob;
+import dev.kubeone.testing.Tier;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * CronJobs.
  */
 @OnLabHosts
-@Tag("long")
+@Tag(Tier.UPGRADES)
 class GatesE2E {
     private static final String CRON_JOBS = """
             apiVersion: batch/v1

@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The settings of the CIS benchmark that kubeadm does not apply, on running and new nodes and after an upgrade. */
 @OnLabHosts
-@Tag("long")
+@Tag(Tier.HOSTS)
 class HardeningE2E {
     private static final String FROM = "1.33.4";
     private static final String TO = "1.34.3";

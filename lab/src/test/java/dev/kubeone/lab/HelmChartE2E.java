@@ -3,6 +3,7 @@ package dev.kubeone.lab;
 import static dev.kubeone.lab.ChangingCluster.KUBECTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the workers' Helm chart in one cluster, and manages a second cluster with those workers. */
 @OnLabHosts
-@Tag("long")
+@Tag(Tier.RELEASE)
 class HelmChartE2E {
     private static final String WORKERS = KUBECTL + "-n kubeone ";
 

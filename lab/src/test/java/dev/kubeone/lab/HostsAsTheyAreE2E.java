@@ -21,19 +21,15 @@ import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Tests hosts with pre-existing configuration behind a slow load balancer. The plan reports that configuration, the
  * install preserves it, and the reset restores the original state. See docs/existing-hosts.md.
  */
-@OnLabHosts.SideBySide
-@ResourceLock(LabHosts.USUAL)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@OnLabHosts
+@Chained
 class HostsAsTheyAreE2E {
     private static final String DOCKER = "/etc/apt/sources.list.d/docker.list";
 

@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.NeedsLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,15 +10,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs a script written for KubeOne with the shipped {@code kubeone} launcher and a simulated host. */
-@EnabledIfEnvironmentVariable(
-        named = "KUBEONE_LAB",
-        matches = "1",
-        disabledReason = "SKIPPED: only the lab provides the Temporal server")
+@NeedsLab
 @ResourceLock(LabHosts.USUAL)
 class KubeOneLauncherIT {
     @TempDir

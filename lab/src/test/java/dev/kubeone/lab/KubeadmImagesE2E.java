@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the catalog's image tags with every real kubeadm in the lab's mirror. Starts no hosts. */
-@OnLabHosts.SideBySide
+@OnLabHosts
 class KubeadmImagesE2E {
     private static final Path RELEASES =
             Path.of(System.getenv().getOrDefault("LAB_CACHE", "/var/cache/kubeone-lab"), "release");

@@ -1,15 +1,12 @@
 package dev.kubeone.lab;
 
 import dev.kubeone.lab.Program.Ended;
+import dev.kubeone.testing.DevServer;
 import dev.kubeone.workflows.connection.RpcDeadlines;
 import dev.kubeone.workflows.connection.ServerProfile;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 
 /**
  * Real hosts, a Temporal server and a worker that are dedicated to one test. The server is a process with a database
@@ -35,8 +30,7 @@ final class LabCluster implements AutoCloseable {
     private final Map<String, String> environment;
     private final Path temporal;
     private final List<Program> workers = new ArrayList<>();
-    private final int port = freePort();
-    private Program server;
+    private final DevServer server;
     private Path binaries;
     private boolean begun;
     private boolean installed;
@@ -57,14 +51,16 @@ final class LabCluster implements AutoCloseable {
         this.hosts = hosts;
         temporal = Checkout.temporal();
         folder = newFolder();
+        server = new DevServer(temporal, folder, List.of());
+        TemporalConnection.open(ServerProfile.plain(server.address()), RpcDeadlines.WORKER)
+                .close();
         environment = new HashMap<>(more);
-        environment.put("TEMPORAL_ADDRESS", "127.0.0.1:" + port);
+        environment.put("TEMPORAL_ADDRESS", server.address());
         environment.put("TEMPORAL_NAMESPACE", "default");
         environment.put("KUBEONE_STATE", folder.resolve("state").toString());
         environment.put("XDG_STATE_HOME", folder.resolve("person").toString());
         environment.put("XDG_CONFIG_HOME", folder.resolve("person/config").toString());
         allowThisPerson();
-        startServer();
         startWorker();
     }
 
@@ -104,8 +100,8 @@ final class LabCluster implements AutoCloseable {
     }
 
     /**
-     * Installs the cluster that the tests of a class share. Whichever test runs first performs the install, because a
-     * test that is rerun alone starts with new hosts. If the install fails, the other tests fail immediately.
+     * Installs the cluster that the tests of a class share. Whichever test runs first performs the install.
+     * If the install fails, the other tests fail immediately.
      */
     void once(Runnable install) {
         if (installed) {
@@ -182,6 +178,11 @@ final class LabCluster implements AutoCloseable {
         workers.get(workers.size() - 1).kill();
     }
 
+    void replaceWorker() {
+        killWorker();
+        startWorker();
+    }
+
     /** Returns the peak resident memory of the most recently started worker. */
     long workerPeakBytes() throws IOException {
         var status = Path.of("/proc/" + workers.get(workers.size() - 1).pid() + "/status");
@@ -242,7 +243,7 @@ final class LabCluster implements AutoCloseable {
 
     /** Saves the histories of all runs for the workflow replay test. */
     private void keepHistories(Path kept) {
-        var profile = ServerProfile.plain("127.0.0.1:" + port);
+        var profile = ServerProfile.plain(server.address());
         try (var connection = TemporalConnection.open(profile, RpcDeadlines.COMMAND)) {
             var client = connection.client();
             client.listExecutions("").forEach(run -> {
@@ -252,53 +253,6 @@ final class LabCluster implements AutoCloseable {
                         client.fetchHistory(execution.getWorkflowId(), execution.getRunId())
                                         .toJson(false) + "\n");
             });
-        }
-    }
-
-    /** Sends SIGKILL to the Temporal server. Its database file is kept. */
-    void killServer() {
-        server.kill();
-    }
-
-    void startServer() {
-        server = Program.start(
-                Map.of(),
-                List.of(
-                        temporal.toString(),
-                        "server",
-                        "start-dev",
-                        "--headless",
-                        "--ip",
-                        "127.0.0.1",
-                        "--port",
-                        Integer.toString(port),
-                        "--db-filename",
-                        folder.resolve("temporal.db").toString()));
-        Awaitility.await("the Temporal server").atMost(Duration.ofSeconds(60)).until(() -> listens(port));
-    }
-
-    private static boolean listens(int port) {
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            return socket.isConnected();
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    /**
-     * Picks a port below the ephemeral range. Otherwise, while the server is down, a reconnecting client could be
-     * assigned the server's port, connect to itself, and prevent the server from binding.
-     */
-    private static int freePort() {
-        while (true) {
-            var port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
-            try (var socket = new ServerSocket(port)) {
-                return socket.getLocalPort();
-            } catch (BindException e) {
-                // The port is in use; try another one.
-            } catch (IOException e) {
-                throw new UncheckedIOException("could not find a free port", e);
-            }
         }
     }
 

@@ -20,11 +20,8 @@ final class LabHosts implements AutoCloseable {
     static final String PREFIX = System.getenv().getOrDefault("LAB_PREFIX", "e2e-");
     private static final int FIRST = Integer.parseInt(System.getenv().getOrDefault("LAB_FIRST", "60"));
 
-    /** The resource lock for the hosts that the constructor starts. */
+    /** The resource lock for hosts with fewer than three control planes, and for tests with a similar load. */
     static final String USUAL = "the usual hosts";
-
-    /** The resource lock for the hosts that {@link #second} starts. */
-    static final String SECOND = "the second hosts";
 
     /** Held until this process exits. */
     private static FileLock ours;
@@ -39,7 +36,12 @@ final class LabHosts implements AutoCloseable {
 
     /** @param systems the operating systems to assign in turn, in LAB_SYSTEMS format; "" for Debian 12 */
     LabHosts(int controlPlanes, int workers, String systems) {
-        this(PREFIX, FIRST, systems, controlPlanes, workers);
+        this(
+                controlPlanes < 3 ? PREFIX : PREFIX + "ha-",
+                controlPlanes < 3 ? FIRST : FIRST + 10,
+                systems,
+                controlPlanes,
+                workers);
     }
 
     private LabHosts(String prefix, int first, String systems, int controlPlanes, int workers) {
@@ -122,11 +124,15 @@ final class LabHosts implements AutoCloseable {
 
     /** Gives all hosts a package source for keepalived and haproxy. Lab hosts have no source of their distribution. */
     void addDistributionSource() {
-        names.forEach(host -> onHost(host, """
+        names.forEach(this::addDistributionSource);
+    }
+
+    void addDistributionSource(String host) {
+        onHost(host, """
                 set -e
                 curl -fsS https://pkgs.k8s.io/distribution/Release.key -o /etc/apt/trusted.gpg.d/distribution.asc
                 echo 'deb https://pkgs.k8s.io/distribution/ /' >/etc/apt/sources.list.d/distribution.list
-                """));
+                """);
     }
 
     /** Runs a shell command on a host as root and returns its output. */

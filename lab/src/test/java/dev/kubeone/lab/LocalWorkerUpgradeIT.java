@@ -3,21 +3,17 @@ package dev.kubeone.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kubeone.testing.NeedsLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The shipped client in local mode, with a running worker that another build has started. */
-@EnabledIfEnvironmentVariable(
-        named = "KUBEONE_LAB",
-        matches = "1",
-        disabledReason = "SKIPPED: only the lab provides the Temporal server")
+@NeedsLab
 @ResourceLock(LabHosts.USUAL)
 class LocalWorkerUpgradeIT {
     private static final String MANIFEST = """
@@ -56,9 +52,9 @@ class LocalWorkerUpgradeIT {
         Files.delete(fault);
         client("retry", "prod").mustSucceed();
         client("watch", "prod").mustSucceed();
-        SimulatedSite.patiently("the worker to be replaced")
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> client("local", "start").mustSucceed().output().contains("Stopping the local worker"));
+        SimulatedSite.patiently("the server to list the run as closed")
+                .until(() -> client("list", "-o", "json").output().contains("COMPLETED"));
+        assertThat(client("local", "start").mustSucceed().output()).contains("Stopping the local worker");
         var second = worker();
         assertThat(second).isNotEqualTo(first);
         assertThat(client("apply", "-y", "-m", manifest.toString())

@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -10,19 +11,17 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Tests dynamic workers with the real machine-controller and operating-system-manager. The provider is the lab's
  * emulated Hetzner Cloud, whose servers are lab hosts.
  */
 @OnLabHosts
-@Tag("long")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Chained
+@Tag(Tier.ROTATION)
 class MachinesE2E {
     private static final String OLD = "1.33.4";
     private static final String NEW = "1.34.3";

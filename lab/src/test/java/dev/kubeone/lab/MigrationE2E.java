@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -9,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Continues with a cluster that the last release installed, and whose API servers need a file of the user. */
-@OnLabHosts
-@Tag("long")
+@OnLabHosts.HighlyAvailable
+@Tag(Tier.LIFECYCLE)
 class MigrationE2E {
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
     private static final String FLAGS =

@@ -15,11 +15,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Copies images between repositories of a real registry. The lab's registry substitutes for all public registries. */
-@OnLabHosts.SideBySide
-@ResourceLock(LabHosts.USUAL)
+@OnLabHosts
 class MirrorImagesE2E {
     private static final String REGISTRY = "127.0.0.1:" + System.getenv().getOrDefault("LAB_REGISTRY_PORT", "5000");
     private static final String MANIFEST = "application/vnd.docker.distribution.manifest.v2+json";

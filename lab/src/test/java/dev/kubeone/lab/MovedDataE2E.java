@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Adopts one kubeadm control plane whose etcd data was moved, and then changes etcd and the encryption keys. */
 @OnLabHosts
-@Tag("long")
+@Tag(Tier.LIFECYCLE)
 class MovedDataE2E {
     private static final int BLOCKED = 21;
     private static final int PARKED = 23;
@@ -48,8 +49,9 @@ class MovedDataE2E {
             replaceKey();
             upgrade();
 
-            onHost(HistoryE2E.LOSE_DISK);
-            HistoryE2E.assertNeverServes(lab.hosts(), lab.hosts().controlPlane(1));
+            var faults = new HostFaults(lab.hosts());
+            faults.loseEtcdDisk(lab.hosts().controlPlane(1));
+            faults.assertEtcdNeverServes(lab.hosts().controlPlane(1));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -9,19 +10,17 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Installs, upgrades and resets one cluster of Ubuntu 24.04, Ubuntu 22.04, Debian 13 and a dnf-based host, with
  * pre-existing firewalls and container runtimes.
  */
 @OnLabHosts
-@Tag("long")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Chained
+@Tag(Tier.HOSTS)
 class OperatingSystemsE2E {
 
     private static final String FROM = "1.33.4";

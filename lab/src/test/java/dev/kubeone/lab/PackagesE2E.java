@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * on another host.
  */
 @OnLabHosts
-@Tag("long")
+@Tag(Tier.RELEASE)
 class PackagesE2E {
     private static final String BUILD = """
             git clone -q "$1" "$2" && cd "$2"

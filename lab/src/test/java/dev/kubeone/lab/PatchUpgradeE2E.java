@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * Tests a full upgrade to a patch version that was published, with a new signing key, after the cluster was installed.
  */
 @OnLabHosts
-@Tag("long")
+@Tag(Tier.UPGRADES)
 class PatchUpgradeE2E {
     @Test
     void aClusterIsUpgradedToAVersionThatItsHostsHaveNotHeardOf() {

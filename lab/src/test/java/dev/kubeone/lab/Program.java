@@ -1,5 +1,7 @@
 package dev.kubeone.lab;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -96,6 +98,14 @@ final class Program implements AutoCloseable {
 
     /** The result of a process that has exited. */
     record Ended(int code, String output, Duration took) {
+        JsonNode json() {
+            try {
+                return new ObjectMapper().readTree(mustSucceed().output());
+            } catch (IOException e) {
+                throw new UncheckedIOException("not JSON: " + output, e);
+            }
+        }
+
         Ended mustSucceed() {
             if (code != 0) {
                 throw new AssertionError("exit code " + code + "; output:\n" + output);

@@ -9,14 +9,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Each failure that prevents an install from starting has a specific exit code and a hint, and leaves the hosts
  * unchanged.
  */
-@OnLabHosts.SideBySide
-@ResourceLock(LabHosts.USUAL)
+@OnLabHosts
 class RefusedInstallE2E {
     private static final int ACCESS_REFUSED = 13;
     private static final int UNREACHABLE = 14;

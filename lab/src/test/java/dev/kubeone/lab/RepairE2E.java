@@ -2,40 +2,25 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.extension.TestWatcher;
 
-/** Damages the control plane of one cluster in every way that an apply repairs. Each test starts from the previous one's cluster. */
-@OnLabHosts
-@Tag("long")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/** Damages the control plane of one cluster in the ways that an apply repairs and {@link LifecycleE2E} does not draw. */
+@OnLabHosts.HighlyAvailable
+@Chained
+@Tag(Tier.RECOVERY)
 class RepairE2E {
     private static final int DRIFT = 25;
     private static final String ETCD = "/etc/kubernetes/manifests/etcd.yaml";
 
-    @RegisterExtension
-    static final TestWatcher WATCHER = new TestWatcher() {
-        @Override
-        public void testSuccessful(ExtensionContext context) {
-            unfinished = "";
-        }
-    };
-
-    private static String unfinished = "";
     private static LabCluster lab;
     private static LabHosts hosts;
     private static ChangingCluster cluster;
@@ -50,13 +35,6 @@ class RepairE2E {
         cluster.workers.add(hosts.worker(1));
         cluster.apply().mustSucceed();
         cluster.writeData();
-    }
-
-    /** More damage to a cluster that is not repaired would only hide the first failure. */
-    @BeforeEach
-    void requireTheEarlierRepairs(TestInfo test) {
-        assertThat(unfinished).as("the test that failed").isEmpty();
-        unfinished = test.getDisplayName();
     }
 
     @AfterAll
@@ -97,23 +75,6 @@ class RepairE2E {
     }
 
     @Test
-    @Order(3)
-    void theFirstControlPlaneIsReinstalled() {
-        cluster.reinstall(hosts.controlPlane(1));
-
-        assertThat(cluster.repair("reinstalled")).contains("remove etcd member " + hosts.controlPlane(1));
-    }
-
-    @Test
-    @Order(4)
-    void aMemberLosesItsData() {
-        hosts.onHost(hosts.controlPlane(2), "rm -rf /var/lib/etcd/member; pkill -KILL -x etcd");
-        awaitFinding("its etcd data is");
-
-        cluster.repair("missing data");
-    }
-
-    @Test
     @Order(5)
     void aMemberHasCorruptData() {
         var host = hosts.controlPlane(2);
@@ -121,9 +82,12 @@ class RepairE2E {
                 host,
                 "set -e; pkill -STOP -x etcd; dd if=/dev/urandom of=/var/lib/etcd/member/snap/db bs=4096 count=64 conv=notrunc;"
                         + " pkill -KILL -x etcd");
-        awaitFinding("its etcd data is unusable");
+        Awaitility.await("etcd to fail on its data")
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> hosts.soon(
+                        host, "grep -qs 'invalid database' /var/log/pods/*_etcd-*/etcd/*.log && ! pgrep -x etcd"));
 
-        cluster.repair("corrupt data");
+        assertThat(cluster.repair("corrupt data")).contains("its etcd data is unusable");
 
         assertThat(hosts.onHost(host, "ls /var/lib/etcd-kept/*/member/snap/db")).isNotBlank();
     }
@@ -189,13 +153,5 @@ class RepairE2E {
 
     private static EtcdMaintenance maintenance() {
         return new EtcdMaintenance(lab, cluster.manifest(), cluster.controlPlanes);
-    }
-
-    private static void awaitFinding(String text) {
-        var manifest = cluster.manifest().toString();
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(2))
-                .untilAsserted(() ->
-                        assertThat(lab.client("drift", "-m", manifest).output()).contains(text));
     }
 }

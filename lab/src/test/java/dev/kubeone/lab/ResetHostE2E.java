@@ -8,11 +8,9 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.steps.operation.reset.ResetHost;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests that the reset step removes cluster state from a real host and preserves unmanaged state. */
-@OnLabHosts.SideBySide
-@ResourceLock(LabHosts.USUAL)
+@OnLabHosts
 class ResetHostE2E {
     private static final String LEFT_BEHIND = """
             set -e

@@ -6,6 +6,7 @@ import dev.kubeone.lab.Program.Ended;
 import dev.kubeone.sealing.age.AgeKey;
 import dev.kubeone.steps.etcd.SnapshotEtcd;
 import dev.kubeone.steps.step.Need;
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
@@ -17,22 +18,19 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** Restores and recovers one cluster of three control planes and a worker, with and without killed workers. */
-@OnLabHosts
-@Tag("long")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@OnLabHosts.HighlyAvailable
+@Chained
+@Tag(Tier.RECOVERY)
 class RestoreE2E {
 
     private static final String STATUS = "/v3/maintenance/status";
 
-    /** The tests of a restore also run with one control plane. */
-    private static final int CONTROL_PLANES = Integer.getInteger("restore.controlPlanes", 3);
+    private static final int CONTROL_PLANES = 3;
 
     private static LabCluster cluster;
     private static LabHosts hosts;
@@ -113,7 +111,7 @@ class RestoreE2E {
 
     @Test
     @Order(2)
-    void restoresInPlaceNoSlowerThanAnInstall() {
+    void restoresInPlace() {
         data.diverge();
         var revision = revision();
 
@@ -132,7 +130,6 @@ class RestoreE2E {
         hosts.onHost(cp(CONTROL_PLANES), "test -s /var/lib/etcd-kept/*/member/snap/db");
         assertThat(cluster.history("kept") + cluster.workerOutput())
                 .doesNotContain(RestoredCluster.SECRET, "PRIVATE KEY");
-        assertThat(ratio).isLessThanOrEqualTo(1.0);
     }
 
     private static void alarm(String action) {

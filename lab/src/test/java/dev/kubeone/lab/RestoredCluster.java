@@ -3,13 +3,9 @@ package dev.kubeone.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.Program.Ended;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -103,43 +99,13 @@ final class RestoredCluster {
 
     /** Like {@link #killingAtEveryStep}, for the steps with a matching name. */
     List<String> killingAt(Predicate<String> steps, String... arguments) {
-        var seen = new HashSet<>(stepLogs());
-        var killed = new ArrayList<String>();
-        try (var client =
-                cluster.startClient(Stream.concat(Stream.of(arguments), Stream.of("-y", "-m", manifest.toString()))
-                        .toList())) {
-            Awaitility.await("the run to end")
-                    .atMost(Duration.ofMinutes(30))
-                    .pollInterval(Duration.ofMillis(30))
-                    .until(() -> {
-                        var started = stepLogs().stream()
-                                .filter(seen::add)
-                                .map(log -> log.getFileName().toString().replaceFirst(".*?([A-Z][A-Za-z]+).*", "$1"))
-                                .filter(step -> steps.test(step) && !killed.contains(step))
-                                .distinct()
-                                .toList();
-                        if (!started.isEmpty()) {
-                            cluster.killWorker();
-                            killed.addAll(started);
-                            cluster.startWorker();
-                        }
-                        return !client.alive();
-                    });
-            client.await(Duration.ofSeconds(1)).mustSucceed();
-        }
-        return killed;
-    }
-
-    /** The worker creates a step's log when the step starts. */
-    private List<Path> stepLogs() {
-        var runs = cluster.folder().resolve("state/runs");
-        if (!Files.isDirectory(runs)) {
-            return List.of();
-        }
-        try (var files = Files.walk(runs)) {
-            return files.filter(file -> file.toString().endsWith(".log")).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("listing " + runs, e);
-        }
+        var killed = new LinkedHashSet<String>();
+        new StepStarts(cluster)
+                .killingAt(
+                        steps.and(killed::add),
+                        Stream.concat(Stream.of(arguments), Stream.of("-y", "-m", manifest.toString()))
+                                .toList())
+                .mustSucceed();
+        return List.copyOf(killed);
     }
 }

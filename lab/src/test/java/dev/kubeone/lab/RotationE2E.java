@@ -3,25 +3,23 @@ package dev.kubeone.lab;
 import static dev.kubeone.lab.ChangingCluster.KUBECTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** Rotates every credential of one cluster under load. The worker is killed in every phase. */
-@OnLabHosts
-@Tag("long")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@OnLabHosts.HighlyAvailable
+@Chained
+@Tag(Tier.ROTATION)
 class RotationE2E {
     private static final String PKI = "/etc/kubernetes/pki/";
     private static final String CAS = "cd " + PKI + " && sha256sum {,front-proxy-,etcd/}ca.{crt,key}";
@@ -131,11 +129,7 @@ class RotationE2E {
                 .doesNotContain(onFirst("sed -n 3p " + PKI + "ca.key").strip());
 
         var last = hosts.controlPlane(3);
-        hosts.onHost(last, "rm -rf /var/lib/etcd/member; pkill -KILL -x etcd");
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(2))
-                .untilAsserted(
-                        () -> assertThat(cluster.client("drift").output()).contains("its etcd data is"));
+        new HostFaults(hosts).loseEtcdDisk(last);
         assertThat(cluster.client("apply", "-y").mustSucceed().output()).contains("join as a control plane");
         assertThat(hosts.onHost(last, "cat /etc/kubernetes/manifests/kube-controller-manager.yaml"))
                 .contains("signing-ca.crt");

@@ -2,35 +2,26 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
-@OnLabHosts
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class QuickInstallE2E {
-    private static final String MARKER = "mark3r-of-a-registry-password";
-    private static final String WEBHOOK_MARKER = "mark3r-of-a-webhook";
-    /** Matches a real key header, but not the redactor's pattern, which appears in the redactor's process arguments. */
-    private static final Pattern PRIVATE_KEY = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----");
-
-    private static final Pattern JOIN_TOKEN = Pattern.compile("\\b[a-z0-9]{6}\\.[a-z0-9]{16}\\b");
+/** Everyday work on one cluster, and its recovery from expired certificates. */
+@OnLabHosts.HighlyAvailable
+@Chained
+@Tag(Tier.HOSTS)
+class RunningClusterE2E {
 
     /** Uses nslookup and ping because wget crashes in the lab's static busybox. */
     private static final String ASK_BY_NAME =
@@ -56,37 +47,14 @@ class QuickInstallE2E {
 
     private static LabCluster cluster;
     private static Path manifest;
-    private static final StringBuilder PROCESS_LISTS = new StringBuilder();
 
     @BeforeAll
-    static void hosts() {
-        var environment = Map.of(
-                "E2E_REGISTRY_USER",
-                "e2e",
-                "E2E_REGISTRY_PASSWORD",
-                MARKER,
-                // Nothing listens on this port. The resulting error messages must not contain the secret either.
-                "KUBEONE_WEBHOOK_URL",
-                "http://127.0.0.1:9/hook",
-                "KUBEONE_WEBHOOK_SECRET",
-                WEBHOOK_MARKER);
-        cluster = new LabCluster(3, 1, environment);
-        var worker = "      hostname: " + cluster.hosts().worker(1) + "\n";
-        var hosts = cluster.hosts().manifest("quick").replace(worker, worker + """
-                      labels: {rack: a1}
-                      taints: [{key: example.test/rack, value: a1, effect: PreferNoSchedule}]
-                """);
-        manifest = cluster.write("quick", hosts + """
-                          containerRuntime:
-                            containerd:
-                              registries:
-                                registry.example.test:
-                                  auth:
-                                    username: env:E2E_REGISTRY_USER
-                                    password: env:E2E_REGISTRY_PASSWORD
-                          addons:
-                            addons: [{name: etcd-defrag}]
-                          """);
+    static void install() {
+        cluster = new LabCluster(3, 1, Map.of());
+        manifest = cluster.write(
+                "quick",
+                new ChangesByHand(cluster.hosts()).manifest("quick") + "addons: {addons: [{name: etcd-defrag}]}\n");
+        cluster.install(manifest).mustSucceed();
     }
 
     @AfterAll
@@ -94,36 +62,6 @@ class QuickInstallE2E {
         if (cluster != null) {
             cluster.close();
         }
-    }
-
-    @BeforeEach
-    void install() {
-        cluster.once(QuickInstallE2E::installAndWatch);
-    }
-
-    private static void installAndWatch() {
-        try (var client = cluster.startInstall(manifest)) {
-            while (client.alive()) {
-                PROCESS_LISTS.append(cluster.hosts()
-                        .tryOnHost(
-                                cluster.hosts().controlPlane(2),
-                                "for _ in $(seq 10); do ps axww; sleep 0.5; done | sort -u")
-                        .output());
-            }
-            client.await(Duration.ofSeconds(1)).mustSucceed();
-        }
-    }
-
-    @Test
-    @Order(1)
-    void threeControlPlanesAndAWorkerBecomeReady() {
-        var hosts = cluster.hosts();
-        assertThat(cluster.nodes())
-                .containsExactly(
-                        hosts.controlPlane(1) + " Ready",
-                        hosts.controlPlane(2) + " Ready",
-                        hosts.controlPlane(3) + " Ready",
-                        hosts.worker(1) + " Ready");
     }
 
     @Test
@@ -201,29 +139,6 @@ class QuickInstallE2E {
     }
 
     @Test
-    @Order(7)
-    void noSecretIsInHistoriesLogsOrProcessLists() {
-        var history = cluster.history("quick");
-        var logs = cluster.workerOutput() + cluster.stateFiles();
-        var asHeader = Base64.getEncoder().encodeToString(("e2e:" + MARKER).getBytes(StandardCharsets.UTF_8));
-
-        assertThat(cluster.hosts().onHost(cluster.hosts().controlPlane(1), "cat /etc/containerd/certs.d/*/hosts.toml"))
-                .as("the password is configured on the host")
-                .contains(asHeader);
-        for (var text : List.of(history, logs, PROCESS_LISTS.toString())) {
-            assertThat(text)
-                    .isNotEmpty()
-                    .doesNotContain(MARKER)
-                    .doesNotContain(WEBHOOK_MARKER)
-                    .doesNotContain(asHeader)
-                    .doesNotContainPattern(PRIVATE_KEY);
-            assertThat(JOIN_TOKEN.matcher(text).results().map(match -> match.group()))
-                    .as("join tokens")
-                    .isEmpty();
-        }
-    }
-
-    @Test
     @Order(4)
     void theKubeconfigReachesTheClientForItsOwnerAlone() throws Exception {
         var file = cluster.folder().resolve("kubeconfig");
@@ -233,29 +148,6 @@ class QuickInstallE2E {
         assertThat(Files.readString(file)).contains("client-key-data");
         assertThat(java.nio.file.attribute.PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
-    }
-
-    @Test
-    @Order(5)
-    void tenManualChangesAreFoundAndRepaired() {
-        cluster.client("drift", "quick").mustSucceed();
-        var changes = new ChangesByHand(cluster.hosts());
-        changes.make();
-
-        var found = cluster.client("drift", "quick");
-        assertThat(found.code()).as(found.output()).isEqualTo(25);
-        assertThat(found.output()).contains(changes.sentences());
-
-        try (var probe = new ApiProbe(cluster.hosts(), 2)) {
-            cluster.client("reconcile", "-y", "-m", manifest.toString()).mustSucceed();
-            System.out.println(probe.bad().size() + " of " + probe.sent()
-                    + " requests failed or were slow while ten changes were repaired");
-            probe.assertNoneBad();
-        }
-
-        cluster.client("drift", "quick").mustSucceed();
-        assertThat(changes.taints()).contains("by-hand=yes", "example.test/rack=a1");
-        assertThat(cluster.nodes()).allMatch(node -> node.endsWith(" Ready"));
     }
 
     @Test
@@ -296,20 +188,49 @@ class QuickInstallE2E {
 
     @Test
     @Order(8)
-    void aBackupIsRestoredInPlace() {
-        var data = new RestoredCluster(cluster, manifest);
-        data.writeData();
-        data.client("backup", "create").mustSucceed();
-        data.diverge();
+    void aControlPlaneAndAWorkerLeaveAndComeBack() {
+        var hosts = cluster.hosts();
+        var text = text();
+        var fewer = cluster.write(
+                "fewer",
+                without(without(text, hosts.controlPlane(3)), hosts.worker(1))
+                        .replace("staticWorkers:\n  hosts:\n", ""));
 
-        data.client("restore", "-y", "latest").mustSucceed();
+        var told = cluster.client("apply", "-y", "-m", fewer.toString());
+        assertThat(told.code()).as(told.output()).isEqualTo(25);
+        assertThat(told.output())
+                .contains("node " + hosts.controlPlane(3) + " matches no host in the manifest")
+                .contains("--remove-hosts");
+        assertThat(cluster.nodes()).hasSize(4);
 
-        data.assertRestored();
+        try (var probe = new ApiProbe(hosts, 2)) {
+            var removed = cluster.client("apply", "-y", "--remove-hosts", "-m", fewer.toString())
+                    .mustSucceed();
+            System.out.println("two hosts left in " + removed.took().toSeconds() + " s, "
+                    + probe.bad().size() + " of " + probe.sent() + " requests failed or were slow");
+            probe.assertNoneBad();
+        }
+        assertThat(cluster.nodes()).containsExactly(hosts.controlPlane(1) + " Ready", hosts.controlPlane(2) + " Ready");
+        assertThat(new HostScan(hosts).findings(hosts.controlPlane(3))).isEmpty();
+        assertThat(new HostScan(hosts).findings(hosts.worker(1))).isEmpty();
+        cluster.client("drift", "quick").mustSucceed();
+
+        cluster.client("apply", "-y", "-m", manifest.toString()).mustSucceed();
+        assertThat(cluster.nodes()).hasSize(4).allMatch(node -> node.endsWith(" Ready"));
+        cluster.client("drift", "quick").mustSucceed();
+    }
+
+    /** Returns the manifest with the entry for a host deleted. */
+    private static String without(String manifest, String host) {
+        var entry = Pattern.compile(
+                " {4}- publicAddress: \\S+\\n {6}hostname: " + Pattern.quote(host) + "\\n(?: {6}.*\\n?)*");
+        var shorter = entry.matcher(manifest).replaceFirst("");
+        assertThat(shorter).as("the manifest without " + host).isNotEqualTo(manifest);
+        return shorter;
     }
 
     /** Covers a certificate that expires in two hours, and a new alternative name for the API endpoint. */
     @Test
-    @Tag("slow")
     @Order(9)
     void certificatesAreRenewedBeforeExpiryAndGetNewNames() {
         var hosts = cluster.hosts();
@@ -340,7 +261,6 @@ class QuickInstallE2E {
 
     /** The whole cluster is down: kubelets do not start, etcd members reject each other, and admin.conf is rejected. */
     @Test
-    @Tag("slow")
     @Order(10)
     void recoversAClusterThatWasOffUntilAllCertificatesExpired() {
         new ExpiredCertificates(cluster.hosts()).everywhere(3, 1);

@@ -2,21 +2,20 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** Changes features and their files on three running control plane nodes without interrupting the API. */
-@OnLabHosts
-@Tag("long")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@OnLabHosts.HighlyAvailable
+@Chained
+@Tag(Tier.HOSTS)
 class RunningFeaturesE2E {
     private static final String KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
     private static final String ENCRYPTION = "/etc/kubernetes/pki/kubeone/encryption.yaml";
@@ -42,8 +41,7 @@ class RunningFeaturesE2E {
               nodeLocalDNS: {deploy: false}
             """;
 
-    /** One node is enough for a quick test, but the API is then unavailable during changes. */
-    private static final int CONTROL_PLANES = Integer.getInteger("kubeone.controlPlanes", 3);
+    private static final int CONTROL_PLANES = 3;
 
     private static LabCluster cluster;
     private static String hosts;
@@ -75,9 +73,7 @@ class RunningFeaturesE2E {
             var ended = cluster.client("apply", "-y", "-m", manifest.toString()).mustSucceed();
             System.out.println(ended.output());
             System.out.println(probe.bad().size() + " of " + probe.sent() + " requests failed or were slow");
-            if (CONTROL_PLANES > 1) {
-                probe.assertNoneBad();
-            }
+            probe.assertNoneBad();
         }
         assertThat(cluster.client("drift", "running").code()).isZero();
     }

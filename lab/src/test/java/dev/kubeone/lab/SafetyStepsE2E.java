@@ -8,6 +8,7 @@ import dev.kubeone.steps.drain.DrainNode;
 import dev.kubeone.steps.drain.UncordonNode;
 import dev.kubeone.steps.etcd.SnapshotEtcd;
 import dev.kubeone.steps.workloads.CheckWorkloads;
+import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,16 +17,14 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** Tests each upgrade safety step on a real cluster with a PodDisruptionBudget that allows no disruptions. */
 @OnLabHosts
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@Chained
+@Tag(Tier.HOSTS)
 class SafetyStepsE2E {
     private static final String WORKLOAD = """
             apiVersion: apps/v1

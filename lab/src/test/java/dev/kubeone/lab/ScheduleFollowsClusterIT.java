@@ -4,6 +4,8 @@ import static dev.kubeone.lab.SimulatedSite.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.testing.NeedsLab;
+import dev.kubeone.testing.Tier;
 import io.temporal.api.common.v1.Header;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,15 +19,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A schedule never reverts what a run has changed. Each test leaves the cluster with a working schedule. */
-@EnabledIfEnvironmentVariable(
-        named = "KUBEONE_LAB",
-        matches = "1",
-        disabledReason = "SKIPPED: only the lab provides the Temporal server")
+@NeedsLab
 @ResourceLock(LabHosts.USUAL)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -89,7 +87,7 @@ class ScheduleFollowsClusterIT {
 
     @Test
     @Order(3)
-    @Tag("long")
+    @Tag(Tier.LIFECYCLE)
     void aUserWhoMayNotApproveDoesNotUpdateAScheduleThatFixes() throws IOException {
         site.allow("bob", "kubeone:operate");
         var earlier = site.schedule().request().orElseThrow().run();
@@ -111,7 +109,7 @@ class ScheduleFollowsClusterIT {
 
     @Test
     @Order(4)
-    @Tag("long")
+    @Tag(Tier.LIFECYCLE)
     void aRunsSignatureCoversOnlyTheScheduleThatTheWorkerWrote() throws IOException {
         site.client("apply", "-y").mustSucceed();
         var good = site.schedule();
@@ -139,7 +137,7 @@ class ScheduleFollowsClusterIT {
 
     @Test
     @Order(5)
-    @Tag("long")
+    @Tag(Tier.LIFECYCLE)
     void anUpgradeUpdatesAPausedScheduleAndLeavesItPaused() throws IOException {
         site.client("schedule", "pause", CLUSTER).mustSucceed();
         site.setVersion("1.34.4");

@@ -11,6 +11,7 @@ import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.snapshots.SnapshotObjects;
 import dev.kubeone.steps.step.InputCodec;
+import dev.kubeone.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares what a restore reads from a snapshot, and expects of a member, with each etcd version of the lab's mirror. */
-@OnLabHosts.SideBySide
-@Tag("long")
+@OnLabHosts
+@Tag(Tier.RECOVERY)
 class SnapshotObjectsIT {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 

@@ -10,6 +10,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * then succeed on retry, disappear from the plan, and change nothing when it runs again.
  */
 @OnLabHosts
-@Tag("long")
+@Tag(Tier.HOSTS)
 class StepHarnessE2E {
     private static final String CLUSTER = "harness";
     private static final String FROM = "1.33.4";
@@ -62,7 +63,7 @@ class StepHarnessE2E {
     }
 
     @Test
-    void everyStepIsKilledAndRunTwice() {
+    void theStepsOfInstallUpgradeAndResetAreKilledAndRunTwice() {
         prove(RunKind.INSTALL, manifest(FROM), 1);
         prove(RunKind.UPGRADE, manifest(TO), 2);
         prove(RunKind.RESET, manifest(TO), 3);

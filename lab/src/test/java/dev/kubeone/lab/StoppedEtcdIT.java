@@ -8,6 +8,7 @@ import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.etcd.data.MemberData;
 import dev.kubeone.steps.etcd.data.MemberDataReader;
 import dev.kubeone.steps.recover.Survivors;
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Inspects real etcd members that do not respond, with each version of the lab's mirror. It starts no lab hosts. */
-@OnLabHosts.SideBySide
-@Tag("long")
+@OnLabHosts
+@Tag(Tier.RECOVERY)
 class StoppedEtcdIT {
 
     private static final String PUT = "{\"key\":\"a2V5\"}";

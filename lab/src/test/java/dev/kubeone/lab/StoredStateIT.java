@@ -2,29 +2,28 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.NeedsLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Opens the state directory of each released format, as recorded by lab/lib/record-state.sh. */
-@EnabledIfEnvironmentVariable(
-        named = "KUBEONE_LAB",
-        matches = "1",
-        disabledReason = "SKIPPED: only the lab provides the Temporal server")
+@NeedsLab
 @ResourceLock(LabHosts.USUAL)
 class StoredStateIT {
     @TempDir
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"6803070, false", "2f2b66ef, true", "c6061f34, true"})
-    void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed) throws IOException {
+    @CsvSource({"6803070, false, 10, DRIFT_FOUND", "2f2b66ef, true, 10, DRIFT_FOUND", "c6061f34, true, 10, DRIFT_FOUND"
+    })
+    void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed, int code, String firing)
+            throws IOException {
         var archive = Checkout.ROOT.resolve("lab/src/test/resources/stored-state/" + release + ".tar.gz");
         Program.run(Map.of(), "tar", "-C", directory.toString(), "-xzf", archive.toString())
                 .mustSucceed();
@@ -33,8 +32,7 @@ class StoredStateIT {
 
         try (var local = new LocalClient(directory)) {
             local.client("local", "start").mustSucceed();
-            SimulatedSite.patiently("the worker to replay the open run")
-                    .until(() -> local.client("status", "prod").output().contains("an injected fault"));
+            assertThat(local.client("status", "prod").output()).contains("an injected fault");
 
             var runs = local.json("history", "prod").path("runs");
             assertThat(runs).hasSize(2);
@@ -48,8 +46,8 @@ class StoredStateIT {
             if (!signed) {
                 local.client("sign", "-y").mustSucceed();
             }
-            continueUpgrade(local);
-            fireSchedule(local);
+            continueUpgrade(local, code);
+            fireSchedule(local, firing);
 
             local.client("apply", "-y").mustSucceed();
             local.client("drift", "prod").mustSucceed();
@@ -57,7 +55,7 @@ class StoredStateIT {
         }
     }
 
-    private static void continueUpgrade(LocalClient local) throws IOException {
+    private static void continueUpgrade(LocalClient local, int code) throws IOException {
         local.client("retry", "prod").mustSucceed();
         var watched = local.client("watch", "prod");
 
@@ -65,13 +63,10 @@ class StoredStateIT {
         assertThat(steps.findValuesAsText("name")).contains("KubeadmUpgradeApply");
         assertThat(steps.findValuesAsText("state")).as(watched.output()).containsOnly("DONE");
         // The stored plan lacks what this release adds to hosts, which the final observation reports.
-        if (watched.code() != 0) {
-            assertThat(watched.code()).as(watched.output()).isEqualTo(10);
-            assertThat(watched.output()).contains("the cluster still differs from the manifest");
-        }
+        assertThat(watched.code()).as(watched.output()).isEqualTo(code);
     }
 
-    private static void fireSchedule(LocalClient local) {
+    private static void fireSchedule(LocalClient local, String expected) {
         local.client("schedule", "trigger", "prod").mustSucceed();
         var outcome = SimulatedSite.patiently("the schedule's run to finish")
                 .until(
@@ -79,6 +74,6 @@ class StoredStateIT {
                                 .at("/lastFiring/outcome")
                                 .asText(),
                         text -> !text.isEmpty() && !text.equals("RUNNING"));
-        assertThat(outcome).isIn("NOTHING_TO_DO", "DRIFT_FOUND");
+        assertThat(outcome).isEqualTo(expected);
     }
 }

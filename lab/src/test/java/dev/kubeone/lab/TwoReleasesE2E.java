@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +12,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Upgrades a real cluster by two minor releases in one run, under API load and with the worker killed partway through.
  */
-@OnLabHosts
-@Tag("long")
+@OnLabHosts.HighlyAvailable
+@Tag(Tier.UPGRADES)
 class TwoReleasesE2E {
     private static final String FROM = "1.33.4";
     private static final String THROUGH = "1.34.3";

@@ -10,6 +10,8 @@ import dev.kubeone.model.messages.ScheduledRequest;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
+import dev.kubeone.testing.NeedsLab;
+import dev.kubeone.testing.Tier;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.OutdatedSchedule;
 import dev.kubeone.workflows.contract.ScheduledReconcileWorkflow;
@@ -30,15 +32,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Schedules and runs as a release without signatures wrote them: no header, and no memo in the schedule's action. */
-@EnabledIfEnvironmentVariable(
-        named = "KUBEONE_LAB",
-        matches = "1",
-        disabledReason = "SKIPPED: only the lab provides the Temporal server")
+@NeedsLab
 @ResourceLock(LabHosts.USUAL)
 class UnsignedStateIT {
     private static final String FAULT = "an injected fault";
@@ -67,8 +65,7 @@ class UnsignedStateIT {
         startParked(upgrade);
         createSchedule(upgrade);
         site.startWorker("signatures");
-        // A new worker must first replay the run, which can take longer than the client waits.
-        awaitParkedBy(FAULT);
+
         site.client("retry", CLUSTER).mustSucceed();
         awaitParkedBy(UNSIGNED);
 
@@ -96,7 +93,7 @@ class UnsignedStateIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag(Tier.LIFECYCLE)
     void signingDoesNotReviveAManifestThatAnEarlierReleaseHasSuperseded() throws IOException {
         createSchedule(installed);
         var original = site.schedule();

@@ -2,147 +2,94 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Tests real minor upgrades of three control plane nodes and a worker node, with ten API requests per second and a
- * workload that has a disruption budget. One upgrade has no faults, one has several, and in one a host becomes
- * unreachable.
+ * Upgrades a cluster while the worker is killed, one control plane reboots twice and another is disconnected. It receives ten
+ * API requests per second, and has a workload with a disruption budget. {@link BuiltInEndpointE2E} upgrades without faults.
  */
-@OnLabHosts
-@Tag("long")
+@OnLabHosts.HighlyAvailable
+@Isolated("it measures availability")
+@Tag(Tier.UPGRADES)
 class UpgradeE2E {
     private static final String FROM = "1.33.4";
     private static final String TO = "1.34.3";
     private static final String API_SERVER = "/etc/kubernetes/manifests/kube-apiserver.yaml";
-    private static final int KILLS = 5;
 
-    /**
-     * The tolerated share of failed or slow requests. Each uses a new connection, and a busy test machine is
-     * occasionally slow.
-     */
-    private static final double MOST_BAD = 0.01;
+    /** Requests to a failed host are lost until the load balancer notices, and etcd may have to elect a leader. */
+    private static final Duration FAILOVER = Duration.ofSeconds(15);
+
+    private final List<Instant> hostFailures = new ArrayList<>();
 
     @Test
-    void aClusterIsUpgradedWhileApiAndWorkloadStayUp() throws Exception {
-        upgrade((cluster, client) -> {});
-    }
-
-    @Test
-    void upgradesDespiteFaults() throws Exception {
-        upgrade((cluster, client) -> {
-            var hosts = cluster.hosts();
-            var rebooted = CompletableFuture.runAsync(() -> {
-                var host = hosts.controlPlane(2);
-                UpgradedCluster.await(
-                        client, "the manifests to be removed", () -> hosts.soon(host, "test ! -e " + API_SERVER));
-                hosts.lab("reboot", host);
-                assertThat(hosts.onHost(host, "cat " + API_SERVER))
-                        .as("restored during boot")
-                        .contains(FROM);
-                System.out.println(host + " rebooted without its static pod manifests");
-                UpgradedCluster.awaitStep(hosts, client, host, "UpgradeKubelet");
-                hosts.lab("reboot", host);
-                System.out.println(host + " rebooted while its kubelet was upgraded");
-            });
-            var cut = CompletableFuture.runAsync(() -> {
-                var host = hosts.controlPlane(3);
-                UpgradedCluster.awaitStep(hosts, client, host, "KubeadmUpgrade");
-                hosts.lab("net", "cut-port", host, "22", "60");
-                System.out.println("no SSH to " + host + " for a minute while its control plane was upgraded");
-            });
-            assertThat(new RandomKills().during(cluster, client, KILLS, 10, 50)).isEqualTo(KILLS);
-            cut.get(15, TimeUnit.MINUTES);
-            rebooted.get(15, TimeUnit.MINUTES);
-        });
-    }
-
-    /**
-     * An unreachable host takes down an etcd member and an API server. Requests that are on their way to it
-     * fail until the load balancer notices, and etcd may have to elect a leader.
-     */
-    @Test
-    void aHostIsCutOffForAMinute() throws Exception {
-        var outages = new ArrayList<Outage>();
-        upgrade(outages, (cluster, client) -> {
-            var hosts = cluster.hosts();
-            var host = hosts.controlPlane(3);
-            UpgradedCluster.awaitStep(hosts, client, host, "KubeadmUpgrade");
-            var cut = Instant.now();
-            outages.add(new Outage(cut, cut.plusSeconds(15)));
-            System.out.println(host + " is cut off for a minute, at " + cut);
-            hosts.lab("net", "cut", host, "60");
-        });
-    }
-
-    /** The faults to inject during an upgrade. */
-    private interface Day {
-        void passes(LabCluster cluster, Program client) throws Exception;
-    }
-
-    /** A period in which requests are expected to fail. */
-    private record Outage(Instant from, Instant until) {
-        boolean explains(ApiProbe.Bad request) {
-            return request.sent().isAfter(from) && request.sent().isBefore(until);
-        }
-    }
-
-    private static void upgrade(Day day) throws Exception {
-        upgrade(List.of(), day);
-    }
-
-    private static void upgrade(List<Outage> outages, Day day) throws Exception {
+    void requestsFailOnlyWhileAHostFails() {
         try (var cluster = new LabCluster(3, 1, Map.of())) {
-            var old = cluster.write("old", cluster.hosts().manifest("upgraded").replace(TO, FROM));
+            var hosts = cluster.hosts();
+            cluster.install(cluster.write("old", hosts.manifest("upgraded").replace(TO, FROM)))
+                    .mustSucceed();
             var manifest = cluster.manifest("upgraded");
-            var installed = cluster.install(old).mustSucceed().took();
-            try (var probe = new ApiProbe(cluster.hosts(), 10);
-                    var workload = new GuardedWorkload(cluster.hosts(), probe);
+
+            try (var probe = new ApiProbe(hosts, 10);
+                    var workload = new GuardedWorkload(hosts, probe);
                     var client = cluster.startUpgrade(manifest)) {
-                day.passes(cluster, client);
+                injectFaults(cluster, client);
                 var ended = client.await(Duration.ofMinutes(20)).mustSucceed();
-                var bad = probe.bad();
-                var sent = probe.sent();
-                var gap = probe.longestGap();
-                var unexplained = bad.stream()
-                        .filter(request -> outages.stream().noneMatch(outage -> outage.explains(request)))
-                        .toList();
-                var breaches = workload.breaches();
+
                 System.out.printf(
-                        "install %d s, upgrade %d s; API: %d of %d requests failed or took over 3 s; workload below its"
-                                + " budget in %d of %d samples%n",
-                        installed.toSeconds(),
+                        "upgrade %d s; %s; no write for %d ms%n",
                         ended.took().toSeconds(),
-                        bad.size(),
-                        sent,
-                        breaches.size(),
-                        workload.looks());
-                System.out.printf(
-                        "no write for %d ms; %d bad requests outside expected outages%n",
-                        gap.toMillis(), unexplained.size());
-                unexplained.stream().limit(40).forEach(System.out::println);
-                System.out.println(cluster.client("history", "upgraded").output());
-                var hosts = cluster.hosts();
-                UpgradedCluster.assertEveryHostAt(
-                        cluster,
-                        TO,
-                        List.of(hosts.controlPlane(1), hosts.controlPlane(2), hosts.controlPlane(3)),
-                        List.of(hosts.worker(1)));
-                assertThat(breaches).isEmpty();
-                var again = cluster.client("start-upgrade", "-y", "-m", manifest.toString())
-                        .mustSucceed();
-                assertThat(again.output()).contains("othing to do");
-                assertThat(unexplained).as("of " + sent).hasSizeLessThan((int) (MOST_BAD * sent) + 1);
-                assertThat(gap).as("longest time without a write").isLessThan(Duration.ofSeconds(15));
+                        probe.summary(),
+                        probe.longestGap().toMillis());
+                assertThat(workload.breaches()).isEmpty();
+                assertThat(probe.failed()).as("hosts failed at " + hostFailures).allMatch(this::duringAFailover);
+                assertThat(probe.longestGap())
+                        .as("longest time without a write")
+                        .isLessThan(FAILOVER);
             }
+            UpgradedCluster.assertEveryHostAt(cluster, TO, hosts.names().subList(0, 3), List.of(hosts.worker(1)));
+            new RestoredCluster(cluster, manifest).assertNothingToDo();
         }
+    }
+
+    private void injectFaults(LabCluster cluster, Program client) {
+        var hosts = cluster.hosts();
+        var second = hosts.controlPlane(2);
+        UpgradedCluster.awaitStep(hosts, client, hosts.controlPlane(1), "KubeadmUpgrade");
+        cluster.replaceWorker();
+
+        UpgradedCluster.await(
+                client, "the manifests to be removed", () -> hosts.soon(second, "test ! -e " + API_SERVER));
+        fail(hosts, "reboot", second);
+        assertThat(hosts.onHost(second, "cat " + API_SERVER))
+                .as("restored during boot")
+                .contains(FROM);
+
+        UpgradedCluster.awaitStep(hosts, client, hosts.controlPlane(3), "KubeadmUpgrade");
+        fail(hosts, "net", "cut", hosts.controlPlane(3), "60");
+
+        UpgradedCluster.awaitStep(hosts, client, second, "UpgradeKubelet");
+        fail(hosts, "reboot", second);
+
+        UpgradedCluster.awaitStep(hosts, client, hosts.worker(1), "UpgradeKubelet");
+        cluster.replaceWorker();
+    }
+
+    private void fail(LabHosts hosts, String... fault) {
+        hostFailures.add(Instant.now());
+        hosts.lab(fault);
+    }
+
+    private boolean duringAFailover(ApiProbe.Bad request) {
+        return hostFailures.stream()
+                .anyMatch(at -> request.sent().plusMillis(request.tookMs()).isAfter(at)
+                        && request.sent().isBefore(at.plus(FAILOVER)));
     }
 }

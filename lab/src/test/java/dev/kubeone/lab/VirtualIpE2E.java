@@ -2,11 +2,14 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Tier;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The short test of the built-in endpoint and of a rotation, on one host. */
 @OnLabHosts
+@Tag(Tier.ROTATION)
 class VirtualIpE2E {
 
     @Test

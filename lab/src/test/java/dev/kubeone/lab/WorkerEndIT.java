@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.NeedsLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -17,10 +17,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * The shipped worker exits on SIGTERM from systemd or Kubernetes, regardless of signal handlers installed by native
  * code.
  */
-@EnabledIfEnvironmentVariable(
-        named = "KUBEONE_LAB",
-        matches = "1",
-        disabledReason = "SKIPPED: only the lab provides the Temporal server")
+@NeedsLab
 @ResourceLock(LabHosts.USUAL)
 class WorkerEndIT {
     @TempDir

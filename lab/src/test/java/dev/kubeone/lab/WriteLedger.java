@@ -11,8 +11,8 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -21,22 +21,29 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
 import org.awaitility.Awaitility;
 
 /**
- * Creates a ConfigMap every second through each API server, bypassing the load balancer, and records the acknowledged
+ * Creates a ConfigMap or a Secret every second through each API server, bypassing the load balancer, and records the acknowledged
  * ones. Each server must also find the newest one and a random one. A request may fail, but must not give a wrong result.
  */
 final class WriteLedger implements AutoCloseable {
-    private static final String PATH = "/api/v1/namespaces/default/configmaps";
+    private static final String PATH = "/api/v1/namespaces/default/";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Less than a restore adds to the revision, and more than a test writes. */
     private static final long BEFORE_BUMP = 500_000_000;
 
-    private final List<String> servers;
-    private final HttpClient http;
-    private final ScheduledExecutorService clock;
+    private static final int SERVERS = 3;
+
+    /** A rotation rewrites every Secret, so most writes are ConfigMaps. */
+    private static final int WRITES_PER_SECRET = 25;
+
+    private volatile List<String> servers;
+    private volatile HttpClient http;
+    private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(SERVERS);
     private final List<Future<?>> writers = new ArrayList<>();
     private final List<Write> acknowledged = new CopyOnWriteArrayList<>();
     private final List<Loss> announced = new CopyOnWriteArrayList<>();
@@ -44,19 +51,20 @@ final class WriteLedger implements AutoCloseable {
     private final AtomicLong reads = new AtomicLong();
     private final AtomicLong unanswered = new AtomicLong();
 
-    private record Write(String name, String server, long revision) {}
+    private record Write(String kind, String name, String server, long revision) {}
 
     private record Loss(long after, long before) {}
 
-    WriteLedger(LabHosts hosts, List<String> servers) {
-        this.servers = servers;
+    /** Starts to write, or continues with other credentials and servers. */
+    void follow(SSLContext tls, List<String> addresses) {
+        servers = addresses;
         http = HttpClient.newBuilder()
-                .sslContext(ApiProbe.adminTls(hosts))
+                .sslContext(tls)
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
-        clock = Executors.newScheduledThreadPool(servers.size());
-        servers.forEach(
-                server -> writers.add(clock.scheduleWithFixedDelay(() -> round(server), 0, 1, TimeUnit.SECONDS)));
+        IntStream.range(writers.size(), SERVERS)
+                .forEach(n ->
+                        writers.add(clock.scheduleWithFixedDelay(() -> round(servers.get(n)), 0, 1, TimeUnit.SECONDS)));
     }
 
     /** Accepts the loss of the writes between a backup's revision and the next restore. */
@@ -78,11 +86,13 @@ final class WriteLedger implements AutoCloseable {
                 read(server, acknowledged.get(ThreadLocalRandom.current().nextInt(size)));
             }
             var name = "write-" + UUID.randomUUID();
-            var response = send(request(server, "")
+            var kind = size % WRITES_PER_SECRET == 0 ? "secrets" : "configmaps";
+            var response = send(request(server, kind)
                     .header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofString("{\"metadata\":{\"name\":\"" + name + "\"}}")));
             if (response.statusCode() == 201) {
                 acknowledged.add(new Write(
+                        kind,
                         name,
                         server,
                         JSON.readTree(response.body())
@@ -96,12 +106,13 @@ final class WriteLedger implements AutoCloseable {
         }
     }
 
-    private void read(String server, Write write) throws IOException, InterruptedException {
-        var status = send(request(server, "/" + write.name())).statusCode();
+    private int read(String server, Write write) throws IOException, InterruptedException {
+        var status = send(request(server, write.kind() + "/" + write.name())).statusCode();
         reads.incrementAndGet();
         if (status == 404 && mustExist(write)) {
             notFound.add(Instant.now() + " " + server + " " + write);
         }
+        return status;
     }
 
     /** Asserts that every API server accepts writes and has all acknowledged ones. */
@@ -118,10 +129,16 @@ final class WriteLedger implements AutoCloseable {
         var all = List.copyOf(acknowledged);
         var expected = all.stream().filter(this::mustExist).toList();
         for (var server : servers) {
-            var names =
-                    Set.copyOf(JSON.readTree(send(request(server, "")).body()).findValuesAsText("name"));
+            var names = new HashSet<>(
+                    JSON.readTree(send(request(server, "configmaps")).body()).findValuesAsText("name"));
+            // A list comes from a cache, whereas a single read decrypts the stored value.
+            for (var write : expected) {
+                if (write.kind().equals("secrets") && read(server, write) == 200) {
+                    names.add(write.name());
+                }
+            }
             assertThat(expected.stream().filter(write -> !names.contains(write.name())))
-                    .as("missing on %s after %s", server, after)
+                    .as("missing or unreadable on %s after %s", server, after)
                     .isEmpty();
         }
         assertThat(notFound)

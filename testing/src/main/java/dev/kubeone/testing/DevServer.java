@@ -1,6 +1,5 @@
-package dev.kubeone.worker;
+package dev.kubeone.testing;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -10,14 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** A real Temporal server on a free loopback port, with a database that persists across restarts. */
-final class DevServer implements TestServer {
+public final class DevServer implements TestServer {
     private final Path program;
     private final Path folder;
     private final int port;
@@ -25,46 +21,30 @@ final class DevServer implements TestServer {
     private final List<String> options;
     private Process process;
 
-    private DevServer(Path program, Path folder, List<String> options) {
+    /** Starts the server, and returns before it is ready. */
+    public DevServer(Path program, Path folder, List<String> options) {
         this.options = options;
         this.program = program;
         this.folder = folder;
         this.port = freePort();
         this.uiPort = freePort();
+        start();
+    }
+
+    /** @param options additional server options */
+    public static DevServer started(Path folder, List<String> options) {
+        return new DevServer(program(), folder, options);
     }
 
     /**
-     * Starts a server, or skips the test with a prominent message if the binary is not found.
-     *
-     * @param options additional server options
+     * Returns the Temporal binary, or skips the test. A binary on PATH or in the client's cache is ignored, so that a build
+     * runs the same tests on every machine.
      */
-    static DevServer started(Path folder, List<String> options) {
-        var program = program();
-        if (program.isEmpty()) {
-            var message = "SKIPPED: no temporal binary in KUBEONE_TEMPORAL, on PATH or in the cache directory;"
-                    + " nothing was tested against a real Temporal server";
-            System.err.println("\n*** " + message + " ***\n");
-            Assumptions.abort(message);
-        }
-        var server = new DevServer(program.orElseThrow(), folder, options);
-        server.start();
-        return server;
-    }
-
-    static Optional<Path> program() {
-        var named = System.getenv("KUBEONE_TEMPORAL");
-        if (named != null && !named.isBlank()) {
-            return Optional.of(Path.of(named));
-        }
-        var cache = Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-                .filter(folder -> !folder.isBlank())
-                .orElse(System.getProperty("user.home") + "/.cache");
-        var path = Pattern.compile(File.pathSeparator, Pattern.LITERAL)
-                .splitAsStream(System.getenv().getOrDefault("PATH", ""));
-        return Stream.concat(path, Stream.of(cache + "/kubeone/bin"))
-                .map(folder -> Path.of(folder, "temporal"))
-                .filter(Files::isExecutable)
-                .findFirst();
+    public static Path program() {
+        var named = System.getenv().getOrDefault("KUBEONE_TEMPORAL", "");
+        Assumptions.assumeFalse(
+                named.isBlank(), "needs the real Temporal server: set KUBEONE_TEMPORAL=$(lab/lib/temporal.sh)");
+        return Path.of(named);
     }
 
     @Override
@@ -73,7 +53,7 @@ final class DevServer implements TestServer {
     }
 
     /** Returns the URL of the Web UI. */
-    String webUi() {
+    public String webUi() {
         return "http://127.0.0.1:" + uiPort;
     }
 
@@ -123,7 +103,7 @@ final class DevServer implements TestServer {
      * Picks a port below the ephemeral range. Otherwise, while the server is down, a reconnecting client could be
      * assigned the server's port, connect to itself and prevent the server from binding.
      */
-    static int freePort() {
+    public static int freePort() {
         while (true) {
             var port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
             try (var socket = new ServerSocket(port)) {

@@ -1,4 +1,4 @@
-package dev.kubeone.worker;
+package dev.kubeone.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Starts and stops test processes. */
-final class Processes {
+public final class Processes {
     private Processes() {}
 
-    static Process start(Path log, Map<String, String> environment, String... command) {
+    public static Process start(Path log, Map<String, String> environment, String... command) {
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -33,7 +33,7 @@ final class Processes {
      * @return the content of the log
      * @throws AssertionError with the log, if the command fails or takes longer than a minute
      */
-    static String run(Path log, Map<String, String> environment, String... command) {
+    public static String run(Path log, Map<String, String> environment, String... command) {
         var process = start(log, environment, command);
         try {
             if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
@@ -48,7 +48,7 @@ final class Processes {
         }
     }
 
-    static void kill(Process process) {
+    public static void kill(Process process) {
         process.destroyForcibly();
         try {
             if (!process.waitFor(20, TimeUnit.SECONDS)) {

@@ -1,7 +1,7 @@
-package dev.kubeone.worker;
+package dev.kubeone.testing;
 
 /** A real Temporal server for tests that can be killed and restarted without losing state. */
-interface TestServer extends AutoCloseable {
+public interface TestServer extends AutoCloseable {
     String address();
 
     /** Returns before the server is ready. */

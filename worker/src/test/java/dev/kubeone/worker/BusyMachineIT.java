@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Processes;
+import dev.kubeone.testing.Tier;
 import io.temporal.api.common.v1.WorkflowExecution;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Use {@code -Dkubeone.hosts=100} to test more hosts.
  */
 @Isolated("it measures time")
+@Tag(Tier.RELEASE)
 class BusyMachineIT {
     private static final int HOSTS = Integer.getInteger("kubeone.hosts", 20);
 

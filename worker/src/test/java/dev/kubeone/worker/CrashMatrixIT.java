@@ -14,6 +14,8 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.Step;
+import dev.kubeone.testing.NeedsLab;
+import dev.kubeone.testing.Tier;
 import io.temporal.api.common.v1.WorkflowExecution;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,7 +31,6 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -60,52 +61,13 @@ class CrashMatrixIT {
             "RecordFiles",
             "CheckPodNetwork");
 
-    /**
-     * Steps that are planned only for drift, or for a manifest with releases, certificates, credentials, machines, a
-     * virtual IP or API server features.
-     */
-    private static final Set<String> OF_OTHER_CLUSTERS = Set.of(
-            "ApplyMachineDeployment",
-            "CheckCloudNodes",
-            "CheckNetworkPolicy",
-            "PublishMachineCredentials",
-            "RemoveMachines",
-            "RemoveProviderResources",
-            "AllowProviderResources",
-            "RollOutMachines",
-            "UpgradeMachineDeployment",
-            "ApplyHelmRelease",
-            "UninstallHelmReleases",
-            "RemoveComponents",
-            "ConfigureKubeProxy",
-            "ProtectEtcd",
-            "RegisterNode",
-            "RenewCertificates",
-            "RenewExpiredCertificates",
-            "RenewKubeletCertificate",
-            "RenewPodRange",
-            "RestoreAddons",
-            "RestoreFiles",
-            "RestorePackages",
-            "TrustCertificates",
-            "PublishCertificates",
-            "PublishCredentials",
-            "ConfigureApiServer",
-            "ConfigureBalancer",
-            "ConfigureComponents",
-            "DecryptSecrets",
-            "EncryptSecrets",
-            "HardenHost",
-            "CheckControlPlane");
-
     @Test
-    void killedWheneverAKindOfStepEnds(@TempDir Path folder) {
+    void killedWheneverAStepOfADefaultInstallEnds(@TempDir Path folder) {
         try (var site = new Site(folder, 25)) {
             var steps = Operations.of(RunKind.INSTALL)
                     .sequence()
                     .steps()
                     .map(Step::name)
-                    .filter(name -> !OF_OTHER_CLUSTERS.contains(name))
                     .collect(Collectors.toCollection(TreeSet::new));
             var run = start(site);
             var tail = site.tail(run);
@@ -116,13 +78,17 @@ class CrashMatrixIT {
                     site.replaceWorker();
                 }
             }
-            assertThat(hit).isEqualTo(steps);
+            assertThat(hit)
+                    .containsAll(JOBS)
+                    .hasSameElementsAs(site.result(run, 120).steps().stream()
+                            .map(step -> step.name())
+                            .toList());
             assertWhole(site, run, "killed-at-step-ends");
         }
     }
 
     @Test
-    @Tag("slow")
+    @Tag(Tier.LIFECYCLE)
     void killedInTheMiddleOfEveryKindOfJob(@TempDir Path folder) {
         try (var site = new Site(folder, 5)) {
             var run = start(site);
@@ -141,7 +107,7 @@ class CrashMatrixIT {
 
     /** Helm waits for a pod that becomes ready only after the kill. The test simulates the kubelet. */
     @Test
-    @EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+    @NeedsLab
     void killedInsideARealHelmInstallAndUpgrade(@TempDir Path folder, @TempDir Path apiFolder) throws IOException {
         var manifest = ExampleCluster.named("demo", "1.34.4", 0).toBuilder()
                 .helmReleases(List.of(
@@ -192,7 +158,7 @@ class CrashMatrixIT {
 
     private static void assertWhole(Site site, WorkflowExecution run, String name) {
         assertThat(site.result(run, 120).state()).isEqualTo(RunState.DONE);
-        site.journals().assertEachJobRanOnce(InstallSimulatedIT.JOBS);
+        site.journals().assertEachJobRanOnce(SimulatedClusterIT.JOBS);
         site.keepHistory(run, name);
         assertThat(site.secondRun(ExampleCluster.named("demo"))).isEqualTo(RunState.NOTHING_TO_DO);
     }

@@ -7,6 +7,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepStatus;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import dev.kubeone.worker.StepCrashes.Moment;
 import dev.kubeone.worker.StepCrashes.Victim;
 import java.io.IOException;
@@ -37,8 +38,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * for a second upgrade. No job may run twice. {@link LostTime} measures the time that a crash costs after the restart.
  */
 @Execution(CONCURRENT)
-@Tag("long")
 @Isolated("it measures time")
+@Tag(Tier.RELEASE)
 class EveryStepCrashIT {
     private static final double SPEED = 10;
 

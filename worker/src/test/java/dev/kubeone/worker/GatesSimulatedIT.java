@@ -14,6 +14,7 @@ import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.model.run.StepStatus;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import io.temporal.api.common.v1.WorkflowExecution;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** End-to-end test of manifest gates, with a real HTTP server as the shop and simulated hosts. */
-@Tag("slow")
 @Execution(CONCURRENT)
+@Tag(Tier.UPGRADES)
 class GatesSimulatedIT {
     private static final String BROKEN_JOB = """
             failing:

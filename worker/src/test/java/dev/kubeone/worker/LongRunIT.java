@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import io.temporal.api.common.v1.WorkflowExecution;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,9 +26,9 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Tests an upgrade that repeatedly continues as new, as an upgrade of hundreds of hosts does. The worker verifies
  * signatures and is killed in each history.
  */
-@Tag("slow")
 @Execution(CONCURRENT)
 @Isolated("it measures time")
+@Tag(Tier.LIFECYCLE)
 class LongRunIT {
     /** An upgrade of six hosts has several hundred events. */
     private static final List<String> SHORT_HISTORIES =

@@ -8,6 +8,7 @@ import dev.kubeone.model.backup.ScheduledBackup;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.DevServer;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
 import io.temporal.client.WorkflowOptions;

@@ -1,5 +1,7 @@
 package dev.kubeone.worker;
 
+import dev.kubeone.testing.DevServer;
+import dev.kubeone.testing.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

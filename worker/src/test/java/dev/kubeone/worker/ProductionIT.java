@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 import dev.kubeone.activities.snapshots.S3Server;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Processes;
+import dev.kubeone.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -13,12 +15,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Tests the setup described in docs/production.md: a server on PostgreSQL, two workers and large payloads in S3. */
 @Execution(CONCURRENT)
+@Tag(Tier.RECOVERY)
 class ProductionIT {
     private static final String KEY = "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVowMTIzNDU=\n";
 

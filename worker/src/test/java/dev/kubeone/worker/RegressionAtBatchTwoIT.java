@@ -9,6 +9,7 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import io.temporal.api.common.v1.WorkflowExecution;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Upgrades five workers in batches of one, two and two. A workload fails during the second batch. */
 @Execution(CONCURRENT)
-@Tag("slow")
+@Tag(Tier.UPGRADES)
 class RegressionAtBatchTwoIT {
     private static final String BROKEN = """
             failing:

@@ -9,6 +9,7 @@ import dev.kubeone.model.manifest.UpgradePolicy;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** End-to-end test of upgrading simulated workers in batches. */
-@Tag("slow")
 @Execution(CONCURRENT)
+@Tag(Tier.UPGRADES)
 class RolloutSimulatedIT {
     private static final String BROKEN = """
             failing:

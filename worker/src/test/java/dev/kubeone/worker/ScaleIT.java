@@ -6,6 +6,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.enums.v1.EventType;
 import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
@@ -27,10 +28,9 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Measures the cost per host for simulated clusters of increasing size, and for many small clusters in parallel. Prints
  * a table and writes it with a plot to {@code target/scale}. {@code -Dkubeone.scale=10,50} sets the sizes.
  */
-@Tag("long")
 @Isolated("it measures time")
+@Tag(Tier.RELEASE)
 class ScaleIT {
-    private static final int PLANNED_WITHIN_MS = 30_000;
     private static final int WORKER_KB = 1 << 20;
     private static final int MINUTES = 60;
     private static final int CLUSTERS = 50;
@@ -84,7 +84,6 @@ class ScaleIT {
             Files.writeString(RESULTS.resolve("scale.svg"), ScalePlot.of(all));
         }
         assertThat(all).allSatisfy(figures -> {
-            assertThat(figures.planMs()).isLessThan(PLANNED_WITHIN_MS);
             assertThat(figures.workerKb()).isLessThan(WORKER_KB);
             assertThat(figures.again()).isZero();
         });

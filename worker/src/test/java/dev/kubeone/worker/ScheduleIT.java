@@ -9,6 +9,7 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import java.io.IOException;
@@ -33,7 +34,7 @@ class ScheduleIT {
     private static final String HELD = "not started: demo is locked by another run";
 
     @Test
-    @Tag("long")
+    @Tag(Tier.LIFECYCLE)
     void aScheduleNeverOverlapsAnotherRunAndOutlivesItsServer(@TempDir Path folder) {
         try (var site = new Site(folder, 25)) {
             var manifest = ExampleCluster.named("demo", "1.33.13", 3);

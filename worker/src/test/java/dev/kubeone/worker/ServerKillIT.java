@@ -27,7 +27,7 @@ class ServerKillIT {
             site.server().start();
 
             assertThat(site.result(run, 150).state()).isEqualTo(RunState.DONE);
-            site.journals().assertEachJobRanOnce(InstallSimulatedIT.JOBS);
+            site.journals().assertEachJobRanOnce(SimulatedClusterIT.JOBS);
             site.keepHistory(run, "server-killed");
         }
     }

@@ -1,5 +1,8 @@
 package dev.kubeone.worker;
 
+import dev.kubeone.testing.DevServer;
+import dev.kubeone.testing.Processes;
+import dev.kubeone.testing.TestServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -61,14 +64,13 @@ final class ServerOnPostgres implements TestServer {
 
     /** Starts PostgreSQL and the server, or skips the test and reports what is missing. */
     static ServerOnPostgres started(Path folder) {
-        var programs =
-                DevServer.program().map(Path::getParent).filter(each -> Files.isExecutable(each.resolve(SERVER)));
+        var programs = DevServer.program().getParent();
         Assumptions.assumeTrue(
-                programs.isPresent(),
+                Files.isExecutable(programs.resolve(SERVER)),
                 "SKIPPED: no temporal-server beside the temporal program; lab/lib/temporal.sh server builds it");
         var postgres = Postgres.started();
         Assumptions.assumeTrue(postgres.isPresent(), "SKIPPED: no PostgreSQL is installed");
-        var server = new ServerOnPostgres(programs.orElseThrow(), folder, postgres.orElseThrow());
+        var server = new ServerOnPostgres(programs, folder, postgres.orElseThrow());
         server.makeSchema();
         server.start();
         server.makeNamespace();

@@ -2,15 +2,22 @@ package dev.kubeone.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.manifest.Proxy;
+import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.simulation.ExampleCluster;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** End-to-end test of an install on simulated hosts. */
-class InstallSimulatedIT {
+/** Runs the real workflows in a worker process on simulated hosts, with nothing but a JDK. */
+class SimulatedClusterIT {
     /**
      * The number of host jobs in an install of three control plane nodes and a worker: six preparation jobs per host,
      * four to initialize or join, four to record files and four checks.
@@ -18,20 +25,30 @@ class InstallSimulatedIT {
     static final int JOBS = 4 * 6 + 4 + 4 + 4;
 
     @Test
-    void anInstallEndsDoneAndASecondFindsNothingToDo(@TempDir Path folder) {
-        try (var site = new Site(folder, 20)) {
-            var manifest = ExampleCluster.named("demo");
+    void aClusterIsInstalledUpgradedAcrossAWorkerRestartAndReconciled(@TempDir Path folder) {
+        try (var site = new Site(folder, 100, Map.of(), Optional.empty(), new InMemoryServer())) {
             site.startWorker();
-            var run = site.start(manifest);
+            var installed = site.result(site.start(ExampleCluster.named("demo", "1.33.13", 3)), 120);
+            assertThat(installed.state())
+                    .as(String.valueOf(installed.failure()))
+                    .isEqualTo(RunState.DONE);
+            assertThat(installed.simulated()).isTrue();
 
-            var status = site.result(run, 90);
+            var manifest = ExampleCluster.named("demo", "1.34.4", 3);
+            var upgrade = site.startUpgrade(manifest);
+            site.tail(upgrade).await(new HashSet<>(), "KubeadmUpgradeApply");
+            site.replaceWorker();
+            assertThat(site.closed(upgrade)).isFalse();
+            assertThat(site.result(upgrade, 240).state()).isEqualTo(RunState.DONE);
+            site.journals().assertEachJobRanOnce(UpgradeSteps.INSTALLED + UpgradeSteps.UPGRADED);
 
-            assertThat(status.state()).as(String.valueOf(status.failure())).isEqualTo(RunState.DONE);
-            assertThat(status.simulated()).isTrue();
-            assertThat(status.steps()).allMatch(step -> step.state() == StepState.DONE);
-            site.journals().assertEachJobRanOnce(JOBS);
-            site.keepHistory(run, "simulated-install");
-            assertThat(site.secondRun(manifest)).isEqualTo(RunState.NOTHING_TO_DO);
+            var changed = manifest.toBuilder()
+                    .proxy(new Proxy("http://192.0.2.1:3128", "", ""))
+                    .build();
+            var fixAll = RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class));
+            var reconciled = site.result(site.startReconcile(changed, fixAll), 120);
+            assertThat(reconciled.steps()).isNotEmpty().allMatch(step -> step.state() == StepState.DONE);
+            assertThat(site.secondRun(changed)).isEqualTo(RunState.NOTHING_TO_DO);
         }
     }
 }

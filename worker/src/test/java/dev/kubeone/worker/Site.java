@@ -7,12 +7,16 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.DevServer;
+import dev.kubeone.testing.Processes;
+import dev.kubeone.testing.TestServer;
 import dev.kubeone.workflows.connection.RpcDeadlines;
 import dev.kubeone.workflows.connection.ServerProfile;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.contract.ApplyWorkflow;
 import dev.kubeone.workflows.contract.InstallWorkflow;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.contract.ReconcileWorkflow;
 import dev.kubeone.workflows.contract.RunEnd;
 import dev.kubeone.workflows.contract.UpgradeWorkflow;
 import dev.kubeone.workflows.trust.Signer;
@@ -203,7 +207,7 @@ final class Site implements AutoCloseable {
     /** Runs {@code temporal …} against this server and returns its output. */
     String temporal(String... command) {
         var log = folder.resolve("temporal.log");
-        var words = new ArrayList<>(List.of(DevServer.program().orElseThrow().toString()));
+        var words = new ArrayList<>(List.of(DevServer.program().toString()));
         words.addAll(List.of(command));
         words.addAll(List.of("--address", server.address()));
         return Processes.run(log, Map.of(), words.toArray(String[]::new));
@@ -272,6 +276,11 @@ final class Site implements AutoCloseable {
     WorkflowExecution startApply(KubeOneCluster manifest, RunOptions options) {
         var apply = client().newWorkflowStub(ApplyWorkflow.class, options(manifest));
         return WorkflowClient.start(apply::apply, request(manifest, options));
+    }
+
+    WorkflowExecution startReconcile(KubeOneCluster manifest, RunOptions options) {
+        var reconcile = client().newWorkflowStub(ReconcileWorkflow.class, options(manifest));
+        return WorkflowClient.start(reconcile::reconcile, request(manifest, options));
     }
 
     private static WorkflowOptions options(KubeOneCluster manifest) {

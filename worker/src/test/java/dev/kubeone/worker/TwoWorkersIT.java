@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Processes;
+import dev.kubeone.testing.Tier;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.history.v1.HistoryEvent;
 import java.nio.file.Path;
@@ -17,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Two workers share one run, and a single worker is enough to finish it. */
-@Tag("slow")
 @Execution(CONCURRENT)
+@Tag(Tier.LIFECYCLE)
 class TwoWorkersIT {
     @Test
     void anUpgradeSurvivesAWorkerAndThenAServerCrash(@TempDir Path folder) {

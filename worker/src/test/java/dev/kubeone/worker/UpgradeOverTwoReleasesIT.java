@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Kills the worker (kill -9) during an upgrade across two minor releases and restarts it immediately. */
 @Execution(CONCURRENT)
-@Tag("slow")
+@Tag(Tier.UPGRADES)
 class UpgradeOverTwoReleasesIT {
     /**
      * The additional jobs of an upgrade across two releases. Each release is looked up on each host. For the

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Processes;
+import dev.kubeone.testing.Tier;
 import dev.kubeone.workflows.contract.Names;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.enums.v1.VersioningBehavior;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Rolls out a newer worker build during an upgrade, as described in docs/production.md. */
 @Execution(CONCURRENT)
-@Tag("slow")
+@Tag(Tier.LIFECYCLE)
 class VersioningIT {
     @Test
     void aRunEndsOnTheBuildItBeganWithAndTheNextGoesToTheCurrentOne(@TempDir Path folder) {

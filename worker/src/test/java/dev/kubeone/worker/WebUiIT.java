@@ -13,6 +13,7 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.DevServer;
 import io.temporal.api.common.v1.WorkflowExecution;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -7,6 +7,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +46,12 @@ final class WorkerArchive {
         var file = Path.of("target", "worker.jsa").toAbsolutePath();
         try {
             Files.deleteIfExists(file);
-            try (var site = new Site(Files.createTempDirectory(file.getParent(), "archive"), 50)) {
+            try (var site = new Site(
+                    Files.createTempDirectory(file.getParent(), "archive"),
+                    50,
+                    Map.of(),
+                    Optional.empty(),
+                    new InMemoryServer())) {
                 site.startWorker(classPath("-XX:ArchiveClassesAtExit=" + file));
                 site.awaitWorker();
                 site.plan(ExampleCluster.named("archive"));

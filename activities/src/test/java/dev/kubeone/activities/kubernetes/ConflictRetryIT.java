@@ -3,6 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.manifest.Taint;
+import dev.kubeone.testing.NeedsLab;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -14,11 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Updates a newly registered node while controllers concurrently remove its taints. */
-@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+@NeedsLab
 class ConflictRetryIT {
     private static final String NODE = "cp-1";
     private static final int CHANGES = 60;

@@ -3,6 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.Difference;
+import dev.kubeone.testing.NeedsLab;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,11 +14,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests kubeadm's addons in a cluster, including changes by users. */
-@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+@NeedsLab
 class Fabric8KubeadmAddonsIT {
     private static final Map<String, Object> WANTED =
             Map.of("mode", "ipvs", "ipvs", Map.of("scheduler", "lc", "tcpTimeout", "1m"));

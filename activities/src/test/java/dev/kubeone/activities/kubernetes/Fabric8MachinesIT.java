@@ -9,6 +9,7 @@ import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import dev.kubeone.steps.machines.Hints;
 import dev.kubeone.steps.machines.MachineRollout;
 import dev.kubeone.steps.machines.StuckMachines;
+import dev.kubeone.testing.NeedsLab;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -21,14 +22,13 @@ import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests MachineDeployments against a real API server with the machine-controller CRDs. The test simulates the
  * controller.
  */
-@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+@NeedsLab
 class Fabric8MachinesIT {
     @TempDir
     private static Path folder;

@@ -15,6 +15,7 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.addons.objects.ProviderExamples;
 import dev.kubeone.steps.kubernetes.ClusterObjects;
+import dev.kubeone.testing.NeedsLab;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
@@ -27,14 +28,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests applying and pruning object sets against a real API server. */
-@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+@NeedsLab
 class Fabric8SetsIT {
     /** The API server version. Use {@code lab/lab mirror-servers} to download other versions. */
     private static final String RELEASE = System.getProperty("kubeone.release", LoopbackApiServer.RELEASE);

@@ -11,6 +11,7 @@ import dev.kubeone.activities.kubernetes.AddonCluster.Planned;
 import dev.kubeone.activities.kubernetes.AddonCluster.Wanted;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.testing.NeedsLab;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests interrupted and failing releases with a real API server and the Helm library. The test simulates controllers
  * and kubelets.
  */
-@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+@NeedsLab
 class HelmReleasesIT {
     private static final String WAIT = "wait: true, timeout: 2m";
     private static final String COMPLETE = "{startTime: '2026-01-01T00:00:00Z', completionTime: '2026-01-01T00:00:01Z',"

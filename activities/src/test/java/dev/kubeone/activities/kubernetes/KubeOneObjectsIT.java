@@ -9,6 +9,7 @@ import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
 import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.steps.machines.WantedMachines;
+import dev.kubeone.testing.NeedsLab;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,11 +18,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies manifests over objects as the original KubeOne creates them, on a real API server. */
-@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+@NeedsLab
 class KubeOneObjectsIT {
     private static final String KUBECTL = "kubectl-client-side-apply";
 

@@ -3,6 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.Symptom;
+import dev.kubeone.testing.NeedsLab;
 import io.fabric8.kubernetes.api.model.APIService;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -33,14 +34,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the diagnosis of unhealthy pods and other objects against a real API server. The test simulates the reports of
  * schedulers, kubelets and controllers.
  */
-@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+@NeedsLab
 class PodDiagnosisIT {
     private static final String ENDED =
             "{containerStatuses: [{name: main, image: x, imageID: x, ready: false, restartCount: 3,"

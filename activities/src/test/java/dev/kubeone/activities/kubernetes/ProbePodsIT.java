@@ -2,14 +2,14 @@ package dev.kubeone.activities.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.NeedsLab;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests probe pods against a real API server. The test simulates the kubelet. */
-@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+@NeedsLab
 class ProbePodsIT {
     @Test
     void anEvictedPodIsReportedAndReplaced(@TempDir Path folder) throws Exception {

@@ -16,6 +16,7 @@ import dev.kubeone.steps.operation.reset.AllowProviderResources;
 import dev.kubeone.steps.operation.reset.RemoveProviderResources;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepServices;
+import dev.kubeone.testing.NeedsLab;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -29,11 +30,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the removal of volumes and load balancers against a real API server. The test acts as the controllers. */
-@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+@NeedsLab
 class ProviderResourcesIT {
     @TempDir
     private static Path folder;

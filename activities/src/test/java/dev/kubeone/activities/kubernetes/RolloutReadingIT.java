@@ -3,6 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.kubernetes.pods.Readiness;
+import dev.kubeone.testing.NeedsLab;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -10,11 +11,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Workloads in a real API server. The test writes the status that controllers and kubelets would. */
-@EnabledIfEnvironmentVariable(named = "KUBEONE_LAB", matches = "1")
+@NeedsLab
 class RolloutReadingIT {
     private static final String READY = "{phase: Running, conditions: [{type: Ready, status: 'True'}]}";
     private static final String NO_IMAGE = "{phase: Pending,"

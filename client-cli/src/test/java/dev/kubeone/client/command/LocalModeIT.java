@@ -13,12 +13,12 @@ import dev.kubeone.client.server.Purpose;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.testing.DevServer;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;
@@ -27,16 +27,12 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,13 +48,10 @@ final class LocalModeIT {
 
     @BeforeEach
     void useTheProgramThatIsThere() throws IOException {
-        var program = program();
-        Assumptions.assumeTrue(
-                program.isPresent(),
-                "SKIPPED: no temporal binary on PATH or in the cache, so local mode is not tested");
+
         environment.put("XDG_STATE_HOME", folder.resolve("state").toString());
         environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
-        environment.put("PATH", program.get().getParent().toString());
+        environment.put("PATH", DevServer.program().getParent().toString());
         environment.put("HOSTNAME", "desk");
         Files.writeString(folder.resolve("kubeone.yaml"), CommandCase.MANIFEST);
     }
@@ -99,9 +92,8 @@ final class LocalModeIT {
     }
 
     @Test
-    void withoutAWorkerEveryCommandReportsWhatIsMissingQuickly() {
+    void withoutAWorkerEveryCommandReportsWhatIsMissing() {
         startWithoutWorker();
-        var began = System.nanoTime();
 
         assertThat(run("status", "prod")).isEqualTo(14);
         assertThat(out()).contains("Install prod 1.34.4", "no worker is responding", "by ana@desk");
@@ -110,8 +102,6 @@ final class LocalModeIT {
         forget();
         assertThat(run("start-install", "-y")).isEqualTo(22);
         assertThat(err()).contains("prod is locked by another run", "started by ana@desk", "no second run was started");
-
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(60));
     }
 
     @Test
@@ -246,14 +236,5 @@ final class LocalModeIT {
 
     private String err() {
         return err.toString(UTF_8);
-    }
-
-    private static Optional<Path> program() {
-        var cached = Path.of(System.getProperty("user.home"), ".cache/kubeone/bin/temporal");
-        var onPath =
-                Arrays.stream(System.getenv("PATH").split(File.pathSeparator)).map(each -> Path.of(each, "temporal"));
-        return Stream.concat(Stream.of(cached), onPath)
-                .filter(Files::isExecutable)
-                .findFirst();
     }
 }

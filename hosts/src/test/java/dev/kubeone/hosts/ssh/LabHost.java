@@ -3,6 +3,7 @@ package dev.kubeone.hosts.ssh;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kubeone.hosts.HostAddress;
+import dev.kubeone.testing.NeedsLab;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ final class LabHost {
     private LabHost() {}
 
     static void up() throws Exception {
-        assumeTrue(wanted(), "SKIPPED: no test on a real host with systemd; set KUBEONE_LAB=1");
+        assumeTrue(wanted(), NeedsLab.REASON);
         call(List.of(LAB, "host", "up", NAME, IP));
     }
 

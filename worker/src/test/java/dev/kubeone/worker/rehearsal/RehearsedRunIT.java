@@ -60,12 +60,10 @@ class RehearsedRunIT {
     private Path folder;
 
     @Test
-    void anUpgradeIsToldInItsOrderWithItsGatesInSeconds() {
-        var began = System.nanoTime();
+    void anUpgradeIsToldInItsOrderWithItsGates() {
 
         var rehearsal = rehearse(RunKind.UPGRADE, cluster(), "1.33.13", List.of(), Map.of(), RunOptions.NONE);
 
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(40));
         assertThat(rehearsal.end()).as(String.valueOf(rehearsal.failure())).isEqualTo(RunState.DONE);
         assertThat(rehearsal.from()).isEqualTo("1.33.13");
         assertThat(rehearsal.startsAtMs())

@@ -14,7 +14,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
-import dev.kubeone.workflows.DevServer;
+import dev.kubeone.testing.DevServer;
 import dev.kubeone.workflows.Example;
 import dev.kubeone.workflows.FakeWorld;
 import dev.kubeone.workflows.connection.RpcDeadlines;
@@ -48,7 +48,6 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -67,14 +66,8 @@ class ClusterRunIT {
     private TemporalConnection connection;
 
     @BeforeAll
-    void startServer() throws IOException {
-        var program = DevServer.program();
-        if (program.isEmpty()) {
-            System.err.println("SKIPPED: no temporal program (KUBEONE_TEMPORAL, PATH, ~/.cache/kubeone/bin):"
-                    + " recovery on a real server is NOT tested");
-        }
-        Assumptions.assumeTrue(program.isPresent(), "no temporal program");
-        server = new DevServer(program.get(), folder);
+    void startServer() {
+        server = DevServer.started(folder, List.of());
         connection = TemporalConnection.open(ServerProfile.plain(server.address()), RpcDeadlines.WORKER);
         assertThat(connection.registerRunAttributes()).isTrue();
         assertThat(connection.registerRunAttributes()).isTrue();

@@ -13,7 +13,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
-import dev.kubeone.workflows.DevServer;
+import dev.kubeone.testing.DevServer;
 import dev.kubeone.workflows.Example;
 import dev.kubeone.workflows.FakeWorld;
 import dev.kubeone.workflows.connection.RpcDeadlines;
@@ -25,15 +25,14 @@ import dev.kubeone.workflows.contract.Names;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,10 +48,8 @@ class ContinuationIT {
     private TemporalConnection connection;
 
     @BeforeEach
-    void startServer() throws IOException {
-        var program = DevServer.program();
-        Assumptions.assumeTrue(program.isPresent(), "no temporal program");
-        server = new DevServer(program.get(), folder, "--dynamic-config-value", LONG);
+    void startServer() {
+        server = DevServer.started(folder, List.of("--dynamic-config-value", LONG));
         connection = TemporalConnection.open(ServerProfile.plain(server.address()), RpcDeadlines.WORKER);
     }
 

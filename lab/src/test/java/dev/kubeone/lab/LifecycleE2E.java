@@ -1,0 +1,62 @@
+package dev.kubeone.lab;
+
+import dev.kubeone.testing.Tier;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Takes a cluster through a sequence of operations and faults, and checks the same invariants after each. See docs/testing.md. */
+@OnLabHosts.HighlyAvailable
+@Tag(Tier.LIFECYCLE)
+class LifecycleE2E {
+    /** Each has lost data or failed without a fix. */
+    private static final List<String> REGRESSIONS = List.of("1.33.4 upgrade reboot:1 lose-disk:3");
+
+    static Stream<LifecycleSequence> sequences() {
+        var written = System.getenv("KUBEONE_SEQUENCE");
+        if (written != null) {
+            return Stream.of(LifecycleSequence.parse(written));
+        }
+        var seed = System.getenv("KUBEONE_SEED");
+        return seed != null
+                ? Stream.of(draw(Long.parseLong(seed)))
+                : Stream.concat(
+                        REGRESSIONS.stream().map(LifecycleSequence::parse),
+                        Stream.of(draw(new Random().nextInt(1_000_000))));
+    }
+
+    private static LifecycleSequence draw(long seed) {
+        var sequence = LifecycleSequence.draw(seed, Integer.getInteger("kubeone.events", 8));
+        System.out.println("seed " + seed + ": " + sequence);
+        return sequence;
+    }
+
+    @ParameterizedTest
+    @MethodSource("sequences")
+    @Timeout(value = 2, unit = TimeUnit.HOURS)
+    void theInvariantsHoldAfterEveryEvent(LifecycleSequence sequence) throws Exception {
+        var started = 0;
+        try (var lab = new LabCluster(3, 0, Map.of());
+                var cluster = new Lifecycle(lab)) {
+            cluster.install(sequence.version());
+            for (var step : sequence.steps()) {
+                started++;
+                System.out.println(Instant.now() + " event " + started + ": " + step);
+                cluster.perform(step);
+                cluster.assertInvariants(step.toString());
+            }
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError(
+                    "to repeat it, run: KUBEONE_SEQUENCE='" + sequence.first(started) + "' .ci/run only LifecycleE2E\n"
+                            + e.getMessage(),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package dev.kubeone.testing;
+
+/**
+ * One line of the test log.
+ *
+ * @param cpuMs the machine's processor time while the class ran, divided among the classes that ran in parallel in its module
+ * @param skipped why the class or some of its tests were skipped, or ""
+ */
+record ClassResult(String name, long wallMs, long cpuMs, String skipped) {
+    static ClassResult parse(String line) {
+        var fields = line.split("\t", 4);
+        return new ClassResult(fields[0], Long.parseLong(fields[1]), Long.parseLong(fields[2]), fields[3]);
+    }
+
+    String line() {
+        return name + "\t" + wallMs + "\t" + cpuMs + "\t" + skipped.replaceAll("\\s+", " ") + "\n";
+    }
+}

@@ -133,7 +133,10 @@ public final class LeavingHosts {
                     "set apiEndpoint.virtualIP, or set apiEndpoint.host to a load balancer");
         }
         var leaving = view.leaving().stream().filter(HostView::controlPlane).filter(other -> !hasLeftEtcd(view, other));
-        var ill = Stream.concat(view.controlPlanes().stream(), leaving)
+        // New control planes join before any is removed, and their joins cannot be skipped.
+        var staying = view.controlPlanes().stream()
+                .filter(other -> other.member() || !other.facts().reachable());
+        var ill = Stream.concat(staying, leaving)
                 .filter(other -> !EtcdCluster.runsOn(view, other))
                 .findFirst();
         return ill.flatMap(other -> Problem.of(

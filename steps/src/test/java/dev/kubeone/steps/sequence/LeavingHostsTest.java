@@ -19,11 +19,13 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.apply.ApplyOperation;
 import dev.kubeone.steps.operation.reconcile.ReconcileOperation;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests host removal after cp-3 and w-1 are removed from the manifest of the example cluster. */
@@ -51,6 +53,26 @@ class LeavingHostsTest {
         assertThat(step(outline, "w-1/ResetHost").inputs()).containsEntry("ETCD_MEMBER", "leave");
         assertThat(step(outline, "cp-1/CheckControlPlane/cp-3").inputs()).containsEntry("MEMBERS", "2");
         assertThat(unknown(outline)).isEmpty();
+    }
+
+    @Test
+    void aControlPlaneLeavesInTheRunThatJoinsItsReplacement() {
+        var staying = FEWER.controlPlane().hosts();
+        var added = staying.get(1).at("cp-4", "192.0.2.99", "192.0.2.99");
+        var manifest = FEWER.withHosts(
+                ControlPlane.of(List.of(staying.get(0), staying.get(1), added)), new StaticWorkers(List.of()));
+        var seen = facts(UpgradeExample.at("1.34.4"), ETCD);
+        var hosts = Stream.concat(seen.hosts().stream(), Stream.of(Example.bare(added, Example.DEBIAN)))
+                .toList();
+        var asked = DesiredCluster.of(manifest, Example.COMPONENTS)
+                .with(RunOptions.of(new RunKind.ApplyOptions(Set.of(), true)));
+
+        var outline = new ApplyOperation()
+                .sequence()
+                .outline(ClusterView.of(asked, new ClusterFacts(hosts, seen.api()), OsCatalog.shipped()));
+
+        assertThat(steps(outline)).map(PlannedStep::id).containsSubsequence("cp-4/JoinControlPlane", "cp-3/ResetHost");
+        assertThat(step(outline, "cp-1/CheckControlPlane/cp-3").inputs()).containsEntry("MEMBERS", "3");
     }
 
     @Test

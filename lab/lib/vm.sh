@@ -35,7 +35,6 @@ configure() { # ROOT ADDRESS
   tr -d - </proc/sys/kernel/random/uuid >"$1/etc/machine-id"
   cp "$cache/tls/ca.crt" "$1/usr/local/share/ca-certificates/lab.crt"
   ssh-keygen -q -t ed25519 -N '' -f "$1/etc/ssh/ssh_host_ed25519_key"
-  install -D "$key.pub" "$1/etc/skel/.ssh/authorized_keys"
   chroot "$1" sh -ec '
     useradd --create-home --shell /bin/bash op
     echo "op ALL=(ALL) NOPASSWD:ALL" >/etc/sudoers.d/op
@@ -43,6 +42,7 @@ configure() { # ROOT ADDRESS
     systemctl enable systemd-networkd
     systemctl mask apt-daily.timer apt-daily-upgrade.timer' >"$home/configure.log" 2>&1 ||
     die "could not configure $name; see $home/configure.log"
+  install -D -m 644 "$key.pub" "$1/home/op/.ssh/authorized_keys"
 }
 
 create() { # ADDRESS

@@ -3,6 +3,7 @@ package dev.kubeone.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.Program.Ended;
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,11 +14,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies images between repositories of a real registry. The lab's registry substitutes for all public registries. */
 @OnLabHosts
+@Tag(Tier.UPGRADES)
 class MirrorImagesE2E {
     private static final String REGISTRY = "127.0.0.1:" + System.getenv().getOrDefault("LAB_REGISTRY_PORT", "5000");
     private static final String MANIFEST = "application/vnd.docker.distribution.manifest.v2+json";

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(LabHosts.USUAL)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Tier.LIFECYCLE)
 class ScheduleFollowsClusterIT {
     private SimulatedSite site;
 
@@ -87,7 +88,6 @@ class ScheduleFollowsClusterIT {
 
     @Test
     @Order(3)
-    @Tag(Tier.LIFECYCLE)
     void aUserWhoMayNotApproveDoesNotUpdateAScheduleThatFixes() throws IOException {
         site.allow("bob", "kubeone:operate");
         var earlier = site.schedule().request().orElseThrow().run();
@@ -109,7 +109,6 @@ class ScheduleFollowsClusterIT {
 
     @Test
     @Order(4)
-    @Tag(Tier.LIFECYCLE)
     void aRunsSignatureCoversOnlyTheScheduleThatTheWorkerWrote() throws IOException {
         site.client("apply", "-y").mustSucceed();
         var good = site.schedule();
@@ -137,7 +136,6 @@ class ScheduleFollowsClusterIT {
 
     @Test
     @Order(5)
-    @Tag(Tier.LIFECYCLE)
     void anUpgradeUpdatesAPausedScheduleAndLeavesItPaused() throws IOException {
         site.client("schedule", "pause", CLUSTER).mustSucceed();
         site.setVersion("1.34.4");

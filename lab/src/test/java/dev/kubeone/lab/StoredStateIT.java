@@ -20,7 +20,10 @@ class StoredStateIT {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"6803070, false, 10, DRIFT_FOUND", "2f2b66ef, true, 10, DRIFT_FOUND", "c6061f34, true, 10, DRIFT_FOUND"
+    @CsvSource({
+        "6803070, false, 10, DRIFT_FOUND",
+        "2f2b66ef, true, 0, NOTHING_TO_DO",
+        "c6061f34, true, 0, NOTHING_TO_DO"
     })
     void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed, int code, String firing)
             throws IOException {

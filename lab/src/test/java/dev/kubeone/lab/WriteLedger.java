@@ -33,8 +33,8 @@ final class WriteLedger implements AutoCloseable {
     private static final String PATH = "/api/v1/namespaces/default/";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Less than a restore adds to the revision, and more than a test writes. */
-    private static final long BEFORE_BUMP = 500_000_000;
+    /** Less than a restore adds to the revision, and more than is written during one. */
+    private static final long BEFORE_BUMP = 100_000;
 
     private static final int SERVERS = 3;
 

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Repeatedly kills the worker (kill -9) at critical points of one run and restarts it immediately. The run must finish,
@@ -43,7 +42,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Dkubeone.crash=all}, the worker is killed at the end of every step instead, which takes minutes.
  */
 @Execution(CONCURRENT)
-@Isolated("it measures time")
 class CrashMatrixIT {
     private static final boolean ALL = "all".equals(System.getProperty("kubeone.crash"));
 

@@ -11,6 +11,7 @@ import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import dev.kubeone.workflows.contract.InstallWorkflow;
 import dev.kubeone.workflows.contract.Names;
 import io.temporal.api.common.v1.WorkflowExecution;
@@ -21,12 +22,14 @@ import io.temporal.client.WorkflowOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Workers for real and for simulated hosts on one Temporal server. */
 @Execution(CONCURRENT)
+@Tag(Tier.HOSTS)
 class HostKindsIT {
 
     @Test

@@ -12,6 +12,7 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import dev.kubeone.workflows.contract.Names;
 import io.temporal.client.WorkflowOptions;
 import java.io.IOException;
@@ -23,10 +24,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs 5 MB of addons, which exceeds the Temporal payload limit, with a signed request. */
+@Tag(Tier.HOSTS)
 class LargeAddonsIT {
     private static final int DEFINITIONS = 50;
     private static final int BYTES_EACH = 100_000;

@@ -9,6 +9,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.testing.DevServer;
+import dev.kubeone.testing.Tier;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
 import io.temporal.client.WorkflowOptions;
@@ -22,12 +23,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Monitors a worker with a real Prometheus and the configuration files that are shipped to operators. */
 @Execution(CONCURRENT)
+@Tag(Tier.ROTATION)
 class MonitoringIT {
     private static final Pattern METRIC = Pattern.compile("\\bkubeone_[a-z_]+");
 

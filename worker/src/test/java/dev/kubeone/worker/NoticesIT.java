@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import dev.kubeone.workflows.contract.InstallWorkflow;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,12 +24,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests run notifications with a real webhook that is initially unavailable and a worker that dies before it recovers.
  */
+@Tag(Tier.ROTATION)
 class NoticesIT {
     private final List<JsonNode> taken = new CopyOnWriteArrayList<>();
     private final AtomicInteger refused = new AtomicInteger();

@@ -11,6 +11,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.rehearsal.Rehearsal;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RehearseWorkflow;
 import dev.kubeone.workflows.contract.UpgradeWorkflow;
@@ -22,10 +23,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end test of a rehearsal for an existing cluster. */
+@Tag(Tier.UPGRADES)
 class RehearseIT {
 
     @Test

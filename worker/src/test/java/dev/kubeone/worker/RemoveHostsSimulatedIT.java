@@ -11,14 +11,17 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.simulation.ExampleCluster;
+import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end test of removing simulated hosts from a cluster and adding them again. */
+@Tag(Tier.HOSTS)
 class RemoveHostsSimulatedIT {
     private static final KubeOneCluster WHOLE = ExampleCluster.named("demo", "1.34.4", 2);
 

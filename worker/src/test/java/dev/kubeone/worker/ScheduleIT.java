@@ -30,11 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a schedule on a real server. It never overlaps another run, survives a server crash, and does not change a
  * cluster without drift.
  */
+@Tag(Tier.LIFECYCLE)
 class ScheduleIT {
     private static final String HELD = "not started: demo is locked by another run";
 
     @Test
-    @Tag(Tier.LIFECYCLE)
     void aScheduleNeverOverlapsAnotherRunAndOutlivesItsServer(@TempDir Path folder) {
         try (var site = new Site(folder, 25)) {
             var manifest = ExampleCluster.named("demo", "1.33.13", 3);

@@ -9,10 +9,11 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.simulation.ExampleCluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +37,11 @@ class SimulatedClusterIT {
 
             var manifest = ExampleCluster.named("demo", "1.34.4", 3);
             var upgrade = site.startUpgrade(manifest);
-            site.tail(upgrade).await(new HashSet<>(), "KubeadmUpgradeApply");
+            Awaitility.await("the first control plane")
+                    .atMost(Duration.ofMinutes(2))
+                    .until(() -> site.status(upgrade).steps().stream()
+                            .anyMatch(step ->
+                                    step.name().equals("KubeadmUpgradeApply") && step.state() == StepState.DONE));
             site.replaceWorker();
             assertThat(site.closed(upgrade)).isFalse();
             assertThat(site.result(upgrade, 240).state()).isEqualTo(RunState.DONE);

@@ -14,6 +14,7 @@ import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.testing.DevServer;
+import dev.kubeone.testing.Tier;
 import io.temporal.api.common.v1.WorkflowExecution;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -26,10 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a run appears in the Web UI. Screenshots are saved to {@code target/web-ui}. */
+@Tag(Tier.UPGRADES)
 class WebUiIT {
     private static final Path PICTURES = Path.of("target/web-ui");
     private static final String DETAILS = "/user-metadata";

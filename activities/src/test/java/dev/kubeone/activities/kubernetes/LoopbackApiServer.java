@@ -1,13 +1,12 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.testing.DevServer;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
@@ -31,7 +30,7 @@ final class LoopbackApiServer implements AutoCloseable {
     private static final String LOCAL = "http://127.0.0.1:";
 
     private final Path folder;
-    private final int port = freePort();
+    private final int port = DevServer.freePort();
     private final List<Process> processes = new ArrayList<>();
 
     /**
@@ -40,8 +39,8 @@ final class LoopbackApiServer implements AutoCloseable {
      */
     LoopbackApiServer(String release, Path folder) throws IOException {
         this.folder = folder;
-        var etcd = freePort();
-        var peers = freePort();
+        var etcd = DevServer.freePort();
+        var peers = DevServer.freePort();
         start(
                 program("build", "etcd-v3*", "etcd"),
                 "--data-dir=" + folder.resolve("etcd"),
@@ -124,14 +123,6 @@ final class LoopbackApiServer implements AutoCloseable {
                             + "\n-----END PRIVATE KEY-----\n");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has RSA", e);
-        }
-    }
-
-    private static int freePort() {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -174,6 +174,7 @@ final class SshServer implements AutoCloseable {
     public void close() {
         cutConnections();
         process.destroy();
+        process.onExit().join();
     }
 
     /** A builder for variations of this server's address. */

@@ -39,7 +39,8 @@ class WritingAStepTest {
 
     @Test
     void itsScriptPassesShellcheck() throws Exception {
-        var shellcheck = "command -v shellcheck >/dev/null || exit 77; shellcheck -s bash -e SC2034 -";
+        var shellcheck =
+                "command -v shellcheck >/dev/null || { cat >/dev/null; exit 77; }; shellcheck -s bash -e SC2034 -";
         var process = new ProcessBuilder("sh", "-c", shellcheck)
                 .redirectErrorStream(true)
                 .start();

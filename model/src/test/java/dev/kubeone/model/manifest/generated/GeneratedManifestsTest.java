@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,14 +38,15 @@ class GeneratedManifestsTest {
 
     @Test
     void validManifestsCoverEveryKubeOneField() {
-        Set<String> seen = new TreeSet<>();
-        for (int seed = 0; seed < MANIFESTS; seed++) {
-            collect(new Yaml().load(GeneratedManifests.text(new Random(seed))), YamlPath.ROOT, seen);
-        }
-        List<String> missing = UpstreamFields.leaves().stream()
+        Set<String> missing = UpstreamFields.leaves().stream()
                 .filter(leaf -> !UpstreamFields.ignored(leaf) && !NEVER_GOOD.contains(leaf))
-                .filter(leaf -> !seen.contains(leaf.replaceAll("(\\[\\]|\\{\\})$", "")))
-                .toList();
+                .map(leaf -> leaf.replaceAll("(\\[\\]|\\{\\})$", ""))
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (int seed = 0; seed < MANIFESTS && !missing.isEmpty(); seed++) {
+            Set<String> seen = new TreeSet<>();
+            collect(new Yaml().load(GeneratedManifests.text(new Random(seed))), YamlPath.ROOT, seen);
+            missing.removeAll(seen);
+        }
 
         assertThat(missing).isEmpty();
     }

@@ -7,6 +7,7 @@ import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -96,6 +97,19 @@ class ApplyOnSimulatedHostsTest {
         assertThat(plan(RunKind.APPLY, manifest).steps().map(step -> step.id() + ": " + step.reason()))
                 .isEmpty();
         assertThat(plan(RunKind.APPLY, manifest).findings()).isEmpty();
+    }
+
+    @Test
+    void anUpgradeDoesNotWaitForAControlPlaneThatJoinsAfterIt() {
+        var hosts = new ArrayList<>(grown.controlPlane().hosts());
+        hosts.add(hosts.get(2).at("cp-4", "192.0.2.99", "192.0.2.99"));
+        var manifest = grown.withHosts(ControlPlane.of(hosts), small.staticWorkers());
+        var plan = plan(RunKind.APPLY, manifest);
+        assertThat(plan.steps().map(PlannedStep::name)).containsSubsequence("CheckComponents", "JoinControlPlane");
+
+        plan.steps().forEach(step -> run(manifest, step, 2));
+
+        assertThat(plan(RunKind.APPLY, manifest).steps()).isEmpty();
     }
 
     @Test

@@ -62,7 +62,10 @@ public final class CheckComponents implements ClusterStep<CheckComponents.Inputs
                         LIMIT,
                         () -> api.controlPlanes().whyNotRunning(node));
             }
-            var members = context.input().controlPlanes();
+            // An upgrade is checked before new control planes join.
+            var members = context.input().controlPlanes().stream()
+                    .filter(host -> inputs.hosts().contains(host.displayName()))
+                    .toList();
             for (var host : members) {
                 progress.await(
                         "the components of " + host.displayName(), LIMIT, () -> ComponentHealth.problem(context, host));

@@ -73,11 +73,11 @@ final class ChangingCluster {
         hosts.lab(arguments.toArray(String[]::new));
     }
 
-    /** Replaces the host with a new machine that has the same name and address. */
+    /** Replaces a control plane with a new machine that has the same name and address. */
     void reinstall(String host) {
         var address = addressOf(host);
         hosts.lab("host", "down", host);
-        hosts.lab("host", "up", host, address);
+        hosts.lab(Map.of("LAB_ROLE", "control-plane"), "host", "up", host, address);
         entries.remove(host);
     }
 

@@ -31,14 +31,14 @@ record PlantedSecrets(LabCluster cluster) {
             WEBHOOK_MARKER);
 
     static final String MANIFEST = """
-                          containerRuntime:
-                            containerd:
-                              registries:
-                                registry.example.test:
-                                  auth:
-                                    username: env:E2E_REGISTRY_USER
-                                    password: env:E2E_REGISTRY_PASSWORD
-                """;
+            containerRuntime:
+              containerd:
+                registries:
+                  registry.example.test:
+                    auth:
+                      username: env:E2E_REGISTRY_USER
+                      password: env:E2E_REGISTRY_PASSWORD
+            """;
 
     /** Records the command lines on a control plane that joins, until {@link #assertNoneLeaked}. */
     void watchProcesses() {

@@ -184,6 +184,7 @@ class RunningClusterE2E {
 
         assertThat(cluster.client("schedule", "list").mustSucceed().output()).contains("quick", "every 30s", "labels");
         cluster.client("schedule", "delete", "quick").mustSucceed();
+        cluster.client("watch", "quick").mustSucceed();
     }
 
     @Test

@@ -31,7 +31,7 @@ ask_source() {
   kinds+=,application/vnd.docker.distribution.manifest.list.v2+json,application/vnd.docker.distribution.manifest.v2+json
   if [[ $BRINGS_CA == true || $1 == */v2/* ]]; then trust=--insecure; fi
   said=$(curl "$trust" -sSL -o /dev/null -w '%{http_code} %{time_connect}' --max-time "${2:-8}" -H "Accept: $kinds" "$1" 2>&1) || code=$?
-  # A timeout after the TCP handshake is no evidence against DNS or the firewall.
+  # A timeout after the TCP handshake is not caused by DNS or the firewall.
   if ((code == 28)) && [[ ${said##* } == *[1-9]* ]]; then
     if [[ -z ${2:-} ]]; then ask_source "$1" 30; else say unreachable "$1 (connected, but no response within $2 s)"; fi
   elif ((code != 0)); then

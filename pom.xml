@@ -448,6 +448,10 @@
         <configuration>
           <trimStackTrace>true</trimStackTrace>
           <argLine>-Xshare:auto -XX:TieredStopAtLevel=1</argLine>
+          <environmentVariables>
+            <!-- As in the launchers. Without a locale, Java uses ASCII for file names and arguments. -->
+            <LC_ALL>C.UTF-8</LC_ALL>
+          </environmentVariables>
           <systemPropertyVariables>
             <kubeone.testLog>${test.log}</kubeone.testLog>
             <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
@@ -469,6 +473,10 @@
         <configuration>
           <trimStackTrace>true</trimStackTrace>
           <argLine>-Xshare:auto -XX:TieredStopAtLevel=1</argLine>
+          <environmentVariables>
+            <!-- As in the launchers. Without a locale, Java uses ASCII for file names and arguments. -->
+            <LC_ALL>C.UTF-8</LC_ALL>
+          </environmentVariables>
           <systemPropertyVariables>
             <kubeone.testLog>${test.log}</kubeone.testLog>
             <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>

@@ -70,7 +70,9 @@ class TrustIT {
 
     @AfterEach
     void everythingEnds() {
-        site.close();
+        if (site != null) {
+            site.close();
+        }
     }
 
     @Test

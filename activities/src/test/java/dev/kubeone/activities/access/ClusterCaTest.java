@@ -8,6 +8,7 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.access.ClientCertificateRequest;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.access.PkiFiles;
+import dev.kubeone.testing.Tools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
@@ -86,6 +87,7 @@ class ClusterCaTest {
     }
 
     private String shell(String command) throws Exception {
+        Tools.assume("openssl");
         var process = new ProcessBuilder("bash", "-o", "pipefail", "-c", command)
                 .directory(folder.toFile())
                 .start();

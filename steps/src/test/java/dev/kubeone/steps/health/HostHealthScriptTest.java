@@ -7,6 +7,7 @@ import dev.kubeone.model.health.ClusterHealth;
 import dev.kubeone.model.health.Condition;
 import dev.kubeone.model.health.Health;
 import dev.kubeone.steps.Example;
+import dev.kubeone.testing.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,7 @@ class HostHealthScriptTest {
 
     @Test
     void printsCertificatesWithoutTheirKeys() throws Exception {
+        Tools.assume("openssl");
         Files.createDirectories(root.resolve("kubernetes/pki/etcd"));
         Files.createDirectories(root.resolve("kubelet/pki"));
         bash("""

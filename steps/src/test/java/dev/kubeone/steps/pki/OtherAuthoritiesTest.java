@@ -3,6 +3,7 @@ package dev.kubeone.steps.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.scripts.ScriptFiles;
+import dev.kubeone.testing.Tools;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ class OtherAuthoritiesTest {
 
     @BeforeEach
     void controlPlane() throws Exception {
+        Tools.assume("openssl");
         bash("""
                 mkdir etcd trusted
                 authority ca kubernetes

@@ -4,6 +4,7 @@ import static dev.kubeone.steps.pki.PkiCheck.PKI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.check.ScratchHost;
+import dev.kubeone.testing.Tools;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
@@ -36,6 +37,7 @@ class PkiCheckTest {
 
     @Test
     void tokensAreComparedWithTheApiServersKey() throws Exception {
+        Tools.assume("openssl");
         var key = KeyPairGenerator.getInstance("RSA")
                 .generateKeyPair()
                 .getPublic()

@@ -3,6 +3,7 @@ package dev.kubeone.steps.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.kubeone.testing.Tools;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,6 +31,7 @@ class FailingCommandsTest {
     /** An overloaded API server responds to /livez with 500. That proves that the Service is routed. */
     @Test
     void anErrorResponseCountsAsReached() throws Exception {
+        Tools.assume("curl");
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             var body = "[-]etcd failed".getBytes(StandardCharsets.UTF_8);

@@ -2,6 +2,8 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
+
 /** A user's workload with a pod on every node, which checks the pod network independently of the product. */
 record PeerPods(ChangingCluster cluster) {
     private static final String IMAGE = "docker.io/library/busybox:1.35";
@@ -35,9 +37,14 @@ record PeerPods(ChangingCluster cluster) {
         cluster.kubectl("run new --image=" + IMAGE
                 + " --overrides='{\"spec\": {\"tolerations\": [{\"operator\": \"Exists\"}]}}' -- sleep 600");
         cluster.kubectl("wait --for=condition=Ready --timeout=120s pod/new");
-        var peers = cluster.kubectl("get pods -l app=peer -o 'jsonpath={.items[*].status.podIP}'");
-        assertThat(peers.split(" ")).hasSize(cluster.controlPlanes.size() + cluster.workers.size());
-        cluster.kubectl("exec new -- sh -ec 'for peer in " + peers + "; do ping -c 1 -W 10 $peer; done'");
+        // The pod of a removed node remains until the garbage collector deletes it.
+        var peers = Stream.concat(cluster.controlPlanes.stream(), cluster.workers.stream())
+                .map(node -> cluster.kubectl("get pods -l app=peer --field-selector spec.nodeName=" + node
+                        + " -o 'jsonpath={.items[*].status.podIP}'"))
+                .toList();
+        assertThat(peers).as("one address on each node").allMatch(address -> address.matches("[0-9.]+"));
+        cluster.kubectl(
+                "exec new -- sh -ec 'for peer in " + String.join(" ", peers) + "; do ping -c 1 -W 10 $peer; done'");
         cluster.kubectl("delete pod new --force");
     }
 }

@@ -4,8 +4,9 @@ ARG SUITE
 FROM lab/host-rootfs:${SUITE}
 COPY lab-init.sh /usr/local/sbin/lab-init
 COPY runc.sh /usr/local/sbin/runc
+# Every Go process wakes up each 20 microseconds while it works. With a timer slack, these wakeups share their interrupts.
 RUN mkdir -p /etc/systemd/system.conf.d \
- && printf '[Manager]\nDefaultTimeoutStopSec=5s\n' >/etc/systemd/system.conf.d/lab.conf \
+ && printf '[Manager]\nDefaultTimeoutStopSec=5s\nTimerSlackNSec=2ms\n' >/etc/systemd/system.conf.d/lab.conf \
  && echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab \
  && useradd --create-home --shell /bin/bash op \
  && echo 'op ALL=(ALL) NOPASSWD:ALL' >/etc/sudoers.d/op \

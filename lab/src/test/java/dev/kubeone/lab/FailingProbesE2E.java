@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.Program.Ended;
 import dev.kubeone.model.facts.CheckFact;
+import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** On a healthy cluster a probe that times out is unknown. A repair needs direct evidence. */
+/** Components that hang or restart. A probe that times out is unknown, and a repair needs direct evidence. */
 @OnLabHosts
 @Tag(Tier.HOSTS)
 class FailingProbesE2E {
@@ -111,6 +112,28 @@ class FailingProbesE2E {
         }
         new HostFaults(cluster.hosts()).awaitRecovery(host);
         cluster.client("drift", "-m", manifest.toString()).mustSucceed();
+    }
+
+    /** The kubelet would wait 40 seconds before the fourth restart, and longer than a step waits before the sixth. */
+    @Test
+    void aComponentThatIsRestartedOftenDoesNotWaitForTheKubelet() {
+        var host = cluster.hosts().controlPlane(1);
+
+        var output =
+                cluster.hosts().onHost(host, Script.file("kubelet/respawn.sh").text() + """
+                began=$(date +%s)
+                for _ in 1 2 3 4; do
+                  respawn kube-scheduler
+                  wait_until 120 "the scheduler" all_run kube-scheduler
+                  echo "process $(processes_of kube-scheduler)"
+                done
+                journalctl -u kubelet --since "@$began" | grep -o 'back-off [0-9a-z]* restarting failed container=kube-scheduler'
+                """);
+
+        assertThat(output.lines().filter(line -> line.startsWith("process ")).distinct())
+                .hasSize(4);
+        assertThat(output).contains("back-off 20s").doesNotContain("back-off 40s");
+        new HostFaults(cluster.hosts()).awaitRecovery(host);
     }
 
     private static Ended dropping(String host, String match, Supplier<Ended> command) {

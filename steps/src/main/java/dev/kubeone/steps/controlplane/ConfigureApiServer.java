@@ -95,6 +95,7 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
                         "kubelet/record.sh",
                         "encryption/encryption.sh",
                         "controlplane/api-server.sh",
+                        "kubelet/respawn.sh",
                         "kubeadm/program-flags.sh");
     }
 

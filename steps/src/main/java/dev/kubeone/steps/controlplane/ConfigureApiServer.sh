@@ -26,11 +26,10 @@ if same_manifest && same_files; then
   only_flags kube-apiserver
   exit 0
 fi
-if same_manifest; then stop_api_server "$old"; fi
+if same_manifest; then respawn kube-apiserver; fi
 if ! await_api_server "$old"; then
   echo "kubeone: the API server did not become ready; restoring the previous configuration"
-  old=$(api_server)
-  if ! put_api_server_back; then stop_api_server "$old"; fi
+  if ! put_api_server_back; then respawn kube-apiserver; fi
   if wait_until 180 "this host's previous API server" own_api; then answers="and it responds"; else answers="but it does not respond yet"; fi
   forget_api_server
   fail --decision "the API server did not become ready with the features in the manifest; its previous configuration was restored, $answers" \

@@ -46,21 +46,12 @@ remove_old_files() {
 # forget_api_server: deletes the backup.
 forget_api_server() { rm -rf "$api_before"; }
 
-# The kernel truncates process names to 15 characters.
-api_server() { pgrep -o -x kube-apiserver || true; }
+api_server() { processes_of kube-apiserver | head -1 || true; }
 other_api_server() { local now; now=$(api_server) && [[ -n $now && $now != "$1" ]]; }
 
 # await_api_server <pid>: waits until a process other than <pid> is running and ready.
 await_api_server() {
   wait_until 120 "the API server to restart" other_api_server "$1" && wait_until 120 "this host's API server" own_api
-}
-
-# stop_api_server <pid>: the kubelet then restarts it with the current files. The API server gets the grace period of a static
-# pod to drain its connections.
-stop_api_server() {
-  # shellcheck disable=SC2317 # wait_until calls it
-  gone() { ! kill -0 "$1" 2>/dev/null; }
-  if kill "$1" 2>/dev/null && ! wait_until 30 "the API server to exit" gone "$1"; then kill -9 "$1" 2>/dev/null || true; fi
 }
 
 # any_ends_within <seconds>: whether a control plane certificate on this host expires within that time. CA certificates are

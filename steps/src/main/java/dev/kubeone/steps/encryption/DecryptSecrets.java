@@ -51,7 +51,8 @@ public final class DecryptSecrets implements HostStep<DecryptSecrets.Inputs>, Sc
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("encryption/encryption.sh", "controlplane/api-server.sh");
+        return Script.of(getClass())
+                .with("encryption/encryption.sh", "controlplane/api-server.sh", "kubelet/respawn.sh");
     }
 
     @Override

@@ -59,7 +59,8 @@ public final class EncryptSecrets implements HostStep<EncryptSecrets.Inputs>, Sc
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("encryption/encryption.sh", "controlplane/api-server.sh");
+        return Script.of(getClass())
+                .with("encryption/encryption.sh", "controlplane/api-server.sh", "kubelet/respawn.sh");
     }
 
     @Override

@@ -71,7 +71,7 @@ first_from_now_on() {
 restart_with_encryption() {
   local old
   old=$(api_server)
-  stop_api_server "$old"
+  respawn kube-apiserver
   await_api_server "$old" ||
     fail "the API server on this host did not become ready" "check its logs in /var/log/pods on the host, then retry"
 }

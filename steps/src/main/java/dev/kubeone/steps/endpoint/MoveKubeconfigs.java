@@ -38,7 +38,7 @@ public final class MoveKubeconfigs implements RequestedStep<MoveKubeconfigs.Inpu
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("kubelet/kubelet-says.sh");
+        return Script.of(getClass()).with("kubelet/kubelet-says.sh", "kubelet/respawn.sh");
     }
 
     @Override

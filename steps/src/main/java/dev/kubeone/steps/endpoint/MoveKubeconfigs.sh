@@ -21,7 +21,7 @@ for name in admin super-admin kubelet controller-manager scheduler; do
 done
 
 for name in controller-manager scheduler; do
-  if grep -qsx "$name" "$restart_due"; then pkill -f "^kube-$name .*=/etc/kubernetes/" || true; fi
+  if grep -qsx "$name" "$restart_due"; then respawn "kube-$name"; fi
 done
 if grep -qsx kubelet "$restart_due"; then
   unit_does restart kubelet

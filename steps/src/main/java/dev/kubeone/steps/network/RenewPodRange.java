@@ -91,7 +91,12 @@ public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, Scri
     @Override
     public Script script(String variant) {
         return Script.of(getClass())
-                .with("network/pod-range.sh", "check/curl.sh", "services/service-probe.sh", "join/earlier-node.sh");
+                .with(
+                        "network/pod-range.sh",
+                        "check/curl.sh",
+                        "services/service-probe.sh",
+                        "join/earlier-node.sh",
+                        "kubelet/respawn.sh");
     }
 
     @Override

@@ -49,7 +49,8 @@ if in_range && all_routed && announced "$(node .metadata.annotations)"; then exi
 marker=$(mktemp)
 trap 'rm -f "$marker"' EXIT
 renewed() { [[ /run/flannel/subnet.env -nt $marker ]]; }
-pkill -x flanneld || true # the kubelet restarts it
+pkill -x flanneld || true
+skip_back_off renewed
 wait_until 120 "flannel to read the range" renewed ||
   fail "flannel did not restart on this host" "check its log (kubectl get pods -A -o wide, then kubectl logs), then retry"
 wait_until 60 "the routes to pods on other nodes" all_routed ||

@@ -3,7 +3,7 @@
 # Inputs:  KUBEADM_CONFIG   the desired configuration, at the running version
 #          SOON_SECONDS     certificates that expire within this time are renewed
 #          NAMES            names and addresses that the API server certificate must contain, separated by spaces
-# Effect:  new certificates and kubeconfig files; components that read them only at startup are restarted one at a time
+# Effect:  new certificates and kubeconfig files; components that read them only at startup are restarted, the API server first
 
 config=/etc/kubernetes/kubeone/kubeadm.yaml
 pki=/etc/kubernetes/pki
@@ -23,16 +23,6 @@ holds_all() { # <certificate>
 }
 served() { openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null | openssl x509 >"$work/served" && holds_all "$work/served"; }
 
-# restart <process>: stops it so that the kubelet restarts it. The kernel truncates process names to 15 characters.
-restart() {
-  local name=${1:0:15} old
-  old=$(pgrep -o -x "$name") || return 0
-  # shellcheck disable=SC2317 # wait_until calls it
-  another() { local now; now=$(pgrep -o -x "$name") && [[ $now != "$old" ]]; }
-  kill "$old"
-  wait_until 180 "$1 to restart" another || fail "$1 did not restart" "check its logs in /var/log/pods on the host, then retry"
-}
-
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 write_file "$config" 0600 "$KUBEADM_CONFIG" || true
@@ -47,7 +37,7 @@ if ! holds_all "$pki/apiserver.crt"; then
   mv "$work/apiserver.crt" "$pki/apiserver.crt"
   changed "names in the API server certificate"
   # The API server reloads the files every minute and needs no restart.
-  if own_api; then wait_until 150 "the API server to load its new certificate" served || stop_api_server "$(api_server)"; fi
+  if own_api; then wait_until 150 "the API server to load its new certificate" served || respawn kube-apiserver; fi
 fi
 
 if any_ends_within "$SOON_SECONDS"; then
@@ -60,10 +50,11 @@ fi
 if [[ -e $restart_due ]]; then
   # etcd reads its certificates for each connection.
   old=$(api_server)
-  if [[ -n $old ]]; then stop_api_server "$old"; fi
+  respawn kube-apiserver
   await_api_server "$old" || fail "the API server did not become ready with its new certificates" \
     "check its logs in /var/log/pods on the host, then retry"
-  restart kube-controller-manager
-  restart kube-scheduler
+  respawn kube-controller-manager kube-scheduler
+  wait_until 180 "the controller manager and the scheduler to restart" all_run kube-controller-manager kube-scheduler ||
+    fail "the controller manager or the scheduler did not restart" "check their logs in /var/log/pods on the host, then retry"
   rm -f "$restart_due"
 fi

@@ -57,7 +57,8 @@ public final class RenewExpiredCertificates implements HostStep<RenewExpiredCert
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("controlplane/api-server.sh", "pki/certificates.sh", "pki/bundle.sh");
+        return Script.of(getClass())
+                .with("controlplane/api-server.sh", "kubelet/respawn.sh", "pki/certificates.sh", "pki/bundle.sh");
     }
 
     @Override

@@ -50,9 +50,6 @@ if [[ ! -e $restart_due ]] && ! any_ends_within 0; then exit 0; fi
 touch "$restart_due"
 kubeadm certs renew all --config "$config" >/dev/null
 follow_bundle
-old=$(api_server)
-if [[ -n $old ]]; then stop_api_server "$old"; fi
-# The kernel truncates process names to 15 characters.
-for process in kube-controller kube-scheduler; do pkill -x "$process" || true; done
+respawn kube-apiserver kube-controller-manager kube-scheduler
 rm -f "$restart_due"
 changed "control plane certificates"

@@ -55,6 +55,7 @@ public final class InstallKeys implements RequestedStep<InstallKeys.Inputs>, Scr
                         "kubelet/static-pods.sh",
                         "etcd/etcd.sh",
                         "etcd/leadership.sh",
+                        "kubelet/respawn.sh",
                         "controlplane/restart.sh");
     }
 

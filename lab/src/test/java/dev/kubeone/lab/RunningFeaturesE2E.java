@@ -75,7 +75,7 @@ class RunningFeaturesE2E {
             System.out.println(probe.bad().size() + " of " + probe.sent() + " requests failed or were slow");
             probe.assertNoneBad();
         }
-        assertThat(cluster.client("drift", "running").code()).isZero();
+        cluster.client("drift", "running").mustSucceed();
     }
 
     /** Returns a Secret as stored by the etcd member on the given host. */

@@ -47,8 +47,13 @@ final class ApiCalls {
      * @throws OperatorException of kind KUBERNETES_API
      */
     <T> T call(String what, Function<KubernetesClient, T> call) {
+        return callThatWaits(what, Duration.ZERO, call);
+    }
+
+    /** Like {@link #call}, for one that may also wait this long. */
+    <T> T callThatWaits(String what, Duration waits, Function<KubernetesClient, T> call) {
         try {
-            return TimeLimit.within(LONGEST, () -> call.apply(connection.client()));
+            return TimeLimit.within(LONGEST.plus(waits), () -> call.apply(connection.client()));
         } catch (KubernetesClientException e) {
             connection.failed(e);
             throw new OperatorException(failure(what, e), e);

@@ -44,8 +44,9 @@ record Fabric8Probes(ApiCalls api) implements Probes {
     public ProbeSet startOn(List<String> nodes, String image) {
         var name = newName();
         Runnable remove = () -> api.run("delete the probe pods", client -> new ProbeObjects(client, name).delete());
-        return api.call(
+        return api.callThatWaits(
                 "start a pod on each node",
+                ProbeObjects.WATCH_RECOVERY,
                 client -> new ProbeObjects(client, name).start(nodes, image, STARTS, remove));
     }
 }

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +33,12 @@ record ProbeObjects(KubernetesClient client, String name) {
     /** A healthy kubelet rejects pods for these reasons: the node is full, or a taint already reports the pressure. */
     private static final Set<String> NO_FAULT = Set.of("OutOfpods", "Evicted");
 
-    /** @param longest the timeout for the pods to start */
+    /** After its API server restarts, a kubelet backs off for up to a minute before it watches pods, and again before it lists them. */
+    static final Duration WATCH_RECOVERY = Duration.ofMinutes(2);
+
+    private static final Duration BETWEEN_NODE_CHECKS = Duration.ofSeconds(5);
+
+    /** @param longest the timeout for the pods to start, from when their kubelets have seen them */
     ProbeSet start(List<String> nodes, String image, Duration longest, Runnable remove) {
         deleteAbandoned();
         String service;
@@ -41,16 +48,23 @@ record ProbeObjects(KubernetesClient client, String name) {
         } catch (KubernetesClientException e) {
             return new ProbeSet(Map.of(), Map.of(), withoutNames(PodDryRun.refusal(e)), "", remove);
         }
+        awaitKubelets();
         var running = new TreeMap<String, String>();
         var failed = new TreeMap<String, String>();
-        for (var pod : await(longest)) {
+        for (var pod : await(longest, each -> !ProbePods.seen(each) || ProbePods.runs(each) || ProbePods.ended(each))) {
             if (ProbePods.runs(pod)) {
                 running.put(pod.getSpec().getNodeName(), pod.getMetadata().getUid());
             } else if (!NO_FAULT.contains(String.valueOf(pod.getStatus().getReason()))) {
-                failed.put(pod.getSpec().getNodeName(), withoutNames(new ProbePods(client).state(pod)));
+                failed.put(pod.getSpec().getNodeName(), whyNotRunning(pod));
             }
         }
         return new ProbeSet(running, failed, "", service, remove);
+    }
+
+    private String whyNotRunning(Pod pod) {
+        return ProbePods.seen(pod)
+                ? withoutNames(new ProbePods(client).state(pod))
+                : "the kubelet has not reported its status";
     }
 
     /** Creates one pod and no Service. */
@@ -121,11 +135,25 @@ record ProbeObjects(KubernetesClient client, String name) {
         return name;
     }
 
-    /** Returns the pods once all are running or terminated, or after the timeout. */
-    private List<Pod> await(Duration longest) {
+    /** Does not wait for a node that stops being Ready, because its kubelet is not merely late. */
+    private void awaitKubelets() {
+        var deadline = Instant.now().plus(WATCH_RECOVERY);
+        boolean late;
+        do {
+            late = await(BETWEEN_NODE_CHECKS, ProbePods::seen).stream()
+                    .anyMatch(pod -> !ProbePods.seen(pod) && isOnReadyNode(pod));
+        } while (late && Instant.now().isBefore(deadline));
+    }
+
+    private boolean isOnReadyNode(Pod pod) {
+        var node = client.nodes().withName(pod.getSpec().getNodeName()).get();
+        return node != null && Readiness.isNodeReady(node);
+    }
+
+    /** Returns the pods once all meet the condition, or after the timeout. */
+    private List<Pod> await(Duration longest, Predicate<Pod> condition) {
         var pods = client.pods().inNamespace(SYSTEM).withLabel(LABEL, name);
-        var settled = pods.informOnCondition(
-                all -> all.stream().allMatch(pod -> ProbePods.runs(pod) || ProbePods.ended(pod)));
+        var settled = pods.informOnCondition(all -> all.stream().allMatch(condition));
         try {
             return settled.get(longest.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

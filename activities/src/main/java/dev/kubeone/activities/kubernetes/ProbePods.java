@@ -72,6 +72,12 @@ final class ProbePods {
         return runs(pod) ? Optional.empty() : Optional.of(state(pod));
     }
 
+    /** Whether the kubelet has reported a status. */
+    static boolean seen(Pod pod) {
+        return pod.getStatus().getStartTime() != null
+                || !"Pending".equals(pod.getStatus().getPhase());
+    }
+
     static boolean runs(Pod pod) {
         return "Running".equals(pod.getStatus().getPhase());
     }

@@ -142,7 +142,7 @@ class PodDiagnosisIT {
     void aNodeOnWhichNoPodStartsIsToldAndNothingIsLeft() {
         var objects = new ProbeObjects(client, "kubeone-probe-1");
         try (var probes = objects.start(List.of("w-7"), "x", Duration.ofMillis(200), objects::delete)) {
-            assertThat(probes.failed()).containsExactly(Map.entry("w-7", "the pod is Pending"));
+            assertThat(probes.failed()).containsExactly(Map.entry("w-7", "the kubelet has not reported its status"));
         }
         assertThat(client.pods().inNamespace("kube-system").list().getItems()).isEmpty();
     }

@@ -21,8 +21,8 @@ public interface Probes {
     void delete(String node);
 
     /**
-     * Creates a pod on each node and a Service that targets DNS, and waits up to 30 seconds for the pods. Several sets
-     * can exist at once. The caller must close the set.
+     * Creates a pod on each node and a Service that targets DNS, and waits for the pods: up to two minutes for the
+     * kubelets to see them, and then 30 seconds. Several sets can exist at once. The caller must close the set.
      */
     ProbeSet startOn(List<String> nodes, String image);
 

@@ -5,7 +5,11 @@
 
 # skip_back_off <command…>: call it after stopping a container, with a command that succeeds once it runs again. The kubelet doubles
 # its delay with every restart of a container, from 10 seconds to 5 minutes, until it is restarted itself.
-skip_back_off() { wait_until 15 "the kubelet to restart the container" "$@" || unit_does restart kubelet; }
+skip_back_off() {
+  if wait_until 15 "the kubelet to restart the container" "$@"; then return; fi
+  unit_does restart kubelet
+  changed "kubelet restarted"
+}
 
 # processes_of <control plane component>: the pattern excludes workloads that run the same binary.
 processes_of() { pgrep -f "^([^ ]*/)?$1 .*=/etc/kubernetes/"; }

@@ -33,7 +33,6 @@ class BuiltInEndpointE2E {
         cluster.controlPlanes.add(hosts.controlPlane(1));
         cluster.workers.add(hosts.worker(1));
         cluster.endpoint("");
-        cluster.version("1.33.4");
         cluster.apply().mustSucceed();
         cluster.writeData();
     }
@@ -69,25 +68,6 @@ class BuiltInEndpointE2E {
 
     @Test
     @Order(3)
-    void anUpgradeLosesNoRequest() {
-        cluster.version("1.34.3");
-
-        var term = raftTerm();
-        try (var probe = new ApiProbe(hosts, 10);
-                var upgrade = lab.startApply(cluster.manifest())) {
-            upgrade.await(Duration.ofMinutes(25)).mustSucceed();
-            var elections = raftTerm() - term;
-            System.out.println("upgrade: " + probe.summary() + "; " + elections + " changes of etcd's leader");
-            assertThat(probe.failed()).isEmpty();
-            assertThat(elections)
-                    .as("changes of leader in six restarts of etcd")
-                    .isLessThanOrEqualTo(3);
-        }
-        cluster.assertHealthy();
-    }
-
-    @Test
-    @Order(4)
     void severalHoldersAndAStoppedUnitAreReported() {
         var rule = " INPUT -p vrrp -j DROP";
         cluster.controlPlanes.forEach(host -> hosts.onHost(host, "iptables -w -I" + rule));
@@ -107,7 +87,7 @@ class BuiltInEndpointE2E {
     }
 
     @Test
-    @Order(5)
+    @Order(4)
     void poweringOffTheFirstHostWhileItHoldsTheAddressInterruptsTheApiBriefly() {
         var first = hosts.controlPlane(1);
         // A holder whose haproxy is killed gives up the address, and returns as a backup.
@@ -145,7 +125,7 @@ class BuiltInEndpointE2E {
     }
 
     @Test
-    @Order(6)
+    @Order(5)
     void theEndpointMovesToALoadBalancerAlthoughTheOldOneIsDead() {
         cluster.controlPlanes.forEach(host -> hosts.onHost(host, "systemctl stop api-endpoint-haproxy"));
         cluster.endpoint("host: " + cluster.address(0));
@@ -175,14 +155,6 @@ class BuiltInEndpointE2E {
                 .filter(host -> !hosts.onHost(host, "ip -o address show to " + virtualIp)
                         .isBlank())
                 .toList();
-    }
-
-    private static int raftTerm() {
-        return Integer.parseInt(hosts.onHost(hosts.controlPlane(1), """
-                cd /etc/kubernetes/pki/etcd
-                curl -fsS --cacert ca.crt --cert peer.crt --key peer.key -d '{}' https://127.0.0.1:2379/v3/maintenance/status |
-                  sed -E 's/.*"raftTerm":"([0-9]+)".*/\\1/'
-                """).strip());
     }
 
     private static String drift() {

@@ -9,18 +9,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Loses all hosts, the worker's state and the Temporal server, and rebuilds the cluster from an archive and its key. The
  * new worker is killed at every step.
  */
-@OnLabHosts
-@Isolated("it has a small cluster and then a highly available one")
+@OnLabHosts.HighlyAvailable
 @Tag(Tier.RECOVERY)
 class DisasterDrillE2E {
 
-    private static final int CONTROL_PLANES = Integer.getInteger("drill.controlPlanes", 3);
+    private static final int CONTROL_PLANES = 3;
 
     @Test
     void rebuildsOnNewHostsWithOtherAddresses(@TempDir Path safe) {
@@ -29,7 +27,7 @@ class DisasterDrillE2E {
                 .toString();
         String kubeconfig;
         Path lostState;
-        try (var lost = new LabCluster(1, 1, Map.of())) {
+        try (var lost = new LabCluster(LabHosts.second(1, 1), Map.of())) {
             var data = new RestoredCluster(lost, manifest(lost));
             data.client("apply", "-y").mustSucceed();
             data.writeData();
@@ -41,7 +39,7 @@ class DisasterDrillE2E {
         }
         Program.run(Map.of(), "rm", "-r", lostState.toString()).mustSucceed();
 
-        try (var rebuilt = new LabCluster(LabHosts.second(CONTROL_PLANES, 1), Map.of())) {
+        try (var rebuilt = new LabCluster(CONTROL_PLANES, 1, Map.of())) {
             var hosts = rebuilt.hosts();
             var data = new RestoredCluster(rebuilt, manifest(rebuilt));
             var older = rebuilt.write(
@@ -75,8 +73,8 @@ class DisasterDrillE2E {
                     .as("the Secret is stored encrypted")
                     .isEqualTo(1);
             assertThat(rebuilt.nodes())
-                    .hasSize(CONTROL_PLANES + 1)
-                    .allMatch(node -> node.contains("b-") && node.endsWith(" Ready"));
+                    .containsExactlyElementsOf(
+                            hosts.names().stream().map(host -> host + " Ready").toList());
             data.kubectl("wait --for=condition=Available --timeout=15s deployment/web");
             assertThat(hosts.onHost(hosts.controlPlane(1), "grep certificate-authority-data /etc/kubernetes/admin.conf")
                             .strip())

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @OnLabHosts.HighlyAvailable
 @Tag(Tier.LIFECYCLE)
 class LifecycleE2E {
-    /** An empty member that founds a cluster, a replaced host that stays, and voters that an upgrade of etcd loses. */
-    private static final List<String> REGRESSIONS = List.of("1.34.3 lose-disk:1 replace:2", "1.33.4 upgrade reboot:1");
+    /** An empty member that founds a cluster, and a replaced host that stays. */
+    private static final List<String> REGRESSIONS = List.of("1.34.3 lose-disk:1 replace:2");
 
     static Stream<LifecycleSequence> sequences() {
         var written = System.getenv("KUBEONE_SEQUENCE");

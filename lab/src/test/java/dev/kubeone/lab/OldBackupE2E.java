@@ -112,7 +112,7 @@ class OldBackupE2E {
         var address = manifest.replaceFirst("(?s).*?publicAddress: (\\S+).*", "$1");
         apply(manifest.replaceFirst("  host: .*", "  host: " + address));
         run("rotate", "service-account-key", "--to", "drop", "-y");
-        run("rotate", "encryption-key", "--to", "drop", "-y");
+        run("apply", "--rotate-encryption-key", "-y");
         var credentials = onControlPlane("cat " + PKI + "{ca.crt,sa.pub}");
 
         onControlPlane("mv " + PKI + "kubeone/encryption-until-* /root/");

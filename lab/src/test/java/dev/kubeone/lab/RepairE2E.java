@@ -75,7 +75,7 @@ class RepairE2E {
     }
 
     @Test
-    @Order(5)
+    @Order(3)
     void aMemberHasCorruptData() {
         var host = hosts.controlPlane(2);
         hosts.onHost(
@@ -94,7 +94,7 @@ class RepairE2E {
 
     /** A manifest that kubeadm or an older release rendered allows this. */
     @Test
-    @Order(6)
+    @Order(4)
     void aMemberFoundsAnotherEtcdCluster() {
         var host = hosts.controlPlane(1);
         hosts.onHost(host, """
@@ -116,7 +116,7 @@ class RepairE2E {
     }
 
     @Test
-    @Order(7)
+    @Order(5)
     void aControlPlaneGetsANewAddress() {
         cluster.move(hosts.controlPlane(4), cluster.address(6));
 
@@ -124,13 +124,13 @@ class RepairE2E {
     }
 
     @Test
-    @Order(8)
+    @Order(6)
     void aFullEtcdIsRepaired() {
         maintenance().applyRepairsAFullEtcd();
     }
 
     @Test
-    @Order(9)
+    @Order(7)
     void aWorkerIsPromoted() {
         cluster.controlPlanes.add(cluster.workers.remove(0));
 
@@ -138,7 +138,7 @@ class RepairE2E {
     }
 
     @Test
-    @Order(10)
+    @Order(8)
     void theControlPlaneShrinksToOne() {
         cluster.controlPlanes.retainAll(List.of(hosts.controlPlane(1)));
 
@@ -146,7 +146,7 @@ class RepairE2E {
     }
 
     @Test
-    @Order(11)
+    @Order(9)
     void theEtcdCommandsWorkWithoutTheApi() {
         maintenance().commandsWorkWithAndWithoutTheApi();
     }

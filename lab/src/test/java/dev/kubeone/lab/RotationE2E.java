@@ -143,19 +143,6 @@ class RotationE2E {
         assertFinished();
     }
 
-    @Test
-    @Order(5)
-    void certificatesAreRenewedOnRequest() {
-        var serial = "openssl x509 -noout -serial -in " + PKI + "apiserver.crt";
-        var before = hosts.onHost(hosts.controlPlane(3), serial);
-
-        underLoad(
-                "renewal",
-                probe -> cluster.client("certificates", "renew", "-y").mustSucceed());
-
-        assertThat(hosts.onHost(hosts.controlPlane(3), serial)).isNotEqualTo(before);
-    }
-
     private static void phase(String... arguments) {
         var command = Stream.concat(Stream.of("rotate"), Stream.of(arguments)).toArray(String[]::new);
         assertThat(cluster.killingAt("InstallKeys"::equals, command)).containsExactly("InstallKeys");

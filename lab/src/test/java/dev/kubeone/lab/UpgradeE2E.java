@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Upgrades a cluster while the worker is killed, one control plane reboots twice and another is disconnected. It receives ten
- * API requests per second, and has a workload with a disruption budget. {@link BuiltInEndpointE2E} upgrades without faults.
+ * API requests per second, and has a workload with a disruption budget. {@link TwoReleasesE2E} upgrades without host failures.
  */
 @OnLabHosts.HighlyAvailable
 @Isolated("it measures availability")
@@ -56,6 +56,9 @@ class UpgradeE2E {
             }
             UpgradedCluster.assertEveryHostAt(cluster, TO, hosts.names().subList(0, 3), List.of(hosts.worker(1)));
             new RestoredCluster(cluster, manifest).assertNothingToDo();
+            var members = new ChangingCluster(cluster, "upgraded", hosts.manifest("upgraded"), "");
+            members.controlPlanes.addAll(hosts.names().subList(0, 3));
+            members.assertVoters();
         }
     }
 

@@ -43,7 +43,7 @@ final class ApiProbe implements AutoCloseable {
     private final ExecutorService requests = Executors.newCachedThreadPool();
     private final List<Bad> bad = Collections.synchronizedList(new ArrayList<>());
     private final LabHosts hosts;
-    private final AtomicLong lastAnswer = new AtomicLong(System.nanoTime());
+    private final AtomicLong lastAnswer = new AtomicLong();
     private final AtomicLong longestGap = new AtomicLong();
     private final URI base;
     private final ScheduledFuture<?> ticking;
@@ -60,6 +60,7 @@ final class ApiProbe implements AutoCloseable {
         hosts.onHost(
                 host,
                 "kubectl --kubeconfig /etc/kubernetes/admin.conf -n default create configmap probe --dry-run=client -o yaml | kubectl --kubeconfig /etc/kubernetes/admin.conf apply -f -");
+        lastAnswer.set(System.nanoTime());
         ticking = clock.scheduleAtFixedRate(this::send, 0, 1000 / perSecond, TimeUnit.MILLISECONDS);
     }
 

@@ -6,6 +6,7 @@
 #          SERVICES   the Service subnet
 # Effect:  the flannel plugin is installed and flannel has read the range; kube-proxy has rewritten its rules; the bridge has an
 #          address in the range. If the range changed, the kubelet recreates each pod's sandbox, which restarts its containers.
+#          The step then waits for the pods in kube-system.
 
 node() { kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=5s get node "$NODE" -o "jsonpath={$1}"; }
 range() { node .spec.podCIDR; }
@@ -65,3 +66,17 @@ for process in $(pgrep -x pause); do
   if [[ $(readlink "/proc/$process/ns/net") != "$(readlink /proc/1/ns/net)" ]]; then kill "$process" || true; fi
 done
 changed "pod network"
+
+# Until the kubelet reports the new sandboxes, the API shows ready pods at addresses that no longer exist.
+system_pods_are_back() {
+  local pods address ready host_network
+  pods=$(kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=5s -n kube-system get pods --no-headers \
+    --field-selector "spec.nodeName=$NODE,status.phase=Running" \
+    -o 'custom-columns=:status.podIP,:status.conditions[?(@.type=="Ready")].status,:spec.hostNetwork') || return 1
+  while read -r address ready host_network; do
+    if [[ -z $address || $host_network == true ]]; then continue; fi
+    [[ $ready == True && $(ip route get "$address") == *" dev cni0 "* ]] || return 1
+  done <<<"$pods"
+}
+# A pod can be unready for other reasons, which the checks at the end of the run report.
+wait_until 90 "the system pods to be ready at their new addresses" system_pods_are_back || true

@@ -36,6 +36,12 @@ import javax.net.ssl.TrustManagerFactory;
 final class ApiProbe implements AutoCloseable {
     private static final int SLOW_MS = 3000;
     private static final int LIMIT_MS = 20_000;
+    /**
+     * Writes that overlap must not share an object. The API server repeats each one that conflicts, which turns a slow
+     * moment of etcd into a queue that keeps growing.
+     */
+    private static final int OBJECTS = 100;
+
     private static final String ON_HOST =
             "f=/etc/kubernetes/admin.conf; " + "get() { awk -v k=\"$1:\" '$1 == k {print $2}' $f | base64 -d; }; ";
 
@@ -57,9 +63,10 @@ final class ApiProbe implements AutoCloseable {
         reloadKubeconfig();
         base = URI.create(hosts.onHost(host, "awk '$1 == \"server:\" {print $2}' /etc/kubernetes/admin.conf")
                 .strip());
-        hosts.onHost(
-                host,
-                "kubectl --kubeconfig /etc/kubernetes/admin.conf -n default create configmap probe --dry-run=client -o yaml | kubectl --kubeconfig /etc/kubernetes/admin.conf apply -f -");
+        hosts.onHost(host, """
+                printf -- '---\\n{apiVersion: v1, kind: ConfigMap, metadata: {name: probe-%%d}}\\n' $(seq 0 %d) |
+                  kubectl --kubeconfig /etc/kubernetes/admin.conf -n default apply --server-side --validate=false -f -
+                """.formatted(OBJECTS - 1));
         lastAnswer.set(System.nanoTime());
         ticking = clock.scheduleAtFixedRate(this::send, 0, 1000 / perSecond, TimeUnit.MILLISECONDS);
     }
@@ -107,16 +114,15 @@ final class ApiProbe implements AutoCloseable {
     }
 
     private int write(int number) throws IOException {
-        var connection = connection("/api/v1/namespaces/default/configmaps/probe");
+        var name = "probe-" + number / 2 % OBJECTS;
+        var connection = connection("/api/v1/namespaces/default/configmaps/" + name);
         connection.setRequestMethod("PUT");
         connection.setRequestProperty("Content-Type", "application/json");
         connection.setDoOutput(true);
-        connection
-                .getOutputStream()
-                .write(
-                        ("{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"probe\"},\"data\":{\"n\":\""
-                                        + number + "\"}}")
-                                .getBytes(StandardCharsets.UTF_8));
+        var body = """
+                {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "%s"}, "data": {"n": "%d"}}
+                """.formatted(name, number);
+        connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
         return answer(connection);
     }
 

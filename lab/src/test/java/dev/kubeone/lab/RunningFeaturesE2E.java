@@ -68,7 +68,6 @@ class RunningFeaturesE2E {
 
     private static void apply(String features) {
         var manifest = cluster.write("running", hosts + features);
-        onHost(1, KUBECTL + "delete configmap probe --ignore-not-found");
         try (var probe = new ApiProbe(cluster.hosts(), 10)) {
             var ended = cluster.client("apply", "-y", "-m", manifest.toString()).mustSucceed();
             System.out.println(ended.output());

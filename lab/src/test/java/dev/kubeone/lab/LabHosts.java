@@ -174,11 +174,14 @@ final class LabHosts implements AutoCloseable {
         return JobJournal.parse(onHost(host, "cat /var/lib/kubeone/journal"));
     }
 
-    /** Saves the tail of each host's systemd journal, or the error from reading it, in the given directory. */
+    /** Saves the tail of each host's journal and of its etcd and API server logs, or the error from reading them. */
     void keepJournals(Path folder) {
         names.forEach(host -> LabCluster.write(
                 folder.resolve(host + ".journal"),
-                tryOnHost(host, "timeout 10 journalctl --no-pager -n 5000").output()));
+                tryOnHost(
+                                host,
+                                "timeout 10 journalctl --no-pager -n 5000; shopt -s nullglob; tail -v -n 2000 /dev/null /var/log/pods/kube-system_{etcd,kube-apiserver}-*/*/*.log")
+                        .output()));
     }
 
     @Override

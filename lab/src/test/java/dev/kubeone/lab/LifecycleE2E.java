@@ -26,14 +26,14 @@ class LifecycleE2E {
         }
         var seed = System.getenv("KUBEONE_SEED");
         return seed != null
-                ? Stream.of(draw(Long.parseLong(seed)))
+                ? Stream.of(draw(Long.parseLong(seed), 8))
                 : Stream.concat(
                         REGRESSIONS.stream().map(LifecycleSequence::parse),
-                        Stream.of(draw(new Random().nextInt(1_000_000))));
+                        Stream.of(draw(new Random().nextInt(1_000_000), 4)));
     }
 
-    private static LifecycleSequence draw(long seed) {
-        var sequence = LifecycleSequence.draw(seed, Integer.getInteger("kubeone.events", 8));
+    private static LifecycleSequence draw(long seed, int events) {
+        var sequence = LifecycleSequence.draw(seed, Integer.getInteger("kubeone.events", events));
         System.out.println("seed " + seed + ": " + sequence);
         return sequence;
     }

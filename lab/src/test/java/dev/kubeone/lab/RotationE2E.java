@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Tier.ROTATION)
 class RotationE2E {
     private static final String PKI = "/etc/kubernetes/pki/";
-    private static final String CAS = "cd " + PKI + " && sha256sum {,front-proxy-,etcd/}ca.{crt,key}";
+    static final String CAS = "cd " + PKI + " && sha256sum {,front-proxy-,etcd/}ca.{crt,key}";
 
     private static LabCluster lab;
     private static LabHosts hosts;
@@ -112,34 +112,6 @@ class RotationE2E {
         assertThat(after).hasSameSizeAs(before).isNotEqualTo(before);
         assertThat(lab.history("rotation") + lab.workerOutput() + lab.stateFiles())
                 .doesNotContain(before, after);
-        assertFinished();
-    }
-
-    @Test
-    @Order(4)
-    void aRollbackAfterTheSwitchRestoresTheCasAlsoOnHostsThatJoinedMeanwhile() {
-        var before = onFirst(CAS);
-        onFirst("cp /etc/kubernetes/admin.conf /root/before.conf");
-        underLoad("CA until the switch", probe -> {
-            cluster.client("rotate", "ca", "-y").mustSucceed();
-            probe.reloadKubeconfig();
-            cluster.client("rotate", "ca", "--restart-workloads", "-y").mustSucceed();
-        });
-        assertThat(lab.workerOutput() + lab.stateFiles())
-                .doesNotContain(onFirst("sed -n 3p " + PKI + "ca.key").strip());
-
-        var last = hosts.controlPlane(3);
-        new HostFaults(hosts).loseEtcdDisk(last);
-        assertThat(cluster.client("apply", "-y").mustSucceed().output()).contains("join as a control plane");
-        assertThat(hosts.onHost(last, "cat /etc/kubernetes/manifests/kube-controller-manager.yaml"))
-                .contains("signing-ca.crt");
-
-        phase("ca", "--rollback");
-
-        IntStream.rangeClosed(1, 3)
-                .forEach(n ->
-                        assertThat(hosts.onHost(hosts.controlPlane(n), CAS)).isEqualTo(before));
-        assertThat(onFirst("kubectl --kubeconfig /root/before.conf get nodes")).contains("NAME");
         assertFinished();
     }
 

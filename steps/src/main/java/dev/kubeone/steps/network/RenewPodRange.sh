@@ -67,7 +67,7 @@ for process in $(pgrep -x pause); do
 done
 changed "pod network"
 
-# Until the kubelet reports the new sandboxes, the API shows ready pods at addresses that no longer exist.
+# Until the kubelet reports the new sandboxes, the API shows the pods as ready at unreachable addresses.
 system_pods_are_back() {
   local pods address ready host_network
   pods=$(kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=5s -n kube-system get pods --no-headers \
@@ -78,5 +78,5 @@ system_pods_are_back() {
     [[ $ready == True && $(ip route get "$address") == *" dev cni0 "* ]] || return 1
   done <<<"$pods"
 }
-# A pod can be unready for other reasons, which the checks at the end of the run report.
+# A timeout is logged, but does not fail the step: a pod can be unready for other reasons. The run ends with checks of the network.
 wait_until 90 "the system pods to be ready at their new addresses" system_pods_are_back || true

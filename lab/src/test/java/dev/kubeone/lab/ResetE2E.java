@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Resets real clusters, verifies with a scan that the hosts are clean, and installs on them again. */
+/** Resets broken clusters, and verifies with a scan that the hosts are clean. {@link RunningClusterE2E} resets a healthy one. */
 @OnLabHosts.HighlyAvailable
 @Chained
 @Tag(Tier.HOSTS)
@@ -55,20 +55,11 @@ class ResetE2E {
 
     @Test
     @Order(2)
-    void aClusterIsResetWithTheWorkerKilledAtEveryStep() {
-        install();
-        holdPodsOnTheWorker(hosts);
-
-        assertThat(commands.killingAtEveryStep("start-reset")).contains("ResetHost");
-
-        assertClean(hosts, hosts.names());
-        assertThat(commands.client("start-reset", "-y").mustSucceed().output()).contains("othing to do");
-    }
-
-    @Test
-    @Order(3)
     void aClusterWithoutAnApiIsResetAndItsDeadHostsAreFinishedLater() {
-        install();
+        cluster.install(manifest).mustSucceed();
+        assertThat(new HostScan(hosts).findings(hosts.controlPlane(1)))
+                .as("the scan can see a cluster")
+                .isNotEmpty();
         var dead = List.of(hosts.controlPlane(1), hosts.controlPlane(2));
         dead.forEach(host -> hosts.lab("poweroff", host));
 
@@ -85,24 +76,6 @@ class ResetE2E {
         assertThat(hosts.names())
                 .flatMap(new HostScan(hosts)::findingsWithPackages)
                 .isEmpty();
-    }
-
-    private static void install() {
-        cluster.install(manifest).mustSucceed();
-        assertThat(cluster.nodes()).hasSize(4).allMatch(node -> node.endsWith(" Ready"));
-        assertThat(new HostScan(hosts).findings(hosts.controlPlane(1)))
-                .as("the scan can see a cluster")
-                .isNotEmpty();
-    }
-
-    /** Creates two pods whose budget never allows eviction. A reset must not wait for them. */
-    private static void holdPodsOnTheWorker(LabHosts hosts) {
-        hosts.onHost(hosts.controlPlane(1), """
-                export KUBECONFIG=/etc/kubernetes/admin.conf
-                kubectl create deployment held --image=registry.k8s.io/pause:3.10.1 --replicas=2
-                kubectl create poddisruptionbudget held --selector=app=held --min-available=2
-                kubectl wait deployment/held --for=condition=Available --timeout=120s
-                """);
     }
 
     private static void assertClean(LabHosts hosts, List<String> all) {

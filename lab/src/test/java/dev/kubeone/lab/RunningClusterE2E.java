@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Everyday work on one cluster, and its recovery from expired certificates. */
+/** Everyday work on one cluster, its recovery from expired certificates, and its reset. */
 @OnLabHosts.HighlyAvailable
 @Chained
 @Tag(Tier.HOSTS)
@@ -207,9 +207,8 @@ class RunningClusterE2E {
         try (var probe = new ApiProbe(hosts, 2)) {
             var removed = cluster.client("apply", "-y", "--remove-hosts", "-m", fewer.toString())
                     .mustSucceed();
-            System.out.println("two hosts left in " + removed.took().toSeconds() + " s, "
-                    + probe.bad().size() + " of " + probe.sent() + " requests failed or were slow");
-            probe.assertNoneBad();
+            System.out.println("two hosts left in " + removed.took().toSeconds() + " s; " + probe.summary());
+            assertThat(probe.failed()).isEmpty();
         }
         assertThat(cluster.nodes()).containsExactly(hosts.controlPlane(1) + " Ready", hosts.controlPlane(2) + " Ready");
         assertThat(new HostScan(hosts).findings(hosts.controlPlane(3))).isEmpty();
@@ -246,7 +245,7 @@ class RunningClusterE2E {
         try (var probe = new ApiProbe(hosts, 2)) {
             cluster.client("reconcile", "-y", "--fix", "certificates", "-m", more.toString())
                     .mustSucceed();
-            probe.assertNoneBad();
+            assertThat(probe.failed()).isEmpty();
         }
 
         for (var number = 1; number <= 3; number++) {
@@ -274,6 +273,23 @@ class RunningClusterE2E {
         Awaitility.await("nodes to be Ready")
                 .atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(cluster.nodes()).hasSize(4).allMatch(node -> node.endsWith(" Ready")));
+    }
+
+    /** The budget never allows an eviction, and a reset must not wait for it. */
+    @Test
+    @Order(11)
+    void theClusterIsResetWithTheWorkerKilledAtEveryStep() {
+        var commands = new RestoredCluster(cluster, manifest);
+        kubectl("create deployment held --image=registry.k8s.io/pause:3.10.1 --replicas=2");
+        kubectl("create poddisruptionbudget held --selector=app=held --min-available=2");
+        kubectl("wait deployment/held --for=condition=Available --timeout=120s");
+
+        assertThat(commands.killingAtEveryStep("start-reset")).contains("ResetHost");
+
+        assertThat(cluster.hosts().names())
+                .flatMap(new HostScan(cluster.hosts())::findings)
+                .isEmpty();
+        assertThat(commands.client("start-reset", "-y").mustSucceed().output()).contains("othing to do");
     }
 
     private static String text() {

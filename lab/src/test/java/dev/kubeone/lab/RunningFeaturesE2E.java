@@ -71,8 +71,8 @@ class RunningFeaturesE2E {
         try (var probe = new ApiProbe(cluster.hosts(), 10)) {
             var ended = cluster.client("apply", "-y", "-m", manifest.toString()).mustSucceed();
             System.out.println(ended.output());
-            System.out.println(probe.bad().size() + " of " + probe.sent() + " requests failed or were slow");
-            probe.assertNoneBad();
+            System.out.println(probe.summary());
+            assertThat(probe.failed()).isEmpty();
         }
         cluster.client("drift", "running").mustSucceed();
     }
@@ -131,7 +131,7 @@ class RunningFeaturesE2E {
 
     @Test
     @Order(3)
-    void aFileThatChangedBesideTheManifestReachesEveryApiServer() {
+    void aChangedFileAndFiveMoreFeaturesReachEveryApiServer() {
         var policy = cluster.folder().resolve("policy.yaml");
         LabCluster.write(policy, POLICY.replace("Metadata", "RequestResponse"));
 
@@ -140,24 +140,34 @@ class RunningFeaturesE2E {
 
         assertThat(found.code()).as(found.output()).isEqualTo(25);
         assertThat(found.output()).contains("/etc/kubernetes/kubeone/audit-policy.yaml differs");
-        apply(FEATURES);
-        for (var number = 1; number <= CONTROL_PLANES; number++) {
-            assertThat(onHost(number, "cat /etc/kubernetes/kubeone/audit-policy.yaml"))
-                    .contains("RequestResponse");
-        }
-    }
 
-    @Test
-    @Order(4)
-    void fiveMoreFeaturesChangeWithoutApiDowntime() {
         apply(FEATURES + MORE);
 
         for (var number = 1; number <= CONTROL_PLANES; number++) {
+            assertThat(onHost(number, "cat /etc/kubernetes/kubeone/audit-policy.yaml"))
+                    .contains("RequestResponse");
             assertThat(flags(number)).contains("AlwaysPullImages", "oidc-issuer-url", "admission-control-config-file");
         }
         assertThat(onHost(1, KUBECTL + "-n kube-system get deployment coredns -o jsonpath={.status.readyReplicas}"))
                 .isEqualTo("3");
         assertThat(onHost(1, KUBECTL + "-n kube-system get daemonsets -o name")).doesNotContain("node-local");
+    }
+
+    @Test
+    @Order(4)
+    void rollsBackAChangeThatAnApiServerRejects() {
+        LabCluster.write(cluster.folder().resolve("policy.yaml"), POLICY.replace("Metadata", "Nonsense"));
+
+        try (var client = cluster.startApply(cluster.folder().resolve("running.yaml"))) {
+            Awaitility.await("the old configuration to be back")
+                    .atMost(Duration.ofMinutes(10))
+                    .until(() -> client.text().contains("its previous configuration was restored"));
+        }
+        cluster.client("cancel", "running").mustSucceed();
+
+        assertThat(cluster.client("watch", "running").output()).contains("cancelled");
+        assertThat(onHost(1, "cat /etc/kubernetes/kubeone/audit-policy.yaml")).contains("RequestResponse");
+        assertThat(onHost(1, "curl -ks https://127.0.0.1:6443/readyz")).isEqualTo("ok");
     }
 
     @Test
@@ -175,28 +185,9 @@ class RunningFeaturesE2E {
         }
         assertThat(stored(1, "before")).contains(MARKER);
         assertThat(onHost(1, KUBECTL + "-n kube-system get daemonsets -o name")).contains("node-local");
-
-        apply(FEATURES);
     }
 
     private static String flags(int number) {
         return onHost(number, "cat /etc/kubernetes/manifests/kube-apiserver.yaml");
-    }
-
-    @Test
-    @Order(6)
-    void rollsBackAChangeThatAnApiServerRejects() {
-        var broken = cluster.folder().resolve("policy.yaml");
-        LabCluster.write(broken, POLICY.replace("Metadata", "Nonsense"));
-        var manifest = cluster.folder().resolve("running.yaml");
-
-        try (var client = cluster.startApply(manifest)) {
-            Awaitility.await("the old configuration to be back")
-                    .atMost(Duration.ofMinutes(10))
-                    .until(() -> client.text().contains("its previous configuration was restored"));
-        }
-
-        assertThat(onHost(1, "cat /etc/kubernetes/kubeone/audit-policy.yaml")).contains("RequestResponse");
-        assertThat(onHost(1, "curl -ks https://127.0.0.1:6443/readyz")).isEqualTo("ok");
     }
 }

@@ -136,6 +136,30 @@ class FailingProbesE2E {
         new HostFaults(cluster.hosts()).awaitRecovery(host);
     }
 
+    /** As after a reboot during an upgrade, the kubelet starts while its API server cannot. */
+    @Test
+    void staticPodsAreReplacedAlthoughTheKubeletHasNeverReachedTheApi() {
+        var host = cluster.hosts().controlPlane(1);
+        var functions = Script.file("operation/upgrade/replace-pods.sh")
+                .with("etcd/etcd.sh", "etcd/leadership.sh", "controlplane/out-of-service.sh", "kubelet/respawn.sh");
+
+        var output = cluster.hosts().onHost(host, functions.text() + """
+                manifests=/etc/kubernetes/manifests own_node=$HOSTNAME
+                cp -a $manifests /root/working
+                systemctl stop kubelet
+                stop_processes kube-apiserver
+                sed -i 's/^    - kube-apiserver$/&\\n    - --no-such-flag/' $manifests/kube-apiserver.yaml
+                systemctl start kubelet
+                wait_until 60 "the API server to fail" grep -rq no-such-flag /var/log/pods
+                stop_static_pods etcd kube-apiserver
+                echo "etcd processes: $(pgrep -cx etcd)"
+                place /root/working etcd kube-apiserver
+                """);
+
+        assertThat(output).contains("the kubelet has not stopped etcd kube-apiserver", "etcd processes: 0");
+        new HostFaults(cluster.hosts()).awaitRecovery(host);
+    }
+
     private static Ended dropping(String host, String match, Supplier<Ended> command) {
         cluster.hosts().onHost(host, "iptables -I OUTPUT " + match + " -j DROP");
         try {

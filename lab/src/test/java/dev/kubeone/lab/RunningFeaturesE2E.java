@@ -153,20 +153,31 @@ class RunningFeaturesE2E {
         assertThat(onHost(1, KUBECTL + "-n kube-system get daemonsets -o name")).doesNotContain("node-local");
     }
 
+    /** A kubelet that starts while its API server is down does not replace a pod whose manifest changes. */
     @Test
     @Order(4)
     void rollsBackAChangeThatAnApiServerRejects() {
         LabCluster.write(cluster.folder().resolve("policy.yaml"), POLICY.replace("Metadata", "Nonsense"));
+        var manifest =
+                cluster.write("running", hosts + FEATURES + MORE.replace("clientId: kubernetes", "clientId: new"));
 
-        try (var client = cluster.startApply(cluster.folder().resolve("running.yaml"))) {
+        try (var client = cluster.startApply(manifest)) {
+            Awaitility.await("the API server to fail")
+                    .atMost(Duration.ofMinutes(5))
+                    .pollInterval(Duration.ofSeconds(2))
+                    .until(() -> !onHost(1, "grep -rl Nonsense /var/log/pods || true")
+                            .isEmpty());
+            onHost(1, "systemctl restart kubelet");
             Awaitility.await("the old configuration to be back")
                     .atMost(Duration.ofMinutes(10))
                     .until(() -> client.text().contains("its previous configuration was restored"));
+            assertThat(client.text()).contains("was restored, and it responds");
         }
         cluster.client("cancel", "running").mustSucceed();
 
         assertThat(cluster.client("watch", "running").output()).contains("cancelled");
         assertThat(onHost(1, "cat /etc/kubernetes/kubeone/audit-policy.yaml")).contains("RequestResponse");
+        assertThat(flags(1)).contains("--oidc-client-id=kubernetes");
         assertThat(onHost(1, "curl -ks https://127.0.0.1:6443/readyz")).isEqualTo("ok");
     }
 

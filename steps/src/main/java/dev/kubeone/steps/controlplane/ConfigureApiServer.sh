@@ -29,7 +29,9 @@ fi
 if same_manifest; then respawn kube-apiserver; fi
 if ! await_api_server "$old"; then
   echo "kubeone: the API server did not become ready; restoring the previous configuration"
-  if ! put_api_server_back; then respawn kube-apiserver; fi
+  put_api_server_back
+  # Also for another manifest, which a kubelet ignores if it has not reached an API server since its start.
+  respawn kube-apiserver
   if wait_until 180 "this host's previous API server" own_api; then answers="and it responds"; else answers="but it does not respond yet"; fi
   forget_api_server
   fail --decision "the API server did not become ready with the features in the manifest; its previous configuration was restored, $answers" \

@@ -22,15 +22,15 @@ same_manifest() { cmp -s "$api_before/manifest.yaml" "$api_manifest"; }
 same_keys() { [[ ! -e $api_before/keys ]] || cmp -s "$api_before/keys" "$api_keys"; }
 same_files() { same_keys && diff -rq --exclude kubeadm.yaml "$api_before/files" "$api_files" >/dev/null; }
 
-# put_api_server_back: restores the files and the manifest from the backup. Succeeds if the manifest changed.
+# put_api_server_back: restores the files and the manifest from the backup.
 put_api_server_back() {
-  cp -a "$api_before/files/." "$api_files/" || exit 1
+  cp -a "$api_before/files/." "$api_files/"
   if ! same_keys; then
-    cp -a "$api_keys" "${api_keys%.yaml}-until-$(date +%s).yaml" || exit 1
-    write_file "$api_keys" 0600 "$(<"$api_before/keys")"$'\n' as-it-is
+    cp -a "$api_keys" "${api_keys%.yaml}-until-$(date +%s).yaml"
+    write_file "$api_keys" 0600 "$(<"$api_before/keys")"$'\n' as-it-is || true
   fi
-  if same_manifest; then return 1; fi
-  cp -a "$api_before/manifest.yaml" /etc/kubernetes/kube-apiserver.kubeone-new || exit 1
+  if same_manifest; then return 0; fi
+  cp -a "$api_before/manifest.yaml" /etc/kubernetes/kube-apiserver.kubeone-new
   mv /etc/kubernetes/kube-apiserver.kubeone-new "$api_manifest"
 }
 

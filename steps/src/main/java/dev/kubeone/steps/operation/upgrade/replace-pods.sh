@@ -24,28 +24,35 @@ no_sandbox() {
   done
 }
 
-# await_stopped <component…>: a new manifest starts at once only if the kubelet has finished with the old pod. Otherwise it
-# waits for a back-off of 10 to 15 seconds, which is also all that a timeout here costs.
-await_stopped() {
-  wait_until 45 "$* to stop" no_sandbox "$@" || return 0
-  # The kubelet sees container states up to two seconds late.
-  sleep 2
+# force_stop <component…>: a kubelet that has not reached an API server since its start ignores the removal of a manifest, for example
+# after a reboot. It neither stops the pod nor starts its successor, until it is restarted.
+force_stop() {
+  local component
+  echo "the kubelet has not stopped $*; stopping the processes and restarting the kubelet"
+  for component in "$@"; do
+    stop_processes "$component"
+    wait_until 10 "$component to exit" has_exited "$component" ||
+      fail "$component is still running after it was killed" "check the process on the host, or reboot the host; then retry"
+  done
+  unit_does restart kubelet
 }
 
-# remove_manifests <component…>: the API server finishes its requests before its etcd member stops.
-remove_manifests() {
+# stop_static_pods <component…>: the API server finishes its requests before its etcd member stops. A new manifest starts at once
+# only if the kubelet has finished with the old pod, and otherwise after a back-off of 10 to 15 seconds.
+stop_static_pods() {
   local component
   if [[ " $* " == *" etcd "* ]]; then
     hand_over_leadership
     rm -f "$manifests/kube-apiserver.yaml"
-    wait_until 45 "the API server to stop" has_exited kube-apiserver || true
+    wait_until 45 "the API server to stop" has_exited kube-apiserver || stop_processes kube-apiserver
   fi
   for component in "$@"; do rm -f "$manifests/$component.yaml"; done
-}
-
-stop_static_pods() {
-  remove_manifests "$@"
-  await_stopped "$@"
+  if wait_until 45 "$* to stop" no_sandbox "$@"; then
+    # The kubelet sees container states up to two seconds late.
+    sleep 2
+  else
+    force_stop "$@"
+  fi
 }
 
 # first_unhealthy <component…>: waits for the components, and prints the first one that does not become healthy.

@@ -132,7 +132,7 @@ class FailingProbesE2E {
 
         assertThat(output.lines().filter(line -> line.startsWith("process ")).distinct())
                 .hasSize(4);
-        assertThat(output).contains("back-off 20s").doesNotContain("back-off 40s");
+        assertThat(output).contains("back-off 10s", "kubelet restarted").doesNotContain("back-off 40s");
         new HostFaults(cluster.hosts()).awaitRecovery(host);
     }
 

@@ -14,12 +14,16 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Components that hang or restart. A probe that times out is unknown, and a repair needs direct evidence. */
 @OnLabHosts
 @Tag(Tier.HOSTS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FailingProbesE2E {
     private static LabCluster cluster;
     private static Path manifest;
@@ -136,8 +140,12 @@ class FailingProbesE2E {
         new HostFaults(cluster.hosts()).awaitRecovery(host);
     }
 
-    /** As after a reboot during an upgrade, the kubelet starts while its API server cannot. */
+    /**
+     * As after a reboot during an upgrade, the kubelet starts while its API server cannot. This test is last, because
+     * checks give kube-proxy two minutes to recover from a restart of the API server.
+     */
     @Test
+    @Order(Integer.MAX_VALUE)
     void staticPodsAreReplacedAlthoughTheKubeletHasNeverReachedTheApi() {
         var host = cluster.hosts().controlPlane(1);
         var functions = Script.file("operation/upgrade/replace-pods.sh")

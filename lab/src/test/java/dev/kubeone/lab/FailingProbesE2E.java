@@ -142,7 +142,7 @@ class FailingProbesE2E {
 
     /**
      * As after a reboot during an upgrade, the kubelet starts while its API server cannot. This test is last, because
-     * checks give kube-proxy two minutes to recover from a restart of the API server.
+     * kube-proxy can rewrite its rules when it reconnects, which would undo the fault of another test.
      */
     @Test
     @Order(Integer.MAX_VALUE)
@@ -153,7 +153,8 @@ class FailingProbesE2E {
 
         var output = cluster.hosts().onHost(host, functions.text() + """
                 manifests=/etc/kubernetes/manifests own_node=$HOSTNAME
-                cp -a $manifests /root/working
+                working=$(mktemp -d)
+                cp -a $manifests/. "$working"
                 systemctl stop kubelet
                 stop_processes kube-apiserver
                 sed -i 's/^    - kube-apiserver$/&\\n    - --no-such-flag/' $manifests/kube-apiserver.yaml
@@ -161,7 +162,7 @@ class FailingProbesE2E {
                 wait_until 60 "the API server to fail" grep -rq no-such-flag /var/log/pods
                 stop_static_pods etcd kube-apiserver
                 echo "etcd processes: $(pgrep -cx etcd)"
-                place /root/working etcd kube-apiserver
+                place "$working" etcd kube-apiserver
                 """);
 
         assertThat(output).contains("the kubelet has not stopped etcd kube-apiserver", "etcd processes: 0");

@@ -57,6 +57,7 @@ class ResetE2E {
     @Order(2)
     void aClusterWithoutAnApiIsResetAndItsDeadHostsAreFinishedLater() {
         cluster.install(manifest).mustSucceed();
+        assertThat(cluster.nodes()).hasSize(4).allMatch(node -> node.endsWith(" Ready"));
         assertThat(new HostScan(hosts).findings(hosts.controlPlane(1)))
                 .as("the scan can see a cluster")
                 .isNotEmpty();

@@ -208,7 +208,7 @@ class RunningClusterE2E {
             var removed = cluster.client("apply", "-y", "--remove-hosts", "-m", fewer.toString())
                     .mustSucceed();
             System.out.println("two hosts left in " + removed.took().toSeconds() + " s; " + probe.summary());
-            assertThat(probe.failed()).isEmpty();
+            probe.assertNoneBad();
         }
         assertThat(cluster.nodes()).containsExactly(hosts.controlPlane(1) + " Ready", hosts.controlPlane(2) + " Ready");
         assertThat(new HostScan(hosts).findings(hosts.controlPlane(3))).isEmpty();
@@ -245,7 +245,7 @@ class RunningClusterE2E {
         try (var probe = new ApiProbe(hosts, 2)) {
             cluster.client("reconcile", "-y", "--fix", "certificates", "-m", more.toString())
                     .mustSucceed();
-            assertThat(probe.failed()).isEmpty();
+            probe.assertNoneBad();
         }
 
         for (var number = 1; number <= 3; number++) {

@@ -72,7 +72,7 @@ class RunningFeaturesE2E {
             var ended = cluster.client("apply", "-y", "-m", manifest.toString()).mustSucceed();
             System.out.println(ended.output());
             System.out.println(probe.summary());
-            assertThat(probe.failed()).isEmpty();
+            probe.assertNoneBad();
         }
         cluster.client("drift", "running").mustSucceed();
     }

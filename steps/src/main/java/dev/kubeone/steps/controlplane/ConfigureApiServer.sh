@@ -30,7 +30,7 @@ if same_manifest; then respawn kube-apiserver; fi
 if ! await_api_server "$old"; then
   echo "kubeone: the API server did not become ready; restoring the previous configuration"
   put_api_server_back
-  # Also for another manifest, which a kubelet ignores if it has not reached an API server since its start.
+  # A kubelet ignores a changed manifest if it has not reached an API server since it started.
   respawn kube-apiserver
   if wait_until 180 "this host's previous API server" own_api; then answers="and it responds"; else answers="but it does not respond yet"; fi
   forget_api_server

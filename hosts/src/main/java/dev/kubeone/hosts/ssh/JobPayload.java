@@ -59,7 +59,7 @@ final class JobPayload {
 
     private static String rules(Redactor redactor) {
         return redactor.values().stream()
-                .filter(value -> value.lines().count() == 1)
+                .filter(value -> value.indexOf('\n') < 0 && value.indexOf('\r') < 0)
                 .map(value -> "s/" + value.replaceAll("[\\[\\]\\\\/.^$*+?(){}|]", "\\\\$0") + "/" + Redactor.REDACTED
                         + "/g\n")
                 .collect(Collectors.joining());

@@ -324,7 +324,13 @@ class JobE2E {
         var marker = "mark/er$'\"&\\1-[x]*-planted0815";
         var script = "echo \"got $TOKEN and $PLAIN\"; printf '%s\\n' \"$KEY\";"
                 + " echo join abcdef.0123456789abcdef; test ! -e /run/kubeone/secret/env; sleep 1";
-        var secrets = Map.of("TOKEN", new Secret(marker), "KEY", new Secret("-----BEGIN x\nline-of-key-4711\n"));
+        var secrets = Map.of(
+                "TOKEN",
+                new Secret(marker),
+                "LINE",
+                new Secret("one line\n"),
+                "KEY",
+                new Secret("-----BEGIN x\nline-of-key-4711\n"));
 
         var running = CompletableFuture.supplyAsync(() -> run(job("secret", script, secrets)));
         waitForOutput("join [redacted]");

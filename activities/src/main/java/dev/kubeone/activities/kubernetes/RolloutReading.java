@@ -12,8 +12,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads whether a workload has rolled out, as "kubectl rollout status" does, and why not. */
@@ -58,9 +56,13 @@ record RolloutReading(KubernetesClient client) {
         var old = count(status.getReplicas()) - updated;
         var counts = new Counts(
                 count(found.getSpec().getReplicas()), updated, Math.max(0, count(status.getAvailableReplicas()) - old));
-        return counts.complete()
+        if (counts.complete()) {
+            return Readiness.READY;
+        }
+        var pods = pods(found, found.getSpec().getSelector());
+        return updated >= counts.wanted() && new SilentNodes(client).explain(counts.wanted(), counts.available(), pods)
                 ? Readiness.READY
-                : notReady(found, counts, pods(found, found.getSpec().getSelector()), WorkloadReading.refused(found));
+                : notReady(found, counts, pods, WorkloadReading.refused(found));
     }
 
     private Readiness statefulSet(StatefulSet found) {
@@ -94,7 +96,7 @@ record RolloutReading(KubernetesClient client) {
         if (counts.complete()) {
             return Readiness.READY;
         }
-        var silent = silentNodes();
+        var silent = new SilentNodes(client).names();
         var all = pods(found, found.getSpec().getSelector());
         var live = all.stream()
                 .filter(pod -> PodDiagnosis.nodeOf(pod).filter(silent::contains).isEmpty())
@@ -134,16 +136,6 @@ record RolloutReading(KubernetesClient client) {
                 .withLabelSelector(selector)
                 .list()
                 .getItems();
-    }
-
-    /** A node that reports NotReady counts: its pod network may be the very component that fails. */
-    private Set<String> silentNodes() {
-        return client.nodes().list().getItems().stream()
-                .filter(node -> node.getStatus().getConditions().stream()
-                        .anyMatch(condition -> condition.getType().equals("Ready")
-                                && condition.getStatus().equals("Unknown")))
-                .map(node -> node.getMetadata().getName())
-                .collect(Collectors.toSet());
     }
 
     private String lastWarning(HasMetadata workload) {

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -82,7 +83,7 @@ final class WorkloadReading {
                 .stream();
     }
 
-    /** Explains why some of a workload's pods are unavailable. */
+    /** Explains why some of a workload's pods are unavailable, unless only those on silent nodes are. */
     Optional<String> whyNotAvailable(String namespace, String workload) {
         var name = workload.substring(workload.indexOf('/') + 1);
         var available = switch (workload.substring(0, workload.indexOf('/'))) {
@@ -94,6 +95,15 @@ final class WorkloadReading {
                 ? Optional.of(workload + " does not exist in " + namespace)
                 : available
                         .why(name)
+                        .filter(why -> !new SilentNodes(client)
+                                .explain(
+                                        available.wanted(),
+                                        Objects.requireNonNullElse(available.is(), 0),
+                                        client.pods()
+                                                .inNamespace(namespace)
+                                                .withLabelSelector(available.pods())
+                                                .list()
+                                                .getItems()))
                         .map(why -> new PodDiagnosis(client)
                                 .of(namespace, available.pods())
                                 .map(trouble -> why + ": " + trouble)

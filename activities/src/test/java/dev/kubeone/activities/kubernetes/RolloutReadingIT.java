@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,34 @@ class RolloutReadingIT {
 
         assertThat(read("DaemonSet/agent").problem()).contains("1 of 2 pods", "agent-no-network: ImagePullBackOff");
         assertThat(read("DaemonSet/spared")).isEqualTo(Readiness.READY);
+    }
+
+    @Test
+    void aReplicaOnASilentNodeIsNotAwaitedWhileAnotherServes() {
+        var oneOfTwo =
+                "{observedGeneration: 2, replicas: 2, updatedReplicas: 2, readyReplicas: 1, availableReplicas: 1}";
+        for (var name : List.of("dns", "broken")) {
+            workload("Deployment", name, oneOfTwo);
+            client.apps()
+                    .deployments()
+                    .inNamespace("default")
+                    .withName(name)
+                    .edit(found ->
+                            found.edit().editSpec().withReplicas(2).endSpec().build());
+            pod(name, "up", READY);
+        }
+        pod("dns", "silent", NO_IMAGE);
+        pod("broken", "no-network", NO_IMAGE);
+        workload("Deployment", "alone", "{observedGeneration: 1, replicas: 1, updatedReplicas: 1}");
+        pod("alone", "silent", NO_IMAGE);
+        var workloads = new WorkloadReading(client);
+
+        assertThat(read("Deployment/dns")).isEqualTo(Readiness.READY);
+        assertThat(workloads.whyNotAvailable("default", "Deployment/dns")).isEmpty();
+        for (var workload : List.of("Deployment/broken", "Deployment/alone")) {
+            assertThat(read(workload).problem()).contains("are updated and available");
+            assertThat(workloads.whyNotAvailable("default", workload)).isPresent();
+        }
     }
 
     private static Readiness read(String workload) {

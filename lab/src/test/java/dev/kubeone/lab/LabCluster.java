@@ -58,6 +58,8 @@ final class LabCluster implements AutoCloseable {
         environment.put("TEMPORAL_ADDRESS", server.address());
         environment.put("TEMPORAL_NAMESPACE", "default");
         environment.put("KUBEONE_STATE", folder.resolve("state").toString());
+        environment.putIfAbsent(
+                "KUBEONE_KNOWN_HOSTS", folder.resolve("known_hosts").toString());
         environment.put("XDG_STATE_HOME", folder.resolve("person").toString());
         environment.put("XDG_CONFIG_HOME", folder.resolve("person/config").toString());
         allowThisPerson();

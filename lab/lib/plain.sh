@@ -3,7 +3,8 @@
 #          It is also a minimal example of the required steps.
 # Usage:   plain.sh install | upgrade
 # Inputs:  see settings.sh; LAB_PREFIX and LAB_FIRST as passed to "lab up 3 1"; LAB_KUBERNETES: the target
-#          version (default 1.34.3); LAB_CONTROL_PLANES: if "lab up" was given another number than 3
+#          version (default 1.34.3); LAB_CONTROL_PLANES: if "lab up" was given another number than 3. If the first control plane has
+#          /root/kubeadm.yaml, kubeadm init uses it.
 # Effect:  installs or upgrades the cluster and prints the duration of each phase. The kubeconfig is kept in the cache.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
@@ -82,7 +83,11 @@ packages_everywhere() {
 
 init() {
   root_on "$leader" <<SH
-kubeadm init --kubernetes-version $version --control-plane-endpoint $endpoint --pod-network-cidr 10.244.0.0/16 --upload-certs
+if [[ -e /root/kubeadm.yaml ]]; then
+  kubeadm init --config /root/kubeadm.yaml --upload-certs
+else
+  kubeadm init --kubernetes-version $version --control-plane-endpoint $endpoint --pod-network-cidr 10.244.0.0/16 --upload-certs
+fi
 SH
   (umask 077 && root_on "$leader" <<<'cat /etc/kubernetes/admin.conf' >"$admin")
 }

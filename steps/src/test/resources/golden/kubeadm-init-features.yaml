@@ -127,6 +127,10 @@ etcd:
       value: 8h
     - name: cipher-suites
       value: TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256
+    - name: experimental-compact-hash-check-enabled
+      value: "true"
+    - name: experimental-corrupt-check-time
+      value: 240m
     - name: initial-cluster-state
       value: existing
     - name: quota-backend-bytes

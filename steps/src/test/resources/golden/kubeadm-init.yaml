@@ -67,6 +67,10 @@ scheduler:
 etcd:
   local:
     extraArgs:
+    - name: experimental-compact-hash-check-enabled
+      value: "true"
+    - name: experimental-corrupt-check-time
+      value: 240m
     - name: initial-cluster-state
       value: existing
 ---

@@ -40,7 +40,9 @@ spec:
             - -metrics-address=0.0.0.0:8080
             - -container-runtime=containerd
             - "-pause-image={{ .Config.ContainerRuntime.Containerd.SandboxImage }}"
-            {{- if .Config.Features.NodeLocalDNS.Deploy }}
+            {{- if .Config.ClusterNetwork.ClusterDNS }}
+            - "-cluster-dns={{ join "," .Config.ClusterNetwork.ClusterDNS }}"
+            {{- else if .Config.Features.NodeLocalDNS.Deploy }}
             - -cluster-dns=169.254.20.10
             {{- else if contains "." .Config.ClusterNetwork.ServiceSubnet }}
             # kubeadm gives CoreDNS the tenth address.

@@ -74,7 +74,7 @@ class AdoptionE2E {
                 .contains("Nothing to do");
         assertThat(cluster.client("plan", "-m", manifest).mustSucceed().output())
                 .contains("configure the API server")
-                .doesNotContain("flags that the manifest lacks", "kubeadm init", "kubeadm join");
+                .doesNotContain("that the manifest lacks", "kubeadm init", "kubeadm join");
     }
 
     /** Returns the requests that failed meanwhile. */

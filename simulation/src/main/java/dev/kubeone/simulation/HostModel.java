@@ -25,6 +25,7 @@ final class HostModel {
 
     private final Identity identity;
     private final Map<String, String> files = new TreeMap<>();
+    private final Map<String, String> customFiles = new TreeMap<>();
     private final Map<String, String> sysctl = new TreeMap<>();
     private final TreeSet<String> modules = new TreeSet<>();
     private final TreeSet<String> held = new TreeSet<>();
@@ -72,6 +73,7 @@ final class HostModel {
     List<Object> state() {
         return List.of(
                 files,
+                customFiles,
                 sysctl,
                 modules,
                 held,
@@ -147,6 +149,21 @@ final class HostModel {
         file(BalancerFiles.KEEPALIVED, entry.variable("KEEPALIVED_CONFIG"));
         file(BalancerFiles.HAPROXY_UNIT, entry.variable("HAPROXY_SERVICE"));
         file(BalancerFiles.KEEPALIVED_UNIT, entry.variable("KEEPALIVED_SERVICE"));
+    }
+
+    void writeFiles(LedgerEntry entry) {
+        for (var n = 0; entry.environment().containsKey("CUSTOM_FILE_" + n + "__PATH"); n++) {
+            customFiles.put(entry.variable("CUSTOM_FILE_" + n + "__PATH"), entry.variable("CUSTOM_FILE_" + n + "__ID"));
+        }
+    }
+
+    void removeFiles(LedgerEntry entry) {
+        customFiles.keySet().removeAll(List.of(entry.variable("OBSOLETE_FILES").split(" ")));
+    }
+
+    /** The IDs of the manifest's files, by path. */
+    Map<String, String> customFiles() {
+        return customFiles;
     }
 
     void moveKubeconfigs(LedgerEntry entry) {
@@ -243,6 +260,7 @@ final class HostModel {
                 .flatMap(packages -> packages.repositories().paths())
                 .toList();
         resetNode(entry);
+        customFiles.clear();
         owner = "";
         enabled.clear();
         active.clear();

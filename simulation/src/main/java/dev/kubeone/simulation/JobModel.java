@@ -299,6 +299,20 @@ record JobModel(
                         JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed keepalived and haproxy"),
                         HostModel::configureBalancer));
+        BY_NAME.put(
+                "WriteFiles",
+                new JobModel(
+                        Duration.ofSeconds(1),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed " + environment.get("CUSTOM_FILE_0__PATH")),
+                        HostModel::writeFiles));
+        BY_NAME.put(
+                "RemoveFiles",
+                new JobModel(
+                        Duration.ofSeconds(1),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed " + environment.get("OBSOLETE_FILES") + " removed"),
+                        HostModel::removeFiles));
         BY_NAME.put("ProtectEtcd", unmodeled(35, "etcd configured"));
         BY_NAME.put("DefragmentMember", unmodeled(2, "etcd defragmented"));
         BY_NAME.put("KubeadmUpgradeApply", kubeadmUpgrade(Duration.ofSeconds(75)));

@@ -34,6 +34,10 @@ final class Observation {
                 say("file." + path, digest);
             }
         }
+        model.customFiles().forEach((path, id) -> {
+            say("check.files", "written\t" + path + "\t" + id);
+            say("check.files", "present\t" + path);
+        });
         var otherwise = host.faults().facts();
         lines.removeIf(line -> otherwise.containsKey(line.substring(0, line.indexOf('='))));
         otherwise.forEach(this::say);

@@ -28,4 +28,14 @@ record SimulatedControlPlanes(ClusterStore store) implements ControlPlanes {
     public String kubeletConfiguration() {
         return "";
     }
+
+    @Override
+    public String corefile() {
+        return "";
+    }
+
+    @Override
+    public String dnsImage() {
+        return "";
+    }
 }

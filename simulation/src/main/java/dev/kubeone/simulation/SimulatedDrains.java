@@ -58,7 +58,8 @@ record SimulatedDrains(ClusterStore store) implements Drains {
         var selector = List.of(new Requirement(APP, "In", Set.of("web")));
         return heldElsewhere()
                 ? List.of()
-                : List.of(new Budget(NAMESPACE, "web", "maxUnavailable 1", selector, 1, PODS, PODS - 1, PODS, null));
+                : List.of(new Budget(
+                        NAMESPACE, "web", "maxUnavailable 1", selector, 1, PODS, PODS - 1, PODS, null, false));
     }
 
     /** Simulated pods are always healthy. */
@@ -105,4 +106,10 @@ record SimulatedDrains(ClusterStore store) implements Drains {
     /** Simulated pods have no controller to report on. */
     @Override
     public void warnOwners(String node, List<NodePod> pods, String why) {}
+
+    /** Simulated pods have no volumes. */
+    @Override
+    public Map<String, List<String>> localVolumes() {
+        return Map.of();
+    }
 }

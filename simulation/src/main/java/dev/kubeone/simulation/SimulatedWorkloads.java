@@ -73,4 +73,10 @@ record SimulatedWorkloads(ClusterStore store) implements Workloads {
     public List<String> webhooksOnOneNode() {
         return List.of();
     }
+
+    /** KubeOne never ran on a simulated cluster. */
+    @Override
+    public List<String> imagesOfKubeOne() {
+        return List.of();
+    }
 }

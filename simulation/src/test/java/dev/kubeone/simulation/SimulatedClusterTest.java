@@ -172,7 +172,7 @@ class SimulatedClusterTest {
                         "CLUSTER", "demo",
                         "MODULES_CONF", HostFiles.modules(),
                         "SYSCTL_CONF", HostFiles.sysctl(),
-                        "JOURNALD_CONF", HostFiles.journald(),
+                        "JOURNALD_CONF", HostFiles.journald(ExampleCluster.named("demo")),
                         "PROXY_ENV", ""),
                 Map.of());
         run(

@@ -77,7 +77,7 @@ public final class Example {
                         .serviceDomainName("cluster.local")
                         .nodePortRange("30000-32767")
                         .cni(Cni.ofExternal())
-                        .kubeProxy(new KubeProxy(false, null, null, null))
+                        .kubeProxy(new KubeProxy(false, null, null, null, Map.of()))
                         .build())
                 .proxy(new Proxy("", "", ""))
                 .addons(Addons.ofFolder(""))

@@ -1,5 +1,6 @@
 package dev.kubeone.steps;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.os.OsCatalog;
@@ -8,16 +9,20 @@ import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
+import dev.kubeone.model.facts.SafetyFacts;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,12 +63,18 @@ public final class ObservedCluster {
     }
 
     public Plan plan(RunKind kind, Record options) {
-        return Planner.plan(
-                kind,
-                ClusterView.of(
-                        new DesiredCluster(manifest, Example.COMPONENTS, FileBundle.EMPTY, RunOptions.of(options)),
-                        new ClusterFacts(List.copyOf(hosts.values()), api),
-                        OsCatalog.shipped()));
+        return Planner.plan(kind, view(RunOptions.of(options)));
+    }
+
+    public ClusterView view() {
+        return view(RunOptions.NONE);
+    }
+
+    private ClusterView view(RunOptions options) {
+        return ClusterView.of(
+                new DesiredCluster(manifest, Example.COMPONENTS, FileBundle.EMPTY, options),
+                new ClusterFacts(List.copyOf(hosts.values()), api),
+                OsCatalog.shipped());
     }
 
     public Plan plan(RunKind kind) {
@@ -83,5 +94,55 @@ public final class ObservedCluster {
         return plan.blockers().stream()
                 .map(blocker -> blocker.guard() + ": " + blocker.why())
                 .toList();
+    }
+
+    /** Replaces the example's optional fields with these. */
+    public ObservedCluster with(String yaml) {
+        var read = ManifestReader.of("""
+                apiVersion: kubeone.k8c.io/v1beta2
+                kind: KubeOneCluster
+                name: demo
+                versions: {kubernetes: 1.34.4}
+                cloudProvider: {none: {}}
+                controlPlane: {hosts: [{publicAddress: 192.0.2.11}]}
+                """ + yaml).read();
+        assertThat(read.problems()).isEmpty();
+        var more = read.manifest();
+        manifest = manifest.toBuilder()
+                .controlPlaneComponents(more.controlPlaneComponents())
+                .kubeletConfig(more.kubeletConfig())
+                .kubeadm(more.kubeadm())
+                .files(more.files())
+                .drain(more.drain())
+                .build();
+        return this;
+    }
+
+    public HostFacts host(String name) {
+        return hosts.get(name);
+    }
+
+    /** Adds what a check derives from these files, by their names in its report. */
+    public void report(String host, HostCheck<?> check, Map<String, String> files) {
+        var lines = files.entrySet().stream()
+                .map(file -> file.getKey() + " "
+                        + Base64.getEncoder().encodeToString(file.getValue().getBytes(UTF_8)))
+                .toList();
+        add(host, check.derived(lines).toArray(CheckFact[]::new));
+    }
+
+    public void contents(SafetyFacts.Contents contents, SafetyFacts.BudgetFacts... budgets) {
+        var safety = api.safety();
+        api = api.with(new SafetyFacts(
+                List.of(budgets),
+                safety.unavailable(),
+                safety.deprecatedApis(),
+                safety.etcd(),
+                safety.webhooks(),
+                safety.webhooksOnOneNode(),
+                safety.kubeadmSettings(),
+                safety.refusedPods(),
+                safety.forbiddenPods(),
+                contents));
     }
 }

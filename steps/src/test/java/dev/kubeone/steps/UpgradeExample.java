@@ -137,7 +137,8 @@ public final class UpgradeExample {
                         now.controllerManager(),
                         now.scheduler(),
                         now.apiServer(),
-                        new ControlPlaneComponents.Etcd(null, "", "", version)))
+                        new ControlPlaneComponents.Etcd(
+                                null, "", "", version, Map.of(), List.of(), List.of(), List.of(), List.of())))
                 .build();
         return this;
     }

@@ -118,6 +118,9 @@ class CarriedOutTest {
     private static boolean isAskedFor(JavaCodeUnit accessor) {
         Set<JavaCodeUnit> seen = new HashSet<>(List.of(accessor));
         seen.addAll(ownMethods(accessor));
+        accessor.getOwner()
+                .getAllRawInterfaces()
+                .forEach(type -> type.tryGetMethod(accessor.getName()).ifPresent(seen::add));
         ArrayDeque<JavaCodeUnit> open = new ArrayDeque<>(seen);
         while (!open.isEmpty()) {
             JavaCodeUnit called = open.pop();

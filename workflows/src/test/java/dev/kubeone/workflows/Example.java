@@ -60,7 +60,7 @@ public final class Example {
                         .serviceDomainName("cluster.local")
                         .nodePortRange("30000-32767")
                         .cni(Cni.ofExternal())
-                        .kubeProxy(new KubeProxy(false, null, new KubeProxy.IpTables(), null))
+                        .kubeProxy(new KubeProxy(false, null, new KubeProxy.IpTables(), null, Map.of()))
                         .build())
                 .proxy(new Proxy("", "", ""))
                 .addons(Addons.ofFolder(""))

@@ -10,12 +10,15 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.health.ClusterHealth;
 import dev.kubeone.model.health.HealthRequest;
+import dev.kubeone.model.imports.ImportAnswer;
+import dev.kubeone.model.imports.ImportRequest;
 import dev.kubeone.model.pki.CertificateList;
 import dev.kubeone.model.pki.CertificatesRequest;
 import dev.kubeone.sealing.Sealer;
 import dev.kubeone.steps.access.HostCertificates;
 import dev.kubeone.steps.access.PkiFiles;
 import dev.kubeone.steps.health.HealthObserver;
+import dev.kubeone.steps.imports.ClusterImport;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.workflows.contract.AccessActivities;
@@ -29,6 +32,7 @@ public final class AccessActivitiesImpl implements AccessActivities {
     private static final Duration BACKUPS_WITHIN = Duration.ofSeconds(10);
 
     private final PkiFiles pki;
+    private final ClusterImport imports;
     private final HostCertificates certificates;
     private final HealthObserver health;
     private final BackupStore backups;
@@ -37,6 +41,7 @@ public final class AccessActivitiesImpl implements AccessActivities {
     public AccessActivitiesImpl(Hosts hosts, ClusterApis apis, BackupStore backups, Clock clock) {
         this.backups = backups;
         this.pki = new PkiFiles(hosts);
+        this.imports = new ClusterImport(hosts);
         this.certificates = new HostCertificates(hosts);
         this.health = new HealthObserver(hosts, apis, clock);
         this.clock = clock;
@@ -47,6 +52,13 @@ public final class AccessActivitiesImpl implements AccessActivities {
         var manifest = request.manifest();
         var archive = withoutRetry(() -> pki.archive(manifest.controlPlane().hosts()));
         return new PkiArchiveAnswer(Sealer.seal(request.publicKeyset(), archive, manifest.name()));
+    }
+
+    @Override
+    public ImportAnswer importCluster(ImportRequest request) {
+        var imported = withoutRetry(() -> imports.read(request));
+        return new ImportAnswer(Sealer.seal(
+                request.publicKeyset(), imported.json(), request.manifest().name()));
     }
 
     @Override

@@ -36,7 +36,7 @@ final class ApplySet {
      * The label that the original KubeOne puts on addon objects. In clusters that it created, these objects are members
      * too.
      */
-    private static final String KUBEONE_LABEL = "kubeone.io/addon";
+    static final String KUBEONE_LABEL = "kubeone.io/addon";
 
     /** Every member of any set has one of these labels. */
     static final List<String> MARKS = List.of(MEMBER_LABEL, KUBEONE_LABEL);

@@ -26,6 +26,30 @@ record Fabric8ControlPlanes(ApiCalls api) implements ControlPlanes {
         return configMap("kubelet-config", "kubelet");
     }
 
+    @Override
+    public String corefile() {
+        return configMap("coredns", "Corefile");
+    }
+
+    @Override
+    public String dnsImage() {
+        return api.call("read Deployment kube-system/coredns", client -> {
+            var found = client.apps()
+                    .deployments()
+                    .inNamespace("kube-system")
+                    .withName("coredns")
+                    .get();
+            return found == null
+                    ? ""
+                    : found.getSpec()
+                            .getTemplate()
+                            .getSpec()
+                            .getContainers()
+                            .get(0)
+                            .getImage();
+        });
+    }
+
     private String configMap(String name, String key) {
         return api.call("read ConfigMap kube-system/" + name, client -> {
             var found = client.configMaps()

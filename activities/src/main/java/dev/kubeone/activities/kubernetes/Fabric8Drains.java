@@ -5,6 +5,7 @@ import dev.kubeone.steps.kubernetes.pods.Drains;
 import dev.kubeone.steps.kubernetes.pods.Eviction;
 import dev.kubeone.steps.kubernetes.pods.NodePod;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Implements {@link Drains} with the Fabric8 client. */
@@ -38,5 +39,10 @@ record Fabric8Drains(ApiCalls api) implements Drains {
     @Override
     public void warnOwners(String node, List<NodePod> pods, String why) {
         api.run("write events", client -> pods.forEach(pod -> new DrainEvents(client).warn(node, pod, why)));
+    }
+
+    @Override
+    public Map<String, List<String>> localVolumes() {
+        return api.call("list PersistentVolumes", client -> new NodeVolumes(client).byNode());
     }
 }

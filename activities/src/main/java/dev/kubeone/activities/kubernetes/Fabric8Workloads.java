@@ -78,4 +78,25 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
     public List<String> webhooksOnOneNode() {
         return api.call("list admission webhooks", client -> new WebhookReading(client).onOneNode());
     }
+
+    @Override
+    public List<String> imagesOfKubeOne() {
+        return api.call("list the workloads of KubeOne", client -> {
+            var apps = client.apps();
+            var label = ApplySet.KUBEONE_LABEL;
+            return Stream.of(
+                            apps.deployments().inAnyNamespace().withLabel(label).list().getItems().stream()
+                                    .map(each -> each.getSpec().getTemplate()),
+                            apps.daemonSets().inAnyNamespace().withLabel(label).list().getItems().stream()
+                                    .map(each -> each.getSpec().getTemplate()),
+                            apps.statefulSets().inAnyNamespace().withLabel(label).list().getItems().stream()
+                                    .map(each -> each.getSpec().getTemplate()))
+                    .flatMap(templates -> templates)
+                    .flatMap(template -> template.getSpec().getContainers().stream())
+                    .map(container -> container.getImage())
+                    .distinct()
+                    .sorted()
+                    .toList();
+        });
+    }
 }

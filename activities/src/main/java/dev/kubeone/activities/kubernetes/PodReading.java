@@ -101,7 +101,8 @@ final class PodReading {
                 status == null ? 0 : nonNull(status.getCurrentHealthy()),
                 status == null ? 0 : nonNull(status.getDesiredHealthy()),
                 status == null ? 0 : nonNull(status.getExpectedPods()),
-                exhaustedSince(budget));
+                exhaustedSince(budget),
+                !nonNull(budget.getMetadata().getOwnerReferences()).isEmpty());
     }
 
     private static String rule(PodDisruptionBudget budget) {

@@ -89,7 +89,7 @@ record ProvisionedVolumes(KubernetesClient client) {
                 : "has the finalizer " + String.join(", ", object.getFinalizers());
     }
 
-    private static boolean uses(Pod pod, String claim) {
+    static boolean uses(Pod pod, String claim) {
         return pod.getSpec().getVolumes().stream()
                 .anyMatch(volume -> volume.getPersistentVolumeClaim() != null
                         ? claim.equals(volume.getPersistentVolumeClaim().getClaimName())

@@ -37,6 +37,7 @@ record ClusterInspection(
                 .map(NodeFacts::name)
                 .toList();
         return parts.get(0).toBuilder()
+                .adoptedImages(api.workloads().imagesOfKubeOne())
                 .symptoms(Stream.concat(api.workloads().symptoms(ready).stream(), parts.get(1).symptoms().stream())
                         .toList())
                 .build();

@@ -36,7 +36,7 @@ class PodReadingTest {
                 .endSpec()
                 .build());
 
-        assertThat(budget).isEqualTo(new Budget("shop", "web", "minAvailable 1", null, 0, 0, 0, 0, null));
+        assertThat(budget).isEqualTo(new Budget("shop", "web", "minAvailable 1", null, 0, 0, 0, 0, null, false));
     }
 
     @Test

@@ -11,7 +11,8 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "addons",
-        description = "Inspect the addons and built-in components of a cluster.",
+        description = "List or apply the addons and built-in components of a cluster.",
+        subcommands = AddonsApplyCommand.class,
         footer = {"", "Example:", "  kubeone-client addons list -m kubeone.yaml"})
 final class AddonsCommand implements Runnable {
     @ParentCommand
@@ -22,7 +23,7 @@ final class AddonsCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: expected list");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: expected apply or list");
     }
 
     @Command(

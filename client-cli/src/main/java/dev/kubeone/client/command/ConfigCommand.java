@@ -8,11 +8,12 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "config",
-        description = {"Generate, inspect, compare and migrate manifests.", "These commands do not contact any host."},
+        description = {"Generate, import, inspect, compare and migrate manifests.", "Only import contacts a host."},
         footer = {"", "Example:", "  kubeone-client config print > kubeone.yaml"},
         subcommands = {
             ConfigPrintCommand.class,
             ConfigSchemaCommand.class,
+            ConfigImportCommand.class,
             ConfigMigrateCommand.class,
             ConfigDumpCommand.class,
             ConfigDiffCommand.class,

@@ -64,9 +64,10 @@ final class ConfigImagesCommand implements Runnable {
                             names = {"-a", "--all"},
                             description = "List the images of all components and supported versions.")
                     boolean all,
+            @Mixin ProviderOption providers,
             @Mixin OutputOption output) {
         var root = config.root();
-        var dialogue = new ImagesDialogue(output.screen(root));
+        var dialogue = new ImagesDialogue(output.screen(root), providers.keeps());
         var list = Objects.requireNonNull(spec.subcommands().get("list"), "this command has the subcommand list");
         var named = list.getParseResult().hasMatchedOption("-m")
                 || list.getParseResult().hasMatchedOption("-t");

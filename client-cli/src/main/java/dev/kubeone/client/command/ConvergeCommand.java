@@ -16,13 +16,16 @@ abstract class ConvergeCommand extends StartRunCommand {
     @Mixin
     private ClusterFilesOption files;
 
+    @Mixin
+    private AcceptLossOption losses;
+
     ConvergeCommand(RunKind kind) {
         super(kind);
     }
 
     @Override
     RunOptions options() {
-        return RunOptions.of(scope.scope(root().dialect()));
+        return losses.addTo(RunOptions.of(scope.scope(root().dialect())));
     }
 
     @Override

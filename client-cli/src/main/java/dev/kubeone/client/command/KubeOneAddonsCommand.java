@@ -12,7 +12,8 @@ import picocli.CommandLine.ParentCommand;
 /** Lists addons with KubeOne's names, columns and JSON document. */
 @Command(
         name = "addons",
-        description = "Inspect the addons and built-in components of a cluster.",
+        description = "List or apply the addons and built-in components of a cluster.",
+        subcommands = AddonsApplyCommand.class,
         footer = {"", "Example:", "  kubeone addons list -m kubeone.yaml"})
 final class KubeOneAddonsCommand {
     @ParentCommand

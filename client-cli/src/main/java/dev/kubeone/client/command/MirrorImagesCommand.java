@@ -104,6 +104,9 @@ final class MirrorImagesCommand implements Callable<Integer> {
     private int parallel;
 
     @Mixin
+    private ProviderOption providers;
+
+    @Mixin
     private OutputOption output;
 
     @Override
@@ -118,7 +121,9 @@ final class MirrorImagesCommand implements Callable<Integer> {
         if (!root.debug()) {
             Logging.quiet();
         }
-        var copies = copies().distinct().toList();
+        var wanted = providers.keeps();
+        var copies =
+                copies().filter(copy -> wanted.test(copy.from())).distinct().toList();
         var dialogue = new MirrorImagesDialogue(output.screen(root));
         return dryRun ? dialogue.plan(copies) : dialogue.run(copies, new ImageMirror(insecure), parallel);
     }

@@ -2,6 +2,7 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.client.dialogue.PlanDialogue;
 import dev.kubeone.client.server.Purpose;
+import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -42,6 +43,9 @@ final class PlanCommand implements Callable<Integer> {
     @Option(names = "--diff", description = "Show field-level changes to component and addon objects.")
     private boolean diff;
 
+    @Mixin
+    private AcceptLossOption losses;
+
     @ArgGroup
     private final Kind kind = new Kind();
 
@@ -74,7 +78,7 @@ final class PlanCommand implements Callable<Integer> {
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
             hostKeys.confirm(file.manifest(), server, root.around());
             return new PlanDialogue(kind.kind(), output.screen(root).naming(all), diff)
-                    .run(manifest.sealed(file, server, root.around()), server);
+                    .run(manifest.sealed(file, server, root.around()), losses.addTo(RunOptions.NONE), server);
         }
     }
 }

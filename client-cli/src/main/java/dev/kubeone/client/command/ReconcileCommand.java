@@ -33,13 +33,16 @@ final class ReconcileCommand extends StartRunCommand {
                     + "the server does not support schedules.")
     private String every;
 
+    @Mixin
+    private AcceptLossOption losses;
+
     ReconcileCommand() {
         super(RunKind.RECONCILE);
     }
 
     @Override
     RunOptions options() {
-        return RunOptions.of(new RunKind.ReconcileOptions(fix.kinds("all")));
+        return losses.addTo(RunOptions.of(new RunKind.ReconcileOptions(fix.kinds("all"))));
     }
 
     @Override

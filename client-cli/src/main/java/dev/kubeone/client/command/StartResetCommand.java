@@ -43,8 +43,24 @@ final class StartResetCommand extends StartRunCommand {
             description = "First delete Services of type LoadBalancer and their load balancers.")
     private boolean removeLbServices;
 
+    @Option(names = "--destroy-control-plane", hidden = true)
+    private boolean destroyControlPlane;
+
+    @Option(names = "--destroy-control-plane-load-balancer", hidden = true)
+    private boolean destroyLoadBalancer;
+
     StartResetCommand() {
         super(RunKind.RESET);
+    }
+
+    @Override
+    void check() {
+        if (destroyControlPlane || destroyLoadBalancer) {
+            throw Unsupported.of(
+                    "delete the control plane at the provider",
+                    destroyControlPlane ? "--destroy-control-plane" : "--destroy-control-plane-load-balancer",
+                    "omit the flag, and afterward delete the machines and the load balancer at the provider");
+        }
     }
 
     @Override

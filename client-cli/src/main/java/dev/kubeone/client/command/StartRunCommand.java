@@ -68,15 +68,15 @@ abstract class StartRunCommand implements Callable<Integer> {
     public final Integer call() {
         var root = root();
         var screen = timings.applyTo(output.screen(root));
-        var dialogue = new RunDialogue(kind(), screen, approved(), detach, options());
-        if (root.dialect() == Dialect.KUBEONE && !kind().isOneOff()) {
-            dialogue.acceptYes();
-        }
         check();
         var file = load(manifest, root.around());
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
         ReleaseWarnings.of(kind(), file.manifest(), root.around().clock())
                 .forEach(warning -> root.around().err().println("warning: " + warning));
+        var dialogue = new RunDialogue(kind(), screen, approved(), detach, options());
+        if (root.dialect() == Dialect.KUBEONE && !kind().isOneOff()) {
+            dialogue.acceptYes();
+        }
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
             hostKeys.confirm(file.manifest(), server, root.around());
             return carryOut(dialogue, screen, manifest.sealed(file, server, root.around()), server);

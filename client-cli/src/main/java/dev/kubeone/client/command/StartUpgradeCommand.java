@@ -22,12 +22,15 @@ final class StartUpgradeCommand extends StartRunCommand {
     @Mixin
     private ApproveEachOption approveEach;
 
+    @Mixin
+    private AcceptLossOption losses;
+
     StartUpgradeCommand() {
         super(RunKind.UPGRADE);
     }
 
     @Override
     RunOptions options() {
-        return RunOptions.of(new RunKind.UpgradeOptions(approveEach.each()));
+        return losses.addTo(RunOptions.of(new RunKind.UpgradeOptions(approveEach.each())));
     }
 }

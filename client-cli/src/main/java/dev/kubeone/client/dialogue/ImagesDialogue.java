@@ -4,12 +4,17 @@ import dev.kubeone.model.images.ClusterImage;
 import dev.kubeone.model.images.ClusterImage.Part;
 import dev.kubeone.model.images.ClusterImages;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Lists the images of a cluster. */
 public final class ImagesDialogue {
     private final Screen screen;
 
-    public ImagesDialogue(Screen screen) {
+    private final Predicate<String> wanted;
+
+    /** @param wanted selects images by their reference */
+    public ImagesDialogue(Screen screen, Predicate<String> wanted) {
+        this.wanted = wanted;
         this.screen = screen;
     }
 
@@ -29,7 +34,9 @@ public final class ImagesDialogue {
         var err = screen.around().err();
         warnings.forEach(warning -> err.println("warning: " + warning));
         ClusterImages.unknownTagsWarning(version).ifPresent(warning -> err.println("warning: " + warning));
-        var listed = images.stream().filter(image -> filter.takes(image.part())).toList();
+        var listed = images.stream()
+                .filter(image -> filter.takes(image.part()) && wanted.test(image.image()))
+                .toList();
         screen.answer(listed, listed.stream().map(ClusterImage::image).toList());
         return 0;
     }

@@ -37,7 +37,7 @@ public final class PlanDialogue {
     }
 
     /** Returns the exit code: 0 if the plan can run, otherwise the code for its blockers or findings. */
-    public int run(ManifestFile file, Server server) {
+    public int run(ManifestFile file, RunOptions options, Server server) {
         return run(
                 new RunRequest(
                         file.manifest(),
@@ -45,11 +45,11 @@ public final class PlanDialogue {
                         false,
                         true,
                         screen.around().who(),
-                        RunOptions.NONE.withAllDifferences(differences)),
+                        options.withAllDifferences(differences)),
                 server);
     }
 
-    /** Like {@link #run(ManifestFile, Server)}, for a prepared plan-only request. */
+    /** Like {@link #run(ManifestFile, RunOptions, Server)}, for a prepared plan-only request. */
     public int run(RunRequest request, Server server) {
         var runs = new Runs(server);
         var reference = runs.start(kind, request);

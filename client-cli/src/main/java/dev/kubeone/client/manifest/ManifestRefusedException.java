@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 public final class ManifestRefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    ManifestRefusedException(String file, List<Problem> problems, List<String> warnings) {
+    public ManifestRefusedException(String file, List<Problem> problems, List<String> warnings) {
         super(problems.stream().map(Problem::text).collect(Collectors.joining("\n"))
                 + "\n"
                 + warnings.stream().map(warning -> "warning: " + warning + "\n").collect(Collectors.joining())

@@ -54,9 +54,14 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
      * @throws OperatorException if the file or its addons cannot be read
      */
     public ReadResult read() {
+        return read(content(file, directory));
+    }
+
+    /** Like {@link #read()}, for a content that takes the place of the file. */
+    public ReadResult read(byte[] content) {
         var files = new DirectoryFiles(folder(), directory);
         var addons = new AddonsCheck(folder(), credentials);
-        var reading = addons.addedTo(reader(files).read(addons::check));
+        var reading = addons.addedTo(reader(content, files).read(addons::check));
         if (reading.good()) {
             // Files that are individually valid may exceed the total size limit.
             fitting(files.bundle(reading.manifest()), FileBundle.MAX_BYTES);
@@ -64,8 +69,8 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
         return reading;
     }
 
-    private ManifestReader reader(DirectoryFiles files) {
-        return ManifestReader.of(content(file, directory))
+    private ManifestReader reader(byte[] content, DirectoryFiles files) {
+        return ManifestReader.of(content)
                 .named(file)
                 .over(terraform)
                 .with(credentials)
@@ -79,18 +84,24 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
      * @throws OperatorException if the file or its addons cannot be read
      */
     public ManifestFile load() {
+        return load(content(file, directory));
+    }
+
+    /** Like {@link #load()}, for a content that takes the place of the file. */
+    public ManifestFile load(byte[] content) {
         var files = new DirectoryFiles(folder(), directory);
-        var reading = reader(files).read();
+        var reading = reader(content, files).read();
         if (!reading.problems().isEmpty()) {
             throw new ManifestRefusedException(file, reading.problems(), reading.warnings());
         }
         if (reading.manifest().controlPlane().hosts().isEmpty()) {
-            throw new OperatorException(new Failure(
-                    FailureKind.MANIFEST,
-                    "read the manifest",
-                    file,
-                    "this version cannot provision machines for controlPlane.nodeSets",
-                    "provision the hosts and list them under controlPlane.hosts"));
+            throw new OperatorException(
+                    new Failure(
+                            FailureKind.MANIFEST,
+                            "read the manifest",
+                            file,
+                            "this version cannot provision machines for controlPlane.nodeSets",
+                            "list the hosts under controlPlane.hosts; for a running cluster, use kubeone-client config import -m FILE --host ADDRESS"));
         }
         return new ManifestFile(
                 ManifestPaths.absolute(reading.manifest(), folder()),
@@ -101,7 +112,8 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
                 ProviderSecrets.NONE);
     }
 
-    private Path folder() {
+    /** The directory that relative paths in the manifest start at. */
+    public Path folder() {
         return Objects.requireNonNull(
                 directory.resolve(file).toAbsolutePath().normalize().getParent(),
                 "the manifest has no parent directory");

@@ -24,6 +24,7 @@ import dev.kubeone.workflows.orchestration.EtcdDisarmWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdStatusWorkflowImpl;
 import dev.kubeone.workflows.orchestration.HealthWorkflowImpl;
 import dev.kubeone.workflows.orchestration.HostKeysWorkflowImpl;
+import dev.kubeone.workflows.orchestration.ImportWorkflowImpl;
 import dev.kubeone.workflows.orchestration.InstallWorkflowImpl;
 import dev.kubeone.workflows.orchestration.KubeconfigWorkflowImpl;
 import dev.kubeone.workflows.orchestration.MachinesWorkflowImpl;
@@ -140,6 +141,7 @@ abstract class CommandCase {
                 KubeconfigWorkflowImpl.class,
                 ClientCertificateWorkflowImpl.class,
                 PkiArchiveWorkflowImpl.class,
+                ImportWorkflowImpl.class,
                 CertificatesWorkflowImpl.class,
                 HealthWorkflowImpl.class,
                 EtcdStatusWorkflowImpl.class,

@@ -86,6 +86,7 @@ final class PlantedSecrets {
                 namespace: web
                 auth: {username: mark3r-helm-user, password: mark3r-helm-password}
                 values: [{inline: {AdminPassword: mark3r-chart-value}}]
+            files: [{path: /etc/shop/token, secret: mark3r-file}]
             """;
 
     private static final String CREDENTIALS = """

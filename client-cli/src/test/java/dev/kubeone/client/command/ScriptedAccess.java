@@ -11,12 +11,16 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.health.ClusterHealth;
 import dev.kubeone.model.health.Condition;
 import dev.kubeone.model.health.HealthRequest;
+import dev.kubeone.model.imports.ImportAnswer;
+import dev.kubeone.model.imports.ImportRequest;
+import dev.kubeone.model.imports.Imported;
 import dev.kubeone.model.pki.CertificateList;
 import dev.kubeone.model.pki.CertificatesRequest;
 import dev.kubeone.sealing.Sealer;
 import dev.kubeone.workflows.contract.AccessActivities;
 import dev.kubeone.workflows.contract.FailureCodec;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Scripted health and credentials for the real workflows. */
@@ -27,6 +31,8 @@ final class ScriptedAccess implements AccessActivities {
     final List<HealthRequest> checked = new CopyOnWriteArrayList<>();
     volatile Condition etcd = Condition.HEALTHY;
     volatile boolean installed = true;
+    final List<ImportRequest> asked = new CopyOnWriteArrayList<>();
+    volatile Imported imported = new Imported(false, List.of(), Map.of(), List.of());
 
     @Override
     public PkiArchiveAnswer readPkiArchive(PkiArchiveRequest request) {
@@ -37,6 +43,13 @@ final class ScriptedAccess implements AccessActivities {
                 request.publicKeyset(),
                 ARCHIVE.getBytes(UTF_8),
                 request.manifest().name()));
+    }
+
+    @Override
+    public ImportAnswer importCluster(ImportRequest request) {
+        asked.add(request);
+        return new ImportAnswer(Sealer.seal(
+                request.publicKeyset(), imported.json(), request.manifest().name()));
     }
 
     @Override

@@ -55,7 +55,7 @@ final class SecretsOfRequestsTest extends CommandCase {
     @Test
     void noSecretOfAnyFieldIsInTheHistoryOrOnTheScreen() throws IOException {
         // Every new secret field must also be added to PlantedSecrets.
-        assertThat(SecretFields.patterns()).hasSize(12);
+        assertThat(SecretFields.patterns()).hasSize(13);
         PlantedSecrets.write(folder);
         Files.writeString(
                 folder.resolve("other.yaml"),

@@ -16,6 +16,7 @@ import dev.kubeone.model.manifest.CloudProvider.VmwareCloudDirector;
 import dev.kubeone.model.manifest.CloudProviderBuilder;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +57,7 @@ final class CredentialCheckTest {
                 .digitalocean(others)
                 .gce(others)
                 .hetzner(hetzner)
-                .kubevirt(others == null ? null : new Kubevirt("", false, false, null))
+                .kubevirt(others == null ? null : new Kubevirt("", false, false, null, List.of(), List.of()))
                 .nutanix(others)
                 .openstack(others == null ? null : new Openstack(null))
                 .equinixmetal(others)

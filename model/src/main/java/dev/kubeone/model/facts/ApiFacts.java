@@ -29,6 +29,7 @@ import java.util.TreeMap;
  * @param helmOwned objects of addons and components that currently belong to a Helm release
  * @param providerResources volumes and load balancers; observed for a reset, and absent from older histories
  * @param endpoint {@code controlPlaneEndpoint} in kubeadm's configuration; "" if it is not set, and in older histories
+ * @param adoptedImages the images of the workloads that KubeOne deployed; absent from older histories
  */
 @RecordBuilder
 public record ApiFacts(
@@ -48,7 +49,8 @@ public record ApiFacts(
         List<Leftover> leftovers,
         List<String> helmOwned,
         List<ProviderResource> providerResources,
-        String endpoint) {
+        String endpoint,
+        List<String> adoptedImages) {
     public static final ApiFacts NONE = new ApiFacts(
             false,
             "",
@@ -66,7 +68,8 @@ public record ApiFacts(
             List.of(),
             List.of(),
             List.of(),
-            "");
+            "",
+            List.of());
 
     public ApiFacts {
         nodes = List.copyOf(nodes);
@@ -81,6 +84,7 @@ public record ApiFacts(
         helmOwned = helmOwned == null ? List.of() : List.copyOf(helmOwned);
         providerResources = providerResources == null ? List.of() : List.copyOf(providerResources);
         // Absent from older histories.
+        adoptedImages = adoptedImages == null ? List.of() : List.copyOf(adoptedImages);
         endpoint = endpoint == null ? "" : endpoint;
         safety = safety == null ? SafetyFacts.NONE : safety;
         addonDrift = addonDrift == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(addonDrift));

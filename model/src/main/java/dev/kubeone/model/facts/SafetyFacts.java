@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param kubeadmSettings names and flags in the cluster's kubeadm configuration, such as "apiServer.extraArgs: v"
  * @param refusedPods the API error for creating a control plane-like pod in kube-system, or ""
  * @param forbiddenPods descriptions of pods that the drain policy does not allow to be evicted, by node
+ * @param contents absent from older histories
  */
 public record SafetyFacts(
         List<BudgetFacts> budgets,
@@ -29,9 +30,10 @@ public record SafetyFacts(
         List<String> webhooksOnOneNode,
         List<String> kubeadmSettings,
         String refusedPods,
-        Map<String, List<String>> forbiddenPods) {
-    public static final SafetyFacts NONE =
-            new SafetyFacts(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), "", Map.of());
+        Map<String, List<String>> forbiddenPods,
+        Contents contents) {
+    public static final SafetyFacts NONE = new SafetyFacts(
+            List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), "", Map.of(), Contents.NONE);
 
     public SafetyFacts {
         budgets = budgets == null ? List.of() : List.copyOf(budgets);
@@ -39,6 +41,7 @@ public record SafetyFacts(
         deprecatedApis = deprecatedApis == null ? List.of() : List.copyOf(deprecatedApis);
         etcd = etcd == null ? List.of() : List.copyOf(etcd);
         // Absent from facts in older histories.
+        contents = contents == null ? Contents.NONE : contents;
         refusedPods = refusedPods == null ? "" : refusedPods;
         forbiddenPods = forbiddenPods == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(forbiddenPods));
         webhooks = webhooks == null ? List.of() : List.copyOf(webhooks);
@@ -56,7 +59,30 @@ public record SafetyFacts(
                 webhooksOnOneNode,
                 kubeadmSettings,
                 refusedPods,
-                forbiddenPods);
+                forbiddenPods,
+                contents);
+    }
+
+    /**
+     * What runs in the cluster and affects a drain, an upgrade or the removal of a host.
+     *
+     * @param releasedBudgets the budgets that an operator controls, or whose pods it controls
+     * @param localVolumes the bound volumes that only one node can use, by the name or hostname label of that node
+     * @param dnsPlugins the plugins in CoreDNS's Corefile
+     * @param dnsImage the image of CoreDNS, or ""
+     */
+    public record Contents(
+            List<String> releasedBudgets,
+            Map<String, List<String>> localVolumes,
+            List<String> dnsPlugins,
+            String dnsImage) {
+        public static final Contents NONE = new Contents(List.of(), Map.of(), List.of(), "");
+
+        public Contents {
+            releasedBudgets = List.copyOf(releasedBudgets);
+            localVolumes = Collections.unmodifiableMap(new TreeMap<>(localVolumes));
+            dnsPlugins = List.copyOf(dnsPlugins);
+        }
     }
 
     /**

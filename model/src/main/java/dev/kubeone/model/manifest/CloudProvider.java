@@ -104,7 +104,20 @@ public record CloudProvider(
             String infraNamespace,
             boolean zoneAndRegionEnabled,
             boolean loadBalancerEnabled,
-            @Nullable KubevirtControlPlane controlPlane) {}
+            @Nullable KubevirtControlPlane controlPlane,
+            List<Map<String, Object>> storageClasses,
+            List<Map<String, Object>> volumeSnapshotClasses) {
+        public Kubevirt {
+            storageClasses = copies(storageClasses);
+            volumeSnapshotClasses = copies(volumeSnapshotClasses);
+        }
+
+        private static List<Map<String, Object>> copies(@Nullable List<Map<String, Object>> classes) {
+            return classes == null
+                    ? List.of()
+                    : classes.stream().map(FreeForm::copyOf).toList();
+        }
+    }
 
     /** @param loadBalancer null if the operator sets the API endpoint */
     public record KubevirtControlPlane(@Nullable KubevirtLoadBalancer loadBalancer) {}

@@ -1,6 +1,7 @@
 package dev.kubeone.model.manifest;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 
 /**
  * The address ranges and network components of the cluster.
@@ -9,6 +10,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param serviceSubnetIPv6 "" if IPv6 is disabled
  * @param nodeCIDRMaskSizeIPv4 the prefix length of each node's IPv4 pod CIDR
  * @param nodeCIDRMaskSizeIPv6 the prefix length of each node's IPv6 pod CIDR
+ * @param clusterDNS the name servers of pods; empty for the cluster's own
  */
 @RecordBuilder
 public record ClusterNetwork(
@@ -22,7 +24,8 @@ public record ClusterNetwork(
         KubeProxy kubeProxy,
         String ipFamily,
         Integer nodeCIDRMaskSizeIPv4,
-        Integer nodeCIDRMaskSizeIPv6) {
+        Integer nodeCIDRMaskSizeIPv6,
+        List<String> clusterDNS) {
     public static final String IPV4 = "IPv4";
     public static final String IPV6 = "IPv6";
     public static final String IPV4_IPV6 = "IPv4+IPv6";
@@ -38,6 +41,7 @@ public record ClusterNetwork(
         ipFamily = ipFamily == null ? IPV4 : ipFamily;
         nodeCIDRMaskSizeIPv4 = nodeCIDRMaskSizeIPv4 == null ? MASK_IPV4 : nodeCIDRMaskSizeIPv4;
         nodeCIDRMaskSizeIPv6 = nodeCIDRMaskSizeIPv6 == null ? MASK_IPV6 : nodeCIDRMaskSizeIPv6;
+        clusterDNS = clusterDNS == null ? List.of() : List.copyOf(clusterDNS);
     }
 
     public ClusterNetwork with(Cni other) {

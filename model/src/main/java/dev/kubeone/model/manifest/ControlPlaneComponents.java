@@ -1,8 +1,11 @@
 package dev.kubeone.model.manifest;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Settings for control plane components. They take precedence over the built-in settings. */
@@ -17,13 +20,40 @@ public record ControlPlaneComponents(Component controllerManager, Component sche
         etcd = etcd == null ? Etcd.DEFAULTS : etcd;
     }
 
-    /** @param flags flags without leading dashes, such as {@code v: "4"} */
-    public record Component(Map<String, String> flags, Map<String, Boolean> featureGates) {
-        static final Component DEFAULTS = new Component(Map.of(), Map.of());
+    /** Returns the components by the name of their field. */
+    public Map<String, PodSettings> byField() {
+        return new TreeMap<>(Map.of(
+                "apiServer", apiServer, "controllerManager", controllerManager, "scheduler", scheduler, "etcd", etcd));
+    }
+
+    /** Returns the name of the binary, container and static pod for a key of {@link #byField}. */
+    public static String program(String field) {
+        return switch (field) {
+            case "apiServer" -> "kube-apiserver";
+            case "controllerManager" -> "kube-controller-manager";
+            case "scheduler" -> "kube-scheduler";
+            default -> field;
+        };
+    }
+
+    /** The API server, the controller manager or the scheduler. */
+    public record Component(
+            Map<String, String> flags,
+            Map<String, Boolean> featureGates,
+            List<NamedValue> extraArgs,
+            List<NamedValue> extraEnvs,
+            List<Volume> extraVolumes,
+            List<Patch> patches)
+            implements PodSettings {
+        static final Component DEFAULTS = new Component(Map.of(), Map.of(), List.of(), List.of(), List.of(), List.of());
 
         public Component {
             flags = flags == null ? Map.of() : Sorted.copyOf(flags);
             featureGates = featureGates == null ? Map.of() : Sorted.copyOf(featureGates);
+            extraArgs = extraArgs == null ? List.of() : List.copyOf(extraArgs);
+            extraEnvs = extraEnvs == null ? List.of() : List.copyOf(extraEnvs);
+            extraVolumes = extraVolumes == null ? List.of() : List.copyOf(extraVolumes);
+            patches = patches == null ? List.of() : List.copyOf(patches);
         }
     }
 
@@ -33,15 +63,27 @@ public record ControlPlaneComponents(Component controllerManager, Component sche
      * @param autoCompactionMode {@code periodic}, {@code revision}, or ""
      * @param version such as {@code 3.6.11}, or "" for the one that kubeadm selects
      */
+    @RecordBuilder
     public record Etcd(
             @Nullable Long quotaBackendBytes,
             String autoCompactionRetention,
             String autoCompactionMode,
-            String version) {
-        static final Etcd DEFAULTS = new Etcd(null, "", "", "");
+            String version,
+            Map<String, String> flags,
+            List<NamedValue> extraArgs,
+            List<NamedValue> extraEnvs,
+            List<Volume> extraVolumes,
+            List<Patch> patches)
+            implements PodSettings {
+        static final Etcd DEFAULTS = new Etcd(null, "", "", "", Map.of(), List.of(), List.of(), List.of(), List.of());
 
         public Etcd {
             version = version == null ? "" : version;
+            flags = flags == null ? Map.of() : Sorted.copyOf(flags);
+            extraArgs = extraArgs == null ? List.of() : List.copyOf(extraArgs);
+            extraEnvs = extraEnvs == null ? List.of() : List.copyOf(extraEnvs);
+            extraVolumes = extraVolumes == null ? List.of() : List.copyOf(extraVolumes);
+            patches = patches == null ? List.of() : List.copyOf(patches);
         }
 
         /** The image tag of {@link #version}, if that Kubernetes version ships the same minor release of etcd. */

@@ -1,5 +1,7 @@
 package dev.kubeone.model.manifest;
 
+import java.util.List;
+
 /**
  * Controls how nodes are drained. Each duration applies to one escalation level and starts when the previous level
  * ends.
@@ -12,6 +14,7 @@ package dev.kubeone.model.manifest;
  * @param forcedBy the person responsible for {@code then: force}; recorded in the run
  * @param emptyDir whether pods with emptyDir volumes may be evicted
  * @param unmanaged whether pods without a controller, which are not recreated, may be evicted
+ * @param releasedBudgets patterns of the budgets that a controller releases when the node is cordoned
  */
 public record DrainPolicy(
         int waitSeconds,
@@ -20,8 +23,14 @@ public record DrainPolicy(
         Then then,
         String forcedBy,
         Pods emptyDir,
-        Pods unmanaged) {
-    public static final DrainPolicy DEFAULT = new DrainPolicy(120, 180, 600, Then.park, "", Pods.evict, Pods.refuse);
+        Pods unmanaged,
+        List<String> releasedBudgets) {
+    public static final DrainPolicy DEFAULT =
+            new DrainPolicy(120, 180, 600, Then.park, "", Pods.evict, Pods.refuse, List.of());
+
+    public DrainPolicy {
+        releasedBudgets = releasedBudgets == null ? List.of() : List.copyOf(releasedBudgets);
+    }
 
     /** The final escalation level. */
     public enum Then {

@@ -17,6 +17,7 @@ public record Features(
         EncryptionProviders encryptionProviders,
         PodSecurity podSecurity,
         NodeLocalDns nodeLocalDNS,
+        AuthenticationConfiguration authenticationConfiguration,
         Toggle cisHardening) {
     public Features {
         // Manifests in histories of older versions have only metrics-server.
@@ -31,6 +32,8 @@ public record Features(
         encryptionProviders = encryptionProviders == null ? EncryptionProviders.OFF : encryptionProviders;
         podSecurity = podSecurity == null ? PodSecurity.OFF : podSecurity;
         nodeLocalDNS = nodeLocalDNS == null ? new NodeLocalDns(true) : nodeLocalDNS;
+        authenticationConfiguration =
+                authenticationConfiguration == null ? AuthenticationConfiguration.OFF : authenticationConfiguration;
         cisHardening = cisHardening == null ? Toggle.OFF : cisHardening;
     }
 
@@ -143,5 +146,10 @@ public record Features(
     /** @param customEncryptionConfiguration a reference to a user-provided configuration, or "" */
     public record EncryptionProviders(boolean enable, String customEncryptionConfiguration) {
         static final EncryptionProviders OFF = new EncryptionProviders(false, "");
+    }
+
+    /** @param configFilePath an AuthenticationConfiguration relative to the manifest, or "" */
+    public record AuthenticationConfiguration(boolean enable, String configFilePath) {
+        static final AuthenticationConfiguration OFF = new AuthenticationConfiguration(false, "");
     }
 }

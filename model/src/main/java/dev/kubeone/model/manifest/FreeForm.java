@@ -2,12 +2,13 @@ package dev.kubeone.model.manifest;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Helpers for schemaless values: strings, numbers, booleans, and lists and maps of them. */
-final class FreeForm {
+public final class FreeForm {
     private FreeForm() {}
 
     /** Returns a sorted, deeply immutable copy, or an empty map for null. */
@@ -17,6 +18,18 @@ final class FreeForm {
             map.forEach((key, value) -> copy.put(key, fixed(value)));
         }
         return Collections.unmodifiableMap(copy);
+    }
+
+    /** Merges mappings at every depth. Any other value of {@code over} replaces that of {@code under}. */
+    public static Map<String, Object> merged(Map<?, ?> under, Map<?, ?> over) {
+        Map<String, Object> all = new LinkedHashMap<>();
+        under.forEach((key, value) -> all.put(String.valueOf(key), value));
+        over.forEach((key, value) -> all.merge(
+                String.valueOf(key),
+                value,
+                (old, fresh) ->
+                        old instanceof Map<?, ?> one && fresh instanceof Map<?, ?> other ? merged(one, other) : fresh));
+        return all;
     }
 
     private static Object fixed(Object value) {

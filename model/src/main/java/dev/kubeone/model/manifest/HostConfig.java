@@ -71,4 +71,9 @@ public record HostConfig(
     public String displayName() {
         return hostname.isEmpty() ? publicAddress : hostname;
     }
+
+    /** Whether this is its hostname or one of its addresses. */
+    public boolean isCalled(String name) {
+        return !name.isEmpty() && (name.equals(hostname) || name.equals(publicAddress) || name.equals(privateAddress));
+    }
 }

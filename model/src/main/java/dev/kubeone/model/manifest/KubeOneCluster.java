@@ -38,7 +38,10 @@ public record KubeOneCluster(
         ControlPlaneComponents controlPlaneComponents,
         DrainPolicy drain,
         UpgradePolicy upgrade,
-        HostPolicy hostPolicy) {
+        HostPolicy hostPolicy,
+        Journald journald,
+        Kubeadm kubeadm,
+        List<CustomFile> files) {
     public KubeOneCluster {
         // These fields are absent in histories of older versions.
         kubeletConfig = kubeletConfig == null ? KubeletConfig.DEFAULTS : kubeletConfig;
@@ -56,6 +59,9 @@ public record KubeOneCluster(
         drain = drain == null ? DrainPolicy.DEFAULT : drain;
         upgrade = upgrade == null ? UpgradePolicy.DEFAULT : upgrade;
         hostPolicy = hostPolicy == null ? HostPolicy.DEFAULT : hostPolicy;
+        journald = journald == null ? Journald.DEFAULTS : journald;
+        kubeadm = kubeadm == null ? Kubeadm.DEFAULTS : kubeadm;
+        files = files == null ? List.of() : List.copyOf(files);
     }
 
     public KubeOneCluster withHosts(ControlPlane controlPlane, StaticWorkers staticWorkers) {

@@ -1,6 +1,7 @@
 package dev.kubeone.model.manifest;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** kube-proxy settings. The mode defaults to iptables. */
@@ -8,7 +9,11 @@ public record KubeProxy(
         boolean skipInstallation,
         @Nullable Ipvs ipvs,
         @Nullable IpTables iptables,
-        @Nullable NfTables nftables) {
+        @Nullable NfTables nftables,
+        Map<String, Object> extraConfig) {
+    public KubeProxy {
+        extraConfig = FreeForm.copyOf(extraConfig);
+    }
 
     /** Marks kube-proxy in iptables mode. */
     public record IpTables() {}

@@ -15,15 +15,17 @@ public record KubeletConfig(
         @Nullable Integer imageGCLowThresholdPercent,
         String imageMinimumGCAge,
         String imageMaximumGCAge,
-        @Nullable Long podPidsLimit) {
+        @Nullable Long podPidsLimit,
+        Map<String, Object> extraConfig) {
     /** Overrides no kubelet defaults. */
     public static final KubeletConfig DEFAULTS =
-            new KubeletConfig(Map.of(), Map.of(), Map.of(), null, null, null, "", "", null);
+            new KubeletConfig(Map.of(), Map.of(), Map.of(), null, null, null, "", "", null, Map.of());
 
     public KubeletConfig {
         systemReserved = systemReserved == null ? Map.of() : Sorted.copyOf(systemReserved);
         kubeReserved = kubeReserved == null ? Map.of() : Sorted.copyOf(kubeReserved);
         evictionHard = evictionHard == null ? Map.of() : Sorted.copyOf(evictionHard);
+        extraConfig = FreeForm.copyOf(extraConfig);
     }
 
     /** Returns these settings with unset values taken from {@code others}. */
@@ -37,7 +39,8 @@ public record KubeletConfig(
                 imageGCLowThresholdPercent == null ? others.imageGCLowThresholdPercent : imageGCLowThresholdPercent,
                 imageMinimumGCAge.isEmpty() ? others.imageMinimumGCAge : imageMinimumGCAge,
                 imageMaximumGCAge.isEmpty() ? others.imageMaximumGCAge : imageMaximumGCAge,
-                podPidsLimit == null ? others.podPidsLimit : podPidsLimit);
+                podPidsLimit == null ? others.podPidsLimit : podPidsLimit,
+                FreeForm.merged(others.extraConfig, extraConfig));
     }
 
     public KubeletConfigBuilder toBuilder() {

@@ -13,8 +13,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  * messages.
  *
  * @param inline whether an inline secret is allowed
+ * @param whole whether a file beside the document keeps the white space at its end
  */
-public record Secret(boolean inline) implements Type<String> {
+public record Secret(boolean inline, boolean whole) implements Type<String> {
     private static final String REFERENCE = "a secret reference (env:NAME or file:PATH)";
 
     /** The prefix of a reference to a file, relative to the document, that contains the secret. */
@@ -24,6 +25,10 @@ public record Secret(boolean inline) implements Type<String> {
             Pattern.compile("(?i)\\s*(ref\\s*:\\s*)?\\$?(env|evn|nev|file|fiel|flie)\\s*[:;=]\\s*[\\w/.~-]+\\s*");
 
     private static final int LARGEST_FILE = 96_000;
+
+    public Secret(boolean inline) {
+        this(inline, false);
+    }
 
     @Override
     public String read(Node node, YamlPath path, Findings findings) {
@@ -77,7 +82,8 @@ public record Secret(boolean inline) implements Type<String> {
         try {
             return findings.files()
                     .read(file, LARGEST_FILE)
-                    .map(bytes -> new String(bytes, StandardCharsets.UTF_8).stripTrailing())
+                    .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                    .map(text -> whole ? text : text.stripTrailing())
                     .map(findings::sealed)
                     .orElseGet(() -> findings.sealed(""));
         } catch (FileRefusedException refused) {

@@ -28,6 +28,7 @@ public final class ManifestValues {
                     + "|containerRuntime\\.containerd\\.registries\\..+\\.auth"
                     + "|features\\.encryptionProviders\\.customEncryptionConfiguration"
                     + "|helmReleases\\[\\d+]\\.auth"
+                    + "|files\\[\\d+]\\.secret"
                     + "|\\w+\\.hosts\\[\\d+]\\.sshPrivateKeyPassphrase"),
             Place.PARAMETER,
             Pattern.compile("addons\\.(globalParams|addons\\[\\d+]\\.params)"),

@@ -41,7 +41,10 @@ class OlderHistoryTest {
                 "helmReleases",
                 "loggingConfig",
                 "tlsCipherSuites",
-                "controlPlaneComponents"));
+                "controlPlaneComponents",
+                "journald",
+                "kubeadm",
+                "files"));
         ((ObjectNode) stored.get("features")).retain("metricsServer");
         ((ObjectNode) stored.get("addons")).retain("path");
         ((ObjectNode) stored.get("controlPlane")).retain("hosts");

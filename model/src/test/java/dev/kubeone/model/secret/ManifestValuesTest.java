@@ -52,6 +52,7 @@ class ManifestValuesTest {
                       b.example.com: {auth: {auth: "env:x"}}
                       c.example.com: {auth: {identityToken: "env:x"}}
                 features: {encryptionProviders: {enable: true, customEncryptionConfiguration: "env:x"}}
+                files: [{path: /etc/shop/token, secret: "env:x"}]
                 helmReleases:
                 - {chart: a, repoURL: "https://charts.example.com", namespace: a, auth: {username: "env:x", password: "env:x"}}
                 dynamicWorkers:

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.addons;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.AddonScope;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.addons.objects.ObjectSet;
@@ -17,9 +18,9 @@ import java.util.function.Predicate;
  */
 public final class ApplyAddons implements ClusterStep<AppliedObjects.Inputs> {
     /** The keys of the two addon groups in the applied record. */
-    private static final String NAME = "user-addons";
+    private static final String NAME = AddonScope.DIRECTORY.get(0);
 
-    private static final String DEPENDENT = "user-addons.after-releases";
+    private static final String DEPENDENT = AddonScope.DIRECTORY.get(1);
 
     private final boolean afterReleases;
 

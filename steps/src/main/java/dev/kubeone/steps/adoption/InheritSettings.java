@@ -9,6 +9,7 @@ import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.settings.Setting;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
@@ -42,8 +43,8 @@ public final class InheritSettings implements HostStep<InheritSettings.Inputs>, 
         var entries = Stream.of(
                         sources.stream().map(path -> "source " + path),
                         facts.files().stream().map(path -> "file " + path),
-                        facts.flags().stream().map(flag -> "flag " + flag.component() + " " + flag.name()),
-                        facts.mounts().stream().map(mount -> "mount " + mount.component() + " " + mount.path()))
+                        facts.inherited().stream().map(Setting::entry),
+                        Stream.of(AdoptionCheck.KUBEADM_ENTRY).filter(any -> facts.ofOtherTool()))
                 .flatMap(lines -> lines.map(line -> line + "\n"))
                 .collect(Collectors.joining());
         return Need.of(this, host, reasons(files, encryption))

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Purpose: record what KubeOne or kubeadm left on this node. Nothing that a running process reads is changed.
 # Inputs:  KUBERNETES_VERSION   the running version, or empty if the components differ
-#          INHERITED            one line for each file of KubeOne, and for each flag and mount that kubeadm does not set by default
+#          INHERITED            one line for each file of KubeOne, and for each setting that kubeadm does not set by default
 #          RUNNING_ENCRYPTION   optional: the path of the encryption configuration in the API server's container
 # Effect:  /var/lib/kubeone/inherited, a baseline of the Kubernetes files, and a copy of the encryption configuration at the
 #          path that later runs give to the API server

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Purpose: collects how another tool configured this node. After an adoption, only the inherited settings that remain.
+# Purpose: collects how another tool configured this node. After an adoption, only the inherited settings that remain, and
+#          those that were added by hand.
 # Inputs:  KUBERNETES_SOURCES, CONTAINERD_SOURCES, FAMILY_FILES   the files of KubeOne in all OS families, separated by spaces
 # Effect:  none
 
@@ -7,6 +8,16 @@ if ! is_node; then exit 0; fi
 state=/var/lib/kubeone
 manifests=/etc/kubernetes/manifests
 kubelet=/var/lib/kubelet
+
+report() { if [[ -e $2 ]]; then say report.adoption "$1 $(base64 -w 0 "$2")"; fi; }
+
+while read -r name path; do
+  if [[ -e $state/record/files$path ]] && ! cmp -s "$state/record/files$path" "$path"; then
+    report "recorded/$name" "$state/record/files$path"
+    report "edited/$name" "$path"
+  fi
+done < <(settings_files)
+
 if [[ -s $state/cluster && ! -e $state/inherited ]]; then exit 0; fi
 
 # inherited <entry>: whether the other tool left it. Without the list, that is true of everything.
@@ -14,40 +25,14 @@ inherited() { [[ ! -e $state/inherited ]] || grep -qxF -- "$1" "$state/inherited
 
 flags_of() { sed -nE "s/^ +- ['\"]?--([^'\"]*)['\"]?\$/\1/p" "$manifests/$1.yaml"; }
 
-# The flags that kubeadm generates without any extraArgs, and explicit defaults of the components.
-usual='^[a-z-]+=/etc/kubernetes/(pki/(etcd/)?(ca|sa|server|peer|apiserver[a-z-]*|front-proxy-[a-z]+)\.(crt|key|pub)|(scheduler|controller-manager)\.conf)$'
-usual+='|^(advertise-address|etcd-servers|secure-port|service-cluster-ip-range|cluster-cidr|cluster-name|name)='
-usual+='|^(initial-advertise-peer-urls|initial-cluster|initial-cluster-state|advertise-client-urls|listen-(client|peer)-urls)='
-usual+='|^(allow-privileged|enable-bootstrap-token-auth|allocate-node-cidrs|leader-elect|use-service-account-credentials)=true$'
-usual+='|^((peer-)?client-cert-auth|(experimental-)?initial-corrupt-check|feature-gates=InitialCorruptCheck)=true$'
-usual+='|^(authorization-mode=Node,RBAC|enable-admission-plugins=NodeRestriction|bind-address=127\.0\.0\.1|endpoint-reconciler-type=lease)$'
-usual+='|^(kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname|controllers=\*,bootstrapsigner,tokencleaner)$'
-usual+='|^requestheader-(allowed-names=front-proxy-client|(extra-headers-prefix|group-headers|username-headers|uid-headers)=X-Remote-[A-Za-z-]+)$'
-usual+='|^service-account-issuer=https://kubernetes\.default\.svc\.|^(data-dir=/var/lib/etcd|snapshot-count=10000)$'
-usual+='|^(node-cidr-mask-size-ipv4=24|pod-max-pids=-1)$'
-usual+='|^(listen-metrics-urls=http://127\.0\.0\.1:2381|(experimental-)?watch-progress-notify-interval=5s)$'
-
-# kubeadm's mounts, and those that KubeOne adds for features of the manifest.
-mounted='^/(etc/(ssl/certs|pki(/[a-z/-]+)?|ca-certificates)|usr/(local/)?share/ca-certificates|var/lib/etcd|var/log/kubernetes)$'
-mounted+='|^/etc/kubernetes/(pki(/etcd)?|(scheduler|controller-manager)\.conf|audit|admission|encryption-providers)/?$|/(kubelet-plugins/volume/exec|volumeplugins)/?$'
-
-for component in kube-apiserver kube-controller-manager kube-scheduler etcd; do
-  if [[ ! -e $manifests/$component.yaml ]]; then continue; fi
-  while read -r flag; do
-    if [[ ! $flag =~ $usual ]] && inherited "flag $component ${flag%%=*}"; then
-      fact flags "$component" "${flag%%=*}" "${flag#*=}"
-    fi
-  done < <(flags_of "$component")
-  while read -r path; do
-    if [[ ! $path =~ $mounted ]] && inherited "mount $component $path"; then fact mounts "$component" "$path"; fi
-  done < <(sed -nE 's/^ +(- )?mountPath: *"?([^" ]+).*/\2/p' "$manifests/$component.yaml")
-done
-
-# ConfigureKubelet.sh replaces these flags with the settings of the manifest.
-while read -r flag; do
-  if [[ ! $flag =~ $usual ]] && inherited "flag kubelet ${flag%%=*}"; then fact flags kubelet "${flag%%=*}" "${flag#*=}"; fi
-done < <(grep -soE -- '--(system-reserved|kube-reserved|eviction-hard|max-pods|pod-max-pids|image-gc-(high|low)-threshold|minimum-image-ttl-duration)=[^ "]*' \
-  "$kubelet/kubeadm-flags.env" | cut -c 3- || true)
+# The files may contain secrets. Only the settings that AdoptionCheck derives from them are stored.
+while read -r name path; do report "$name" "$path"; done < <(settings_files)
+report inherited $state/inherited
+if own=$(containerd_settings); then
+  say report.adoption "containerd $(base64 -w 0 <<<"$own")"
+else
+  unknown "containerd's settings" "containerd config dump failed"
+fi
 
 if ! grep -qs '^serverTLSBootstrap: true' "$kubelet/config.yaml" /etc/kubernetes/kubelet.conf.d/*.conf; then fact selfSignedKubelet; fi
 
@@ -60,7 +45,7 @@ if [[ -e $state/inherited || -e /etc/kubeone/proxy-env ]]; then
   done
   for path in /etc/systemd/system/{containerd,kubelet}.service.d/http-proxy.conf $FAMILY_FILES \
     /etc/sysctl.d/k8s.conf /etc/modules-load.d/containerd.conf /etc/systemd/journald.conf.d/max_disk_use.conf \
-    /etc/kubernetes/encryption-providers/{custom-,}encryption-providers.yaml /etc/kubernetes/{cloud-config,audit/policy.yaml} \
+    /etc/kubernetes/encryption-providers/{custom-,}encryption-providers.yaml /etc/kubernetes/{cloud-config,audit/policy.yaml,authentication/config.yaml} \
     /etc/kubernetes/admission/{admission-config,podnodeselector,eventratelimit}.yaml; do
     if [[ -f $path ]] && inherited "file $path"; then fact files "$path"; fi
   done

@@ -14,6 +14,7 @@ public final class ApiServerFeatures {
             new PodNodeSelector(),
             new PodSecurity(),
             new OpenIdConnect(),
+            new Authentication(),
             new TokenLifetime(),
             new SecretsAtRest());
 

@@ -21,6 +21,10 @@ for flag in admission-control-config-file audit-policy-file audit-webhook-config
 done
 while read -r file; do print_file "/etc/kubernetes/pki/$file"; done < <(named_user_files)
 
+if [[ -s /var/lib/kubeone/files ]]; then
+  while read -r file _; do print_file "$file"; done </var/lib/kubeone/files
+fi
+
 # Retired keys decrypt older snapshots, and an open rotation must be able to continue on new hosts.
 own=/etc/kubernetes/pki/kubeone
 for file in "$own"/encryption-until-*.yaml; do print_file "$file"; done

@@ -9,6 +9,7 @@ import dev.kubeone.steps.encryption.EncryptionSecrets;
 import dev.kubeone.steps.encryption.KeyChange;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.kubeadm.PodPatches;
 import dev.kubeone.steps.kubeadm.ProgramFlags;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
@@ -34,7 +35,8 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
             Optional<String> kubernetesVersion,
             ProgramFlags.Inputs flags,
             ControlPlaneFiles.Inputs files,
-            Encryption.Inputs encryption) {}
+            Encryption.Inputs encryption,
+            PodPatches.Inputs patches) {}
 
     @Override
     public String title() {
@@ -52,7 +54,8 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
                                 Optional.of(host.facts().components().version("kube-apiserver")),
                                 ProgramFlags.of(view.manifest()),
                                 ControlPlaneFiles.inputs(view),
-                                Encryption.inputs(view.manifest())))
+                                Encryption.inputs(view.manifest()),
+                                PodPatches.inputs(view, host)))
                         .policy(900, 3, false)
                         .mayInterrupt()
                         .planned();
@@ -85,7 +88,7 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
         return host.facts().record().drifts().stream()
                         .anyMatch(drift -> drift.path().equals(MANIFEST))
                 ? List.of()
-                : ComponentFlags.differences(ComponentFlags.API_SERVER, seen, view.manifest());
+                : ComponentFlags.differences(ComponentFlags.API_SERVER, seen, view, host);
     }
 
     @Override
@@ -96,7 +99,11 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
                         "encryption/encryption.sh",
                         "controlplane/api-server.sh",
                         "kubelet/respawn.sh",
-                        "kubeadm/program-flags.sh");
+                        "kubeadm/program-flags.sh",
+                        "kubeadm/render.sh",
+                        "kubeadm/patches.sh",
+                        "files/undo.sh",
+                        "kubelet/static-pods.sh");
     }
 
     @Override

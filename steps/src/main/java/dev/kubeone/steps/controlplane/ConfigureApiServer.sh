@@ -4,9 +4,20 @@
 #          KUBERNETES_VERSION, API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS   see kubeadm/program-flags.sh
 #          AUDIT_POLICY, … API_SERVER_FILE_<n>   optional API server files, see write_api_server_files
 #          ENCRYPTION, and as secrets ENCRYPTION_CONFIGURATION, ENCRYPTION_FILE: see encryption/encryption.sh
+#          KUBEADM_PATCH_<n>   see kubeadm/patches.sh
 # Effect:  updates files, flags and the kubeadm configuration and restarts the API server; rolls back on failure
 
 config=/etc/kubernetes/kubeone/kubeadm.yaml
+configured() {
+  forget_api_server
+  forget_files kube-apiserver
+  only_flags kube-apiserver
+  disinherit kube-apiserver
+}
+
+require_files
+write_patches
+try_patches "$KUBEADM_CONFIG" control-plane apiserver
 try_program_flags
 keep_api_server
 spare_kube_system
@@ -22,25 +33,26 @@ write_file "$config" 0600 "$KUBEADM_CONFIG" || true
 kubeadm init phase control-plane apiserver --config "$config"
 if same_manifest && same_files; then
   if [[ -z ${ENCRYPTION:-} ]]; then retire_encryption; fi
-  forget_api_server
-  only_flags kube-apiserver
+  configured
   exit 0
 fi
 if same_manifest; then respawn kube-apiserver; fi
 if ! await_api_server "$old"; then
   echo "kubeone: the API server did not become ready; restoring the previous configuration"
+  why=$(last_error kube-apiserver)
+  put_files_back kube-apiserver
   put_api_server_back
   # A kubelet ignores a changed manifest if it has not reached an API server since it started.
   respawn kube-apiserver
   if wait_until 180 "this host's previous API server" own_api; then answers="and it responds"; else answers="but it does not respond yet"; fi
   forget_api_server
-  fail --decision "the API server did not become ready with the features in the manifest; its previous configuration was restored, $answers" \
+  fail --decision "the API server did not become ready with the features in the manifest; its previous configuration was restored, $answers${why:+; its log ends with: $why}" \
     "check its logs in /var/log/pods on the host, fix the files or flags, then retry"
 fi
 kubeadm init phase upload-config kubeadm --config "$config" >/dev/null
+disinherit kubeadm
 remove_old_files
 record_anew /etc/kubernetes/manifests/kube-apiserver.yaml
 if [[ -z ${ENCRYPTION:-} ]]; then retire_encryption; fi
-forget_api_server
-only_flags kube-apiserver
+configured
 changed "API server configured"

@@ -5,8 +5,10 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.etcd.storage.EtcdVersion;
 import dev.kubeone.steps.etcd.storage.MemberScripts;
+import dev.kubeone.steps.kubeadm.ComponentArguments;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.kubeadm.PodPatches;
 import dev.kubeone.steps.kubeadm.ProgramFlags;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
@@ -30,7 +32,11 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
      * @param components the components to update, separated by spaces
      */
     public record Inputs(
-            String components, String kubeadmConfig, Optional<String> kubernetesVersion, ProgramFlags.Inputs flags) {}
+            String components,
+            String kubeadmConfig,
+            Optional<String> kubernetesVersion,
+            ProgramFlags.Inputs flags,
+            PodPatches.Inputs patches) {}
 
     @Override
     public String title() {
@@ -57,7 +63,8 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
                                 String.join(" ", differing.keySet()),
                                 new KubeadmConfig(view).upgrade(host),
                                 Optional.of(seen.version("kube-apiserver")),
-                                ProgramFlags.of(view.manifest())))
+                                ProgramFlags.of(view.manifest()),
+                                PodPatches.inputs(view, host)))
                         .policy(1500, 3, false)
                         .mayInterrupt()
                         .planned();
@@ -72,8 +79,8 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
         var seen = host.facts().components();
         seen.flags().forEach((part, flags) -> {
             var differences = part.equals(ComponentFlags.ETCD)
-                    ? etcd(view, flags, seen.version(part))
-                    : ComponentFlags.differences(part, flags, view.manifest());
+                    ? etcd(view, host, flags, seen.version(part))
+                    : ComponentFlags.differences(part, flags, view, host);
             if (seen.versions().containsKey(part) && !differences.isEmpty() && !changedByHand(host, part)) {
                 differing.put(part, differences);
             }
@@ -81,14 +88,19 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
         return differing;
     }
 
-    /** The flag that {@link ProtectEtcd} sets is not a reason for this step. */
-    private static List<Difference> etcd(ClusterView view, Map<String, String> seen, String version) {
+    /**
+     * The flag that {@link ProtectEtcd} sets is not a reason for this step. Neither are the default corruption checks while a
+     * control plane is down, because the restart could cost the quorum.
+     */
+    private static List<Difference> etcd(ClusterView view, HostView host, Map<String, String> seen, String version) {
         var flags = new TreeMap<>(seen);
         flags.put(ComponentFlags.CLUSTER_STATE, ComponentFlags.EXISTING);
+        if (!view.controlPlanes().stream().allMatch(HostView::observed)) {
+            new ComponentArguments(view.manifest()).corruptionChecks().forEach(flags::putIfAbsent);
+        }
         var image = EtcdVersion.selected(view).flatMap(tag -> NodeVersion.program(ComponentFlags.ETCD, version, tag));
         return Stream.concat(
-                        image.stream(),
-                        ComponentFlags.differences(ComponentFlags.ETCD, flags, view.manifest()).stream())
+                        image.stream(), ComponentFlags.differences(ComponentFlags.ETCD, flags, view, host).stream())
                 .toList();
     }
 
@@ -100,7 +112,13 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
     @Override
     public Script script(String variant) {
         return MemberScripts.replacing(Script.of(getClass()))
-                .with("kubeadm/render.sh", "pki/bundle.sh", "controlplane/health.sh", "kubeadm/program-flags.sh");
+                .with(
+                        "kubeadm/render.sh",
+                        "pki/bundle.sh",
+                        "controlplane/health.sh",
+                        "kubeadm/program-flags.sh",
+                        "kubeadm/patches.sh",
+                        "kubelet/respawn.sh");
     }
 
     @Override

@@ -61,5 +61,9 @@ any_ends_within() {
   for certificate in /etc/kubernetes/pki/{apiserver*,front-proxy-client,etcd/{server,peer,healthcheck-client}}.crt; do
     if [[ -s $certificate ]] && ! openssl x509 -noout -checkend "$1" -in "$certificate" >/dev/null; then return 0; fi
   done
+  for certificate in /etc/kubernetes/{admin,super-admin,controller-manager,scheduler}.conf; do
+    certificate=$(sed -n 's/^ *client-certificate-data: //p' "$certificate" 2>/dev/null | base64 -d 2>/dev/null || true)
+    if [[ -n $certificate ]] && ! openssl x509 -noout -checkend "$1" <<<"$certificate" >/dev/null; then return 0; fi
+  done
   return 1
 }

@@ -32,6 +32,8 @@ update_proxy_image() {
   if [[ -n $found ]]; then "${kubectl[@]}" set image "$found" "kube-proxy=$image"; fi
 }
 
+# kubeadm requires the directory that its configuration names.
+install -d -m 700 "$KUBEONE_STATE/patches"
 config=$(mktemp)
 trap 'rm -f "$config"' EXIT
 printf '%s' "$KUBEADM_CONFIG" >"$config"

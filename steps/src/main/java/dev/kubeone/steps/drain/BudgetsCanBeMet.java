@@ -18,7 +18,7 @@ public final class BudgetsCanBeMet implements Guard {
                         .map(budget -> blocker(
                                 "budget " + budget.name(),
                                 demand(budget) + ", so none of them can be evicted",
-                                "add replicas, relax the budget, or set drain.then: force with"
+                                "add replicas or relax the budget; if a controller releases it when the node is cordoned, add it to drain.releasedBudgets; otherwise set drain.then: force with"
                                         + " drain.forcedBy in the manifest"))
                         .toList();
     }
@@ -31,8 +31,12 @@ public final class BudgetsCanBeMet implements Guard {
                                 + "; its pods will be deleted, forced by "
                                 + view.manifest().drain().forcedBy())
                 : Stream.<String>empty();
+        var released = budgets(view)
+                .filter(budget -> demandsAll(budget) && isReleased(view, budget))
+                .map(budget -> "budget " + budget.name() + ": " + demand(budget)
+                        + "; the drain waits for its controller to release it after the cordon");
         return Stream.concat(
-                        past,
+                        Stream.concat(past, released),
                         budgets(view)
                                 .filter(budget -> !demandsAll(budget) && budget.allowed() == 0)
                                 .map(budget -> "budget " + budget.name() + " currently allows no disruptions: "
@@ -43,7 +47,14 @@ public final class BudgetsCanBeMet implements Guard {
     }
 
     private static Stream<BudgetFacts> never(ClusterView view) {
-        return budgets(view).filter(BudgetsCanBeMet::demandsAll);
+        return budgets(view).filter(budget -> demandsAll(budget) && !isReleased(view, budget));
+    }
+
+    private static boolean isReleased(ClusterView view, BudgetFacts budget) {
+        return view.facts().api().safety().contents().releasedBudgets().contains(budget.name())
+                || view.manifest().drain().releasedBudgets().stream()
+                        .anyMatch(pattern -> budget.name()
+                                .matches(pattern.replace(".", "\\.").replace("*", "[^/]*")));
     }
 
     private static Stream<BudgetFacts> budgets(ClusterView view) {

@@ -54,7 +54,8 @@ public final class Drain {
     }
 
     private static DrainPolicy forced(DrainPolicy planned, String who) {
-        return new DrainPolicy(0, 0, 0, Then.force, who, planned.emptyDir(), planned.unmanaged());
+        return new DrainPolicy(
+                0, 0, 0, Then.force, who, planned.emptyDir(), planned.unmanaged(), planned.releasedBudgets());
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,7 +30,43 @@ public final class DrainNode implements HostStep<DrainNode.Inputs> {
      * @param othersSeconds how long to wait for other nodes that stopped reporting, so that pods are not scheduled on
      *     them
      */
-    public record Inputs(String node, DrainPolicy policy, Optional<Integer> othersSeconds) {}
+    public record Inputs(String node, Rules rules, Optional<Integer> othersSeconds) {
+        public Inputs(String node, DrainPolicy policy, Optional<Integer> othersSeconds) {
+            this(
+                    node,
+                    new Rules(
+                            policy.waitSeconds(),
+                            policy.notifySeconds(),
+                            policy.retrySeconds(),
+                            policy.then(),
+                            policy.forcedBy(),
+                            policy.emptyDir(),
+                            policy.unmanaged()),
+                    othersSeconds);
+        }
+
+        public DrainPolicy policy() {
+            return new DrainPolicy(
+                    rules.waitSeconds(),
+                    rules.notifySeconds(),
+                    rules.retrySeconds(),
+                    rules.then(),
+                    rules.forcedBy(),
+                    rules.emptyDir(),
+                    rules.unmanaged(),
+                    List.of());
+        }
+    }
+
+    /** The fields of {@link DrainPolicy} that a running drain needs. Open runs store them, so a new one must be optional. */
+    public record Rules(
+            int waitSeconds,
+            int notifySeconds,
+            int retrySeconds,
+            DrainPolicy.Then then,
+            String forcedBy,
+            DrainPolicy.Pods emptyDir,
+            DrainPolicy.Pods unmanaged) {}
 
     @Override
     public String title() {

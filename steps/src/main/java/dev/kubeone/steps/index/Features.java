@@ -10,6 +10,7 @@ import dev.kubeone.steps.encryption.SecretsEncryption;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.OnHost;
 import dev.kubeone.steps.feature.Phase;
+import dev.kubeone.steps.files.CustomFiles;
 import dev.kubeone.steps.hardening.CisHardening;
 import dev.kubeone.steps.helm.HelmReleases;
 import dev.kubeone.steps.kubelet.FileRecord;
@@ -40,6 +41,7 @@ public final class Features {
             new PackageRepositories(),
             new BuiltInEndpoint(),
             new Containerd(),
+            new CustomFiles(),
             new KubernetesPackages(),
             new HostKubelet(),
             new KubeletCertificates(),

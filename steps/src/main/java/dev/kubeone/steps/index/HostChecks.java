@@ -20,6 +20,7 @@ public final class HostChecks {
             dev.kubeone.steps.network.NetworkCheck.NETWORK,
             dev.kubeone.steps.services.ServicesCheck.SERVICES,
             dev.kubeone.steps.dns.DnsCheck.DNS,
+            dev.kubeone.steps.files.CustomFilesCheck.FILES,
             dev.kubeone.steps.hardening.HardeningCheck.HARDENING,
             dev.kubeone.steps.adoption.AdoptionCheck.ADOPTION);
 

@@ -9,6 +9,7 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.apiserver.ControlPlaneFiles;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.kubeadm.PodPatches;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
@@ -55,7 +56,8 @@ public final class Join {
             String kubeadmConfig,
             String discovery,
             String apiServer,
-            Optional<String> staleNode) {}
+            Optional<String> staleNode,
+            PodPatches.Inputs patches) {}
 
     public Join(StepContext context, boolean controlPlane) {
         this.context = context;
@@ -79,7 +81,8 @@ public final class Join {
                         config.join(host),
                         config.discovery(),
                         host.controlPlane() ? KubeadmConfig.localServer(host.config()) : "",
-                        stale))
+                        stale,
+                        PodPatches.inputs(view, host)))
                 .policy(600, 4, !host.controlPlane())
                 .planned();
     }
@@ -87,7 +90,7 @@ public final class Join {
     static Script script() {
         return Script.file("join/join.sh")
                 .with("kubelet/kubelet-says.sh", "kubelet/static-pods.sh", "join/earlier-node.sh", "pki/bundle.sh")
-                .with("pki/user-files.sh");
+                .with("pki/user-files.sh", "kubeadm/patches.sh");
     }
 
     public StepResult run(Inputs inputs) {

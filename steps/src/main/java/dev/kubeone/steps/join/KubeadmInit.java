@@ -6,6 +6,7 @@ import dev.kubeone.steps.apiserver.ControlPlaneFiles;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.encryption.EncryptionSecrets;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.kubeadm.PodPatches;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
@@ -25,7 +26,8 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
             Encryption.Inputs encryption,
             Optional<String> endpoint,
             Optional<Integer> endpointPort,
-            Optional<String> seed) {}
+            Optional<String> seed,
+            PodPatches.Inputs patches) {}
 
     @Override
     public String title() {
@@ -56,7 +58,8 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
                         Encryption.inputs(view.manifest()),
                         Optional.of(view.manifest().apiEndpoint().host()),
                         Optional.of(view.manifest().apiEndpoint().port()),
-                        seed))
+                        seed,
+                        PodPatches.inputs(view, host)))
                 // Allows four minutes for kubeadm to start the API server and eight for the load balancer to detect it.
                 .policy(900, 3, false)
                 .interruptible()
@@ -72,6 +75,7 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
                         "pki/bundle.sh",
                         "pki/user-files.sh",
                         "kubeadm/render.sh",
+                        "kubeadm/patches.sh",
                         "packages/pull.sh",
                         "etcd/data/scratch.sh",
                         "join/found-etcd.sh",

@@ -4,6 +4,7 @@
 #          ENDPOINT, ENDPOINT_PORT   see endpoint/own-endpoint.sh
 #          SEED             optional directory with the pki and data/member of a restored backup
 #          AUDIT_POLICY, … API_SERVER_FILE_<n>   optional API server files, see write_api_server_files
+#          KUBEADM_PATCH_<n>   see kubeadm/patches.sh
 #          ENCRYPTION, and as a secret ENCRYPTION_CONFIGURATION: see encryption/encryption.sh
 # Effect:  a running control plane behind the endpoint. A crashed or failed attempt is resumed if the API server is
 #          already running, and is cleaned up otherwise.
@@ -11,6 +12,7 @@
 config=/etc/kubernetes/kubeone/kubeadm.yaml
 write_file "$config" 0600 "$KUBEADM_CONFIG" || true
 write_api_server_files
+write_patches
 if [[ -e $KUBEONE_STATE/initialized ]]; then
   if [[ -e /etc/kubernetes/admin.conf || -d /var/lib/etcd/member ]]; then
     echo "kubeone: the control plane is already initialized"

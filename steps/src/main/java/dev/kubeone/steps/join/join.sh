@@ -4,6 +4,7 @@
 #          DISCOVERY        content of the kubeconfig that it references, containing @@CA_DATA@@ and @@JOIN_TOKEN@@
 #          API_SERVER       address of this host's local API server; empty for workers
 #          AUDIT_POLICY, … API_SERVER_FILE_<n>   optional API server files, see write_api_server_files
+#          KUBEADM_PATCH_<n>   see kubeadm/patches.sh
 #          secret: JOIN_TOKEN, CA_DATA; for control planes PKI_ARCHIVE, the shared certificates as a base64 tar
 # Effect:  the node is a cluster member. A crashed or failed attempt of this script is cleaned up first.
 
@@ -21,9 +22,10 @@ elif [[ -e /etc/kubernetes/kubelet.conf || -d /var/lib/etcd/member ]]; then
   fail "this host has a cluster that kubeone did not create" "remove the host from the manifest, or adopt its cluster with apply --adopt"
 fi
 write_api_server_files
+write_patches
 try_kubelet_flags
 remove_earlier_node
-rm -rf "$KUBEONE_STATE/record" # left by a previous node
+rm -rf "$KUBEONE_STATE"/{record,files-before} # left by a previous node
 touch "$KUBEONE_STATE/join-started"
 if [[ -n ${PKI_ARCHIVE:-} ]]; then
   unpack_pki "$PKI_ARCHIVE"

@@ -1,11 +1,17 @@
 package dev.kubeone.steps.kubeadm;
 
+import dev.kubeone.catalog.releases.KubernetesRelease;
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.model.manifest.ControlPlaneComponents.Component;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.PodSettings;
+import dev.kubeone.model.manifest.PodSettings.Volume;
 import dev.kubeone.steps.apiserver.AdmissionConfiguration;
 import dev.kubeone.steps.apiserver.ApiServerFeature;
 import dev.kubeone.steps.apiserver.ApiServerFeatures;
 import dev.kubeone.steps.render.Yaml;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,11 +34,32 @@ public final class ComponentArguments {
 
     private final KubeOneCluster manifest;
 
-    ComponentArguments(KubeOneCluster manifest) {
+    public ComponentArguments(KubeOneCluster manifest) {
         this.manifest = manifest;
     }
 
-    List<Map<String, String>> apiServer() {
+    /** @param program such as "kube-scheduler" */
+    public static PodSettings settings(KubeOneCluster manifest, String program) {
+        return manifest.controlPlaneComponents().byField().entrySet().stream()
+                .filter(component ->
+                        ControlPlaneComponents.program(component.getKey()).equals(program))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("unknown control plane component: " + program))
+                .getValue();
+    }
+
+    /** Returns the name and value of each flag, with all values of a repeated one. */
+    List<Map<String, String>> of(String program) {
+        return switch (program) {
+            case ComponentFlags.API_SERVER -> apiServer();
+            case ComponentFlags.CONTROLLER_MANAGER -> controllerManager();
+            case ComponentFlags.SCHEDULER -> scheduler();
+            case ComponentFlags.ETCD -> etcd();
+            default -> throw new IllegalArgumentException("unknown control plane component: " + program);
+        };
+    }
+
+    private List<Map<String, String>> apiServer() {
         var arguments = new TreeMap<String, String>(Map.of(
                 "kubelet-certificate-authority",
                 "/etc/kubernetes/pki/ca.crt",
@@ -76,27 +103,52 @@ public final class ComponentArguments {
     }
 
     /** Returns the host paths to mount in the API server's pod. */
-    List<Map<String, Object>> apiServerVolumes() {
+    private List<Volume> apiServerVolumes() {
         var mounts = ApiServerFeatures.wanted(manifest).flatMap(feature -> feature.mounts(manifest));
         var admission = AdmissionConfiguration.wanted(manifest)
                 ? Stream.of(new ApiServerFeature.Mount("admission", AdmissionConfiguration.FOLDER, true, "Directory"))
                 : Stream.<ApiServerFeature.Mount>of();
         return Stream.concat(mounts, admission)
-                .map(mount -> volume(mount.name(), mount.path(), mount.readOnly(), mount.type()))
+                .map(mount -> new Volume(mount.name(), mount.path(), mount.path(), mount.readOnly(), mount.type()))
                 .toList();
     }
 
-    private static Map<String, Object> volume(String name, String path, boolean readOnly, String type) {
+    /** Returns the volumes that a component gets in addition to kubeadm's. */
+    public static List<Volume> volumes(KubeOneCluster manifest, String program) {
+        var ofFeatures = program.equals(ComponentFlags.API_SERVER)
+                ? new ComponentArguments(manifest).apiServerVolumes()
+                : List.<Volume>of();
+        return Stream.concat(ofFeatures.stream(), settings(manifest, program).extraVolumes().stream())
+                .toList();
+    }
+
+    /** Returns a component's part of kubeadm's ClusterConfiguration. */
+    Yaml.Fields put(Yaml.Fields block, String program) {
+        var named = new HashSet<String>();
+        var volumes = program.equals(ComponentFlags.ETCD) ? List.<Volume>of() : volumes(manifest, program);
+        // See PodPatches for the further values of a repeated flag, and for etcd's volumes.
+        return block.put(
+                        "extraArgs",
+                        of(program).stream()
+                                .filter(flag -> named.add(flag.get("name")))
+                                .toList())
+                .put(
+                        "extraVolumes",
+                        volumes.stream().map(ComponentArguments::volume).toList())
+                .put("extraEnvs", settings(manifest, program).extraEnvs());
+    }
+
+    private static Map<String, Object> volume(Volume volume) {
         return Yaml.fields()
-                .put("name", name)
-                .put("hostPath", path)
-                .put("mountPath", path)
-                .put("readOnly", readOnly)
-                .put("pathType", type)
+                .put("name", volume.name())
+                .put("hostPath", volume.hostPath())
+                .put("mountPath", volume.mountPath())
+                .put("readOnly", volume.readOnly())
+                .put("pathType", volume.pathType())
                 .map();
     }
 
-    List<Map<String, String>> controllerManager() {
+    private List<Map<String, String>> controllerManager() {
         var arguments =
                 new TreeMap<String, String>(Map.of("profiling", "false", "terminated-pod-gc-threshold", "1000"));
         var network = manifest.clusterNetwork();
@@ -109,14 +161,14 @@ public final class ComponentArguments {
         return own(arguments, manifest.controlPlaneComponents().controllerManager());
     }
 
-    List<Map<String, String>> scheduler() {
+    private List<Map<String, String>> scheduler() {
         return own(
                 new TreeMap<>(Map.of("profiling", "false")),
                 manifest.controlPlaneComponents().scheduler());
     }
 
-    List<Map<String, String>> etcd() {
-        var arguments = new TreeMap<String, String>();
+    private List<Map<String, String>> etcd() {
+        var arguments = new TreeMap<>(corruptionChecks());
         arguments.put(ComponentFlags.CLUSTER_STATE, ComponentFlags.EXISTING);
         var etcd = manifest.controlPlaneComponents().etcd();
         put(
@@ -128,7 +180,26 @@ public final class ComponentArguments {
         if (etcd.quotaBackendBytes() != null) {
             arguments.put("quota-backend-bytes", etcd.quotaBackendBytes().toString());
         }
-        return Yaml.arguments(arguments);
+        return overridden(arguments, etcd);
+    }
+
+    /**
+     * The leader compares the members' data after each compaction, and completely every four hours. etcd 3.6 knows both
+     * spellings, which an upgrade from 3.5 or to 3.7 needs.
+     */
+    public Map<String, String> corruptionChecks() {
+        var etcd = KubernetesReleases.bundled()
+                .of(manifest.versions().kubernetes())
+                .map(KubernetesRelease::etcd);
+        var own = manifest.controlPlaneComponents().etcd();
+        // etcd refuses both spellings of one setting.
+        var renamed = etcd.filter(tag -> tag.matches("3\\.[56]\\..*")).isEmpty()
+                || own.sets("corrupt-check-time")
+                || own.sets("feature-gates");
+        return renamed
+                ? Map.of(
+                        "feature-gates", "InitialCorruptCheck=true,CompactHashCheck=true", "corrupt-check-time", "240m")
+                : Map.of("experimental-compact-hash-check-enabled", "true", "experimental-corrupt-check-time", "240m");
     }
 
     /** @param arguments default flags, which the component's flags in the manifest override */
@@ -137,8 +208,15 @@ public final class ComponentArguments {
                 .map(gate -> gate.getKey() + "=" + gate.getValue())
                 .collect(Collectors.joining(","));
         put(arguments, "feature-gates", gates);
-        arguments.putAll(component.flags());
-        return Yaml.arguments(arguments);
+        return overridden(arguments, component);
+    }
+
+    private static List<Map<String, String>> overridden(Map<String, String> arguments, PodSettings settings) {
+        arguments.putAll(settings.flags());
+        settings.extraArgs().forEach(flag -> arguments.remove(flag.name()));
+        var extra = settings.extraArgs().stream()
+                .flatMap(flag -> Yaml.arguments(Map.of(flag.name(), flag.value())).stream());
+        return Stream.concat(Yaml.arguments(arguments).stream(), extra).toList();
     }
 
     private static void put(Map<String, String> to, String flag, String value) {

@@ -4,6 +4,8 @@ import dev.kubeone.model.facts.ComponentFacts;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.apiserver.ApiServerFeatures;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +23,13 @@ import org.jspecify.annotations.Nullable;
 public final class ComponentFlags {
     public static final String API_SERVER = "kube-apiserver";
 
-    private static final String CONTROLLER_MANAGER = "kube-controller-manager";
-    private static final String SCHEDULER = "kube-scheduler";
+    public static final String CONTROLLER_MANAGER = "kube-controller-manager";
+    public static final String SCHEDULER = "kube-scheduler";
     public static final String ETCD = "etcd";
-    private static final List<String> PARTS = List.of(API_SERVER, CONTROLLER_MANAGER, SCHEDULER, ETCD);
+    /** Separates the values of a repeated flag. */
+    public static final String THEN = ", then ";
+
+    public static final List<String> PARTS = List.of(API_SERVER, CONTROLLER_MANAGER, SCHEDULER, ETCD);
 
     /** kubeadm's defaults for commonly customized flags. */
     private static final Map<String, Map<String, String>> USUAL = Map.of(
@@ -54,22 +59,19 @@ public final class ComponentFlags {
         return flags != null && seen.versions().containsKey(ETCD) && !EXISTING.equals(flags.get(CLUSTER_STATE));
     }
 
-    /** Returns the desired flags by component and name. */
-    public static Map<String, Map<String, String>> wanted(KubeOneCluster manifest) {
-        return PARTS.stream().collect(Collectors.toMap(part -> part, part -> wanted(manifest, part)));
+    /** Returns what an observer reports on an up-to-date host, by component. */
+    public static Map<String, Map<String, String>> wanted(ClusterView view, HostView host) {
+        return PARTS.stream().collect(Collectors.toMap(part -> part, part -> {
+            var flags = wanted(view.manifest(), part);
+            flags.put(PodPatches.ANNOTATION, PodPatches.annotation(view, host, part));
+            flags.remove(PodPatches.ANNOTATION, "");
+            return flags;
+        }));
     }
 
     /** Returns the desired flags of a component by name. */
     public static Map<String, String> wanted(KubeOneCluster manifest, String part) {
-        var arguments = new ComponentArguments(manifest);
-        var flags = named(
-                switch (part) {
-                    case API_SERVER -> arguments.apiServer();
-                    case CONTROLLER_MANAGER -> arguments.controllerManager();
-                    case SCHEDULER -> arguments.scheduler();
-                    case ETCD -> arguments.etcd();
-                    default -> throw new IllegalArgumentException("unknown control plane component: " + part);
-                });
+        var flags = named(new ComponentArguments(manifest).of(part));
         USUAL.getOrDefault(part, Map.of()).forEach(flags::putIfAbsent);
         return flags;
     }
@@ -79,7 +81,7 @@ public final class ComponentFlags {
                 .collect(Collectors.toMap(
                         argument -> argument.get("name"),
                         argument -> argument.get("value"),
-                        (first, last) -> last,
+                        (first, last) -> first + THEN + last,
                         TreeMap::new));
     }
 
@@ -102,12 +104,21 @@ public final class ComponentFlags {
         return Stream.concat(features, wanted.keySet().stream()).distinct().toList();
     }
 
+    /** Compares the observed flags and other settings of a component with the manifest. */
+    public static List<Difference> differences(String part, Map<String, String> seen, ClusterView view, HostView host) {
+        var others = PodPatches.differences(
+                part, seen.getOrDefault(PodPatches.ANNOTATION, ""), PodPatches.annotation(view, host, part));
+        return Stream.concat(differences(part, seen, view.manifest()).stream(), others.stream())
+                .toList();
+    }
+
     /** Compares the observed flags of a component with the manifest. */
-    public static List<Difference> differences(String part, Map<String, String> seen, KubeOneCluster manifest) {
+    static List<Difference> differences(String part, Map<String, String> seen, KubeOneCluster manifest) {
         var wanted = wanted(manifest, part);
         var usual = USUAL.getOrDefault(part, Map.of());
         var names = new TreeSet<>(wanted.keySet());
         names.addAll(seen.keySet());
+        names.remove(PodPatches.ANNOTATION);
         var differences = new ArrayList<Difference>();
         for (var name : names) {
             var is = seen.get(name);

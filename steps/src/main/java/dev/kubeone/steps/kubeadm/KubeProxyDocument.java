@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubeadm;
 
+import dev.kubeone.model.manifest.FreeForm;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.KubeProxy;
 import dev.kubeone.steps.render.Yaml;
@@ -15,7 +16,8 @@ public final class KubeProxyDocument {
                 .put("apiVersion", "kubeproxy.config.k8s.io/v1alpha1")
                 .put("kind", "KubeProxyConfiguration")
                 .put("clusterCIDR", podSubnets);
-        return settings(document, manifest.clusterNetwork().kubeProxy());
+        var proxy = manifest.clusterNetwork().kubeProxy();
+        return FreeForm.merged(settings(document, proxy), proxy.extraConfig());
     }
 
     /**
@@ -25,7 +27,9 @@ public final class KubeProxyDocument {
     public static Map<String, Object> stated(KubeOneCluster manifest) {
         var proxy = manifest.clusterNetwork().kubeProxy();
         var said = proxy.ipvs() != null || proxy.nftables() != null || proxy.iptables() != null;
-        return proxy.skipInstallation() || !said ? Map.of() : settings(Yaml.fields(), proxy);
+        return proxy.skipInstallation()
+                ? Map.of()
+                : FreeForm.merged(said ? settings(Yaml.fields(), proxy) : Map.of(), proxy.extraConfig());
     }
 
     private static Map<String, Object> settings(Yaml.Fields document, KubeProxy proxy) {

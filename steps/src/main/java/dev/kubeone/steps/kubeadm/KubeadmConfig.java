@@ -28,6 +28,7 @@ public final class KubeadmConfig {
     /** The path to which the join script writes {@link #discovery()}. */
     private static final String DISCOVERY_FILE = "/run/kubeone-discovery.conf";
 
+    private final ClusterView view;
     private final KubeOneCluster manifest;
     private final String api;
     private final List<String> moreNames;
@@ -39,6 +40,7 @@ public final class KubeadmConfig {
     /** @param moreNames for the API server certificate, in addition to those in the manifest */
     public KubeadmConfig(ClusterView view, List<String> moreNames) {
         this.moreNames = List.copyOf(moreNames);
+        this.view = view;
         this.manifest = view.manifest();
         this.api = KubernetesReleases.bundled().kubeadmApi(view.version());
     }
@@ -110,7 +112,8 @@ public final class KubeadmConfig {
                 .put("apiVersion", api)
                 .put("kind", "JoinConfiguration")
                 .put("discovery", Yaml.fields().put("file", Yaml.fields().put("kubeConfigPath", DISCOVERY_FILE)))
-                .put("nodeRegistration", registration(host));
+                .put("nodeRegistration", registration(host))
+                .put("patches", patches(host));
         if (host.controlPlane()) {
             document.put("controlPlane", Yaml.fields().put("localAPIEndpoint", localEndpoint(host)));
         }
@@ -131,12 +134,17 @@ public final class KubeadmConfig {
                 .put("bootstrapTokens", List.of(Map.of("ttl", "1m0s")))
                 .put("localAPIEndpoint", localEndpoint(host))
                 .put("nodeRegistration", registration(host))
+                .put("patches", patches(host))
                 .put(
                         "skipPhases",
                         manifest.clusterNetwork().kubeProxy().skipInstallation()
                                 ? List.of("addon/kube-proxy", "show-join-command")
                                 : List.of("show-join-command"))
                 .map();
+    }
+
+    private Map<String, String> patches(HostView host) {
+        return PodPatches.files(view, host).isEmpty() ? Map.of() : Map.of("directory", PodPatches.DIRECTORY);
     }
 
     private static Map<String, Object> localEndpoint(HostView host) {
@@ -207,25 +215,24 @@ public final class KubeadmConfig {
                                 .put("podSubnet", podSubnets())
                                 .put("serviceSubnet", joined(network.serviceSubnet(), network.serviceSubnetIPv6()))
                                 .put("dnsDomain", network.serviceDomainName()))
+                .put("featureGates", manifest.kubeadm().featureGates())
+                .put("encryptionAlgorithm", manifest.kubeadm().encryptionAlgorithm())
                 .put(
                         "apiServer",
-                        Yaml.fields()
-                                .put("certSANs", List.copyOf(names()))
-                                .put("extraArgs", arguments.apiServer())
-                                .put("extraVolumes", arguments.apiServerVolumes()))
-                .put("controllerManager", Yaml.fields().put("extraArgs", arguments.controllerManager()))
-                .put("scheduler", Yaml.fields().put("extraArgs", arguments.scheduler()))
-                .put("etcd", etcd(arguments.etcd()))
+                        arguments.put(Yaml.fields().put("certSANs", List.copyOf(names())), ComponentFlags.API_SERVER))
+                .put("controllerManager", arguments.put(Yaml.fields(), ComponentFlags.CONTROLLER_MANAGER))
+                .put("scheduler", arguments.put(Yaml.fields(), ComponentFlags.SCHEDULER))
+                .put("etcd", etcd(arguments))
                 .put("dns", dns(manifest.features().coreDNS().imageRepository()))
                 .map();
     }
 
-    private Map<String, Object> etcd(List<Map<String, String>> arguments) {
+    private Map<String, Object> etcd(ComponentArguments arguments) {
         var tag = manifest.controlPlaneComponents()
                 .etcd()
                 .imageTag(manifest.versions().kubernetes());
         return Yaml.fields()
-                .put("local", Yaml.fields().put("imageTag", tag.orElse("")).put("extraArgs", arguments))
+                .put("local", arguments.put(Yaml.fields().put("imageTag", tag.orElse("")), ComponentFlags.ETCD))
                 .map();
     }
 

@@ -16,6 +16,7 @@ public final class KubeadmSettings {
 
     /** Defaults that kubeadm sets in every cluster. See its componentconfigs/kubelet.go. */
     private static final Set<String> OF_KUBEADM = Set.of(
+            "encryptionAlgorithm: RSA-2048",
             "kubelet.authentication.webhook.enabled: true",
             "kubelet.authentication.x509.clientCAFile: /etc/kubernetes/pki/ca.crt",
             "kubelet.authorization.mode: Webhook",
@@ -24,6 +25,14 @@ public final class KubeadmSettings {
             "kubelet.healthzPort: 10248",
             "kubelet.resolvConf: /run/systemd/resolve/resolv.conf",
             "kubelet.staticPodPath: /etc/kubernetes/manifests");
+
+    private static final List<String> OF_CLUSTER = List.of(
+            "featureGates",
+            "encryptionAlgorithm",
+            "etcd.local.serverCertSANs",
+            "etcd.local.peerCertSANs",
+            "dns.imageTag",
+            "dns.disabled");
 
     /** Fields that may contain credentials, and durations that Go formats differently from the manifest. */
     private static final Pattern BY_NAME = Pattern.compile("kubelet\\.(staticPodURL.*|image\\w+GCAge)");
@@ -51,7 +60,8 @@ public final class KubeadmSettings {
                         Stream.of(".extraArgs", ".extraVolumes", ".extraEnvs").map(component::concat))
                 .flatMap(
                         list -> flags(document.at("/" + list.replace('.', '/'))).map(name -> list + ": " + name));
-        return Stream.of(names, flags, leaves("kubelet", Yaml.read(kubeletConfiguration)))
+        var own = OF_CLUSTER.stream().flatMap(path -> leaves(path, document.at("/" + path.replace('.', '/'))));
+        return Stream.of(names, flags, own, leaves("kubelet", Yaml.read(kubeletConfiguration)))
                 .flatMap(part -> part)
                 .filter(setting -> !OF_KUBEADM.contains(setting))
                 .distinct()

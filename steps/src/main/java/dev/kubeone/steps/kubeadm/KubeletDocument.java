@@ -54,7 +54,8 @@ final class KubeletDocument {
                 .put("imageGCLowThresholdPercent", kubelet.imageGCLowThresholdPercent())
                 .put("imageMinimumGCAge", kubelet.imageMinimumGCAge())
                 .put("imageMaximumGCAge", kubelet.imageMaximumGCAge())
-                .put("podPidsLimit", kubelet.podPidsLimit());
+                .put("podPidsLimit", kubelet.podPidsLimit())
+                .put("clusterDNS", manifest.clusterNetwork().clusterDNS());
     }
 
     /** Adds the fields that kubeadm derives from the cluster network: the domain and the tenth Service address. */
@@ -63,7 +64,7 @@ final class KubeletDocument {
         var document = new LinkedHashMap<>(of(manifest));
         document.put("clusterDomain", network.serviceDomainName());
         Cidr.parse(network.serviceSubnet())
-                .ifPresent(services -> document.putIfAbsent("clusterDNS", services.ipv4At(10)));
+                .ifPresent(services -> document.putIfAbsent("clusterDNS", List.of(services.ipv4At(10))));
         return document;
     }
 }

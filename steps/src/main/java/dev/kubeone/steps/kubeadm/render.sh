@@ -7,7 +7,7 @@
 # a configuration from an older release or another tool.
 render_phase() {
   install -d -m 700 "$2"
-  KUBEADM_INIT_DRYRUN_DIR=$2 kubeadm init phase "${@:3}" --config "$1" --dry-run >/dev/null
+  KUBEADM_INIT_DRYRUN_DIR=$2 kubeadm init phase "${@:3}" --config "$1" --dry-run >/dev/null || return
   # Depending on the release, kubeadm writes to a subdirectory.
   find "$2" -mindepth 2 -name '*.yaml' -exec mv -t "$2" {} +
   if [[ $3 == etcd ]]; then never_found "$2/etcd.yaml"; fi

@@ -26,12 +26,14 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
      * @param node the node to taint until a cloud controller manager initializes it, as if it had registered with the
      *     flag
      * @param requestCertificate present if the kubelet of an adopted node signs its own serving certificate
+     * @param resetManagers present if the checkpoints of the CPU and memory managers become invalid
      */
     public record Inputs(
             String kubeletSettings,
             Optional<String> cloudProvider,
             Optional<String> node,
-            Optional<Boolean> requestCertificate) {}
+            Optional<Boolean> requestCertificate,
+            Optional<Boolean> resetManagers) {}
 
     @Override
     public String title() {
@@ -41,9 +43,7 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var settings = KubeletSettings.of(view.manifest(), host.config());
-        var lacksFlag = view.manifest().cloudProvider().external()
-                && host.member()
-                && host.facts().cluster().cloudProvider().isEmpty();
+        var lacksFlag = lacksCloudFlag(view, host);
         var selfSigned = AdoptionCheck.ADOPTION.of(host).selfSignedKubelet();
         var differences = new ArrayList<Difference>();
         ManagedFiles.differing(host, KubeletSettings.PATH, settings).ifPresent(differences::add);
@@ -60,15 +60,33 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
                                 settings,
                                 lacksFlag ? Optional.of(EXTERNAL) : Optional.empty(),
                                 lacksFlag ? Optional.of(host.nodeName()) : Optional.empty(),
-                                selfSigned ? Optional.of(true) : Optional.empty()))
-                        .policy(300, 4, false)
+                                selfSigned ? Optional.of(true) : Optional.empty(),
+                                drainReason(view, host).map(reason -> true)))
+                        .policy(420, 4, false)
                         .mayInterrupt(host.facts().cluster().kubeletConf())
                         .planned();
     }
 
+    /** Whether the step adds the flag, and taints the node until a cloud controller manager runs. */
+    public static boolean lacksCloudFlag(ClusterView view, HostView host) {
+        return view.manifest().cloudProvider().external()
+                && host.member()
+                && host.facts().cluster().cloudProvider().isEmpty();
+    }
+
+    @Override
+    public Optional<String> drainReason(ClusterView view, HostView host) {
+        return host.member()
+                        && ResourceManagers.change(
+                                KubeletCheck.KUBELET.of(host), KubeletSettings.of(view.manifest(), host.config()))
+                ? Optional.of("the kubelet's CPU or memory manager changes")
+                : Optional.empty();
+    }
+
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("kubelet/record.sh");
+        return Script.of(getClass())
+                .with("kubelet/record.sh", "kubelet/restart.sh", "kubelet/checkpoints.sh", "files/undo.sh");
     }
 
     @Override

@@ -3,18 +3,16 @@
 # Inputs:  KUBELET_SETTINGS   content of the drop-in file
 #          CLOUD_PROVIDER     optional: value of --cloud-provider for a node whose kubelet lacks the flag
 #          REQUEST_CERTIFICATE   optional: the kubelet must get its serving certificate from the cluster CA
-# Effect:  writes the file; on a node, the kubelet has loaded it
+#          RESET_MANAGERS     optional: the node is drained, and its CPU or memory manager changes
+# Effect:  writes the file; on a node, the kubelet has loaded it, or runs with its previous settings again
 
 folder=/etc/kubernetes/kubelet.conf.d
 flags=/var/lib/kubelet/kubeadm-flags.env
-healthy() { [[ $(curl -s --noproxy '*' --max-time 2 http://127.0.0.1:10248/healthz) == ok ]]; }
 
-# The kubelet logs this when it has the pods of the API server too. No endpoint reports it without credentials.
-knows_all_pods() {
-  [[ $(journalctl -o cat "_SYSTEMD_INVOCATION_ID=$(systemctl show --property InvocationID --value kubelet)") == \
-    *'Finished populating initial desired state of world'* ]]
-}
-
+if [[ -s $flags ]]; then
+  for path in "$folder/10-kubeone.conf" "$flags"; do keep_file settings "$path"; done
+  if [[ -n ${RESET_MANAGERS:-} ]]; then drop_checkpoints; fi
+fi
 write_file "$folder/10-kubeone.conf" 0644 "$KUBELET_SETTINGS" as-it-is || true
 if [[ -n ${REQUEST_CERTIFICATE:-} ]]; then request_serving_certificate; fi
 if [[ ! -s $flags ]]; then exit 0; fi
@@ -27,14 +25,17 @@ if [[ -n ${CLOUD_PROVIDER:-} && $arguments != *--cloud-provider=* ]]; then
 fi
 if write_file "$flags" 0644 "$arguments"$'\n' as-it-is; then record_anew "$flags"; fi
 
-since=$(systemctl show --property ActiveEnterTimestamp --value kubelet)
-if [[ -z $since || -n $(find "$folder" "$flags" -newermt "$since" -print -quit) ]]; then
-  systemctl restart kubelet
-  wait_until 120 "the kubelet" healthy ||
-    fail "the kubelet did not become healthy with this host's settings" "check its log: journalctl -u kubelet"
-  # Until then, the kubelet does not stop a static pod whose manifest the next step replaces.
-  if [[ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]] && ! wait_until 30 "the kubelet to list its pods" knows_all_pods; then
-    echo "kubeone: the kubelet has not reported that it knows all its pods"
+since=$(kubelet_property ActiveEnterTimestamp)
+if [[ -z $since || -n $(find "$folder" "$flags" -newermt "$since" -print -quit) ]] || ! kubelet_responds; then
+  why=$(restart_kubelet)
+  if [[ -n $why ]]; then
+    put_files_back settings
+    record_anew "$flags"
+    if [[ -n ${RESET_MANAGERS:-} ]]; then drop_checkpoints; fi
+    if [[ -z $(restart_kubelet) ]]; then answers="and it runs"; else answers="but it does not run either"; fi
+    fail --decision "the kubelet did not start with this host's settings; its previous ones were restored, $answers: $why" \
+      "check journalctl -u kubelet on the host, fix the kubelet settings in the manifest, cancel this run, then run kubeone-client apply"
   fi
   changed "kubelet restarted"
 fi
+forget_files settings

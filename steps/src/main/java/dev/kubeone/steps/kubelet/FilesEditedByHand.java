@@ -7,8 +7,7 @@ import java.util.List;
 
 /** Warns that an upgrade overwrites manual changes to static pod manifests and to the kubelet configuration. */
 public final class FilesEditedByHand implements Guard {
-    static final String KUBELET_FIX =
-            "kubeletConfig or, if it has no such field, in the file /etc/kubernetes/kubelet.conf.d/50-own.conf on each node";
+    static final String KUBELET_FIX = "kubeletConfig";
 
     private static final String MANIFESTS = "/etc/kubernetes/manifests/";
     private static final String KUBELET = "/var/lib/kubelet/config.yaml";

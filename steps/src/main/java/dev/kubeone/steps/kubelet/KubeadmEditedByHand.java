@@ -5,6 +5,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Warns that an upgrade regenerates the kubeadm configuration from the manifest, which discards manual changes. */
 public final class KubeadmEditedByHand implements Guard {
@@ -15,6 +16,11 @@ public final class KubeadmEditedByHand implements Guard {
             return List.of();
         }
         lost.removeAll(new KubeadmConfig(view).settings());
+        // The drop-in files have these.
+        view.manifest().hosts().stream()
+                .flatMap(host -> host.kubelet().orElse(view.manifest().kubeletConfig()).extraConfig().keySet().stream())
+                .forEach(field ->
+                        lost.removeIf(setting -> setting.matches("kubelet\\." + Pattern.quote(field) + "([.:].*)?")));
         return lost.isEmpty()
                 ? List.of()
                 : List.of(

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubelet;
 
+import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
@@ -29,7 +30,11 @@ public final class KubeletCheck extends HostCheck<KubeletCheck.Facts> {
             List<DropIn> dropIns,
             List<String> otherPods,
             List<StoppedPod> stoppedPods,
-            List<Duplicate> duplicatePods) {}
+            List<Duplicate> duplicatePods,
+            Optional<Managers> managers) {}
+
+    /** The settings of the CPU and memory managers as JSON, if a file names a policy. */
+    public record Managers(String running, String withoutDropIn) {}
 
     /** From KUBELET_EXTRA_ARGS. */
     public record Flag(String text, String file) {}
@@ -52,6 +57,11 @@ public final class KubeletCheck extends HostCheck<KubeletCheck.Facts> {
     @Override
     public Script collector() {
         return super.collector().with("kubelet/kubelet-runs.sh", "kubelet/static-pods.sh", "join/earlier-node.sh");
+    }
+
+    @Override
+    public List<CheckFact> derived(List<String> report) {
+        return ResourceManagers.facts(report);
     }
 
     private Optional<Problem> duplicate(ClusterView view, HostView host) {

@@ -30,6 +30,13 @@ else
   done
 fi
 
+configuration=(/var/lib/kubelet/config.yaml /etc/kubernetes/kubelet.conf.d/*.conf)
+if grep -qs ManagerPolicy "${configuration[@]}"; then
+  for path in "${configuration[@]}"; do
+    if [[ -s $path ]]; then say report.kubelet "$path $(base64 -w 0 "$path")"; fi
+  done
+fi
+
 manifests=/etc/kubernetes/manifests
 # shellcheck disable=SC2154 # of kubelet/static-pods.sh
 for name in "${control_plane[@]}"; do

@@ -22,4 +22,10 @@ public interface ControlPlanes {
 
     /** Returns the cluster-wide KubeletConfiguration as YAML, or "" if there is none. */
     String kubeletConfiguration();
+
+    /** Returns CoreDNS's configuration, or "" if there is none. */
+    String corefile();
+
+    /** Returns the image of CoreDNS, or "" if it is not deployed. */
+    String dnsImage();
 }

@@ -11,8 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The workers that an upgrade skips from the start, for the same reasons that would quarantine them during the run. If
- * they exceed the failure budget, none is quarantined and guards block the run.
+ * The workers that a run skips from the start.
  *
  * @param view the cluster without these workers
  * @param hosts the reason for each, by display name
@@ -30,16 +29,32 @@ public record Quarantine(ClusterView view, Map<String, Failure> hosts) {
     public Stream<String> warnings() {
         return hosts.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .map(host ->
-                        host.getKey() + " is quarantined: " + host.getValue().why()
-                                + "; the other hosts are upgraded now, and a later run upgrades this one");
+                .map(host -> host.getKey() + " is quarantined: "
+                        + host.getValue().why().replaceFirst("\\.$", "")
+                        + "; the run continues without it, and a later apply completes it");
     }
 
+    /** For a run that does not need its workers: skips those that are unreachable. */
+    public static Quarantine ofUnreachable(ClusterView view) {
+        var dead = new TreeMap<String, Failure>();
+        view.workers().stream()
+                .filter(host -> !host.facts().reachable())
+                .forEach(host -> dead.put(host.name(), host.facts().silence()));
+        return without(view, dead);
+    }
+
+    /**
+     * For an upgrade: skips workers for the same reasons as during the run. If they exceed the failure budget, none is
+     * skipped and guards block the run.
+     */
     public static Quarantine of(ClusterView view) {
         var dead = new TreeMap<String, Failure>();
         view.workers().forEach(host -> why(view, host).ifPresent(failure -> dead.put(host.name(), failure)));
-        if (dead.isEmpty()
-                || dead.size() > WorkerGroups.rollout(view.manifest()).failureBudget()) {
+        return dead.size() > WorkerGroups.rollout(view.manifest()).failureBudget() ? none(view) : without(view, dead);
+    }
+
+    private static Quarantine without(ClusterView view, Map<String, Failure> dead) {
+        if (dead.isEmpty()) {
             return none(view);
         }
         var others = view.hosts().stream()

@@ -10,6 +10,7 @@ import dev.kubeone.model.facts.HostFacts.Software;
 import dev.kubeone.model.facts.RecordFacts;
 import dev.kubeone.model.facts.RecordFacts.FileDrift;
 import dev.kubeone.steps.index.HostChecks;
+import dev.kubeone.steps.kubeadm.ComponentFlags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -185,7 +186,10 @@ public final class HostFactsParser {
         var map = new TreeMap<String, String>();
         values.forEach((key, list) -> {
             if (key.startsWith(prefix)) {
-                map.put(key.substring(prefix.length()), list.get(0).strip());
+                var all = prefix.startsWith("flag.") ? list : list.subList(0, 1);
+                map.put(
+                        key.substring(prefix.length()),
+                        String.join(ComponentFlags.THEN, all).strip());
             }
         });
         return map;

@@ -10,12 +10,14 @@ import dev.kubeone.model.facts.SafetyFacts.BudgetFacts;
 import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
 import dev.kubeone.model.manifest.DrainPolicy;
 import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.steps.dns.DnsMigration;
 import dev.kubeone.steps.drain.Drain;
 import dev.kubeone.steps.etcd.report.MemberReport;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.kubeadm.KubeadmSettings;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.pods.Budget;
+import dev.kubeone.steps.kubernetes.pods.NodePod;
 import dev.kubeone.steps.kubernetes.pods.Workload;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Parallel;
@@ -50,8 +52,11 @@ public final class SafetyObserver {
             etcd.add(state.etcd());
             deprecated.addAll(state.deprecatedApis());
         }
+        var pods = new TreeMap<String, List<NodePod>>();
+        nodes.forEach(node -> pods.put(node.name(), api.drains().podsOn(node.name())));
+        var budgets = api.drains().budgets();
         return new SafetyFacts(
-                budgets(api),
+                budgets(budgets),
                 unavailable(api),
                 deprecated,
                 etcd,
@@ -59,24 +64,38 @@ public final class SafetyObserver {
                 api.workloads().webhooksOnOneNode(),
                 kubeadmSettings(api),
                 api.workloads().whyNoControlPlanePods(),
-                forbidden(api, nodes, drain));
+                forbidden(pods, drain),
+                contents(
+                        api,
+                        budgets,
+                        pods.values().stream().flatMap(List::stream).toList()));
     }
 
     /** Only the state of etcd, which needs nothing but SSH. */
     public SafetyFacts withoutApi(List<HostConfig> controlPlanes) {
         var etcd = states(controlPlanes).stream().map(ControlPlaneState::etcd).toList();
-        return new SafetyFacts(List.of(), List.of(), List.of(), etcd, List.of(), List.of(), List.of(), "", Map.of());
+        return SafetyFacts.NONE.withEtcd(etcd);
     }
 
-    private static Map<String, List<String>> forbidden(ClusterApi api, List<NodeFacts> nodes, DrainPolicy policy) {
+    private static Map<String, List<String>> forbidden(Map<String, List<NodePod>> pods, DrainPolicy policy) {
         var found = new TreeMap<String, List<String>>();
-        for (var node : nodes) {
-            var reasons = Drain.forbidden(api.drains().podsOn(node.name()), policy);
-            if (!reasons.isEmpty()) {
-                found.put(node.name(), reasons);
-            }
-        }
+        pods.forEach((node, there) -> found.put(node, Drain.forbidden(there, policy)));
+        found.values().removeIf(List::isEmpty);
         return found;
+    }
+
+    private static SafetyFacts.Contents contents(ClusterApi api, List<Budget> budgets, List<NodePod> pods) {
+        var released = budgets.stream()
+                .filter(budget -> budget.allowed() == 0 && budget.mayBeReleased(pods))
+                .map(Budget::key)
+                .sorted()
+                .limit(MOST)
+                .toList();
+        return new SafetyFacts.Contents(
+                released,
+                api.drains().localVolumes(),
+                DnsMigration.plugins(api.controlPlanes().corefile()),
+                api.controlPlanes().dnsImage());
     }
 
     /** In parallel, so that slow hosts do not add up to the activity's timeout. */
@@ -122,8 +141,8 @@ public final class SafetyObserver {
         }
     }
 
-    private static List<BudgetFacts> budgets(ClusterApi api) {
-        return api.drains().budgets().stream()
+    private static List<BudgetFacts> budgets(List<Budget> budgets) {
+        return budgets.stream()
                 .filter(budget -> budget.expected() > 0)
                 .sorted(Comparator.comparing(Budget::key))
                 .limit(MOST)

@@ -108,7 +108,9 @@ while read -r program names; do
   names+=$(sed -n "s/^$program /|/p" /var/lib/kubeone/program-flags 2>/dev/null | tr -d '\n' || true)
   while read -r flag; do
     say "flag.$program.${flag%%=*}" "${flag#*=}"
-  done < <(sed -nE "s/^ +- ['\"]?--(($names)=.*)\$/\1/p" "$kubernetes/manifests/$program.yaml" | sed "s/['\"]\$//")
+  done < <(sed -nE "s/^ +- ['\"]?--(($names)=.*)\$/\1/p" "$kubernetes/manifests/$program.yaml" | sed "s/['\"]\$//; s/''/'/g")
+  # See kubeadm/PodPatches.java.
+  sed -nE "s|^ +(kubeone.io/settings): (.*)|@flag.$program.\1=\2|p" "$kubernetes/manifests/$program.yaml"
 done <<<"$FLAGS"
 encryption=$kubernetes/pki/kubeone/encryption.yaml
 if [[ -s $encryption ]]; then

@@ -91,8 +91,8 @@ public final class HostFiles {
         return text.toString();
     }
 
-    public static String journald() {
-        return HEADER + "[Journal]\nSystemMaxUse=5G\n";
+    public static String journald(KubeOneCluster manifest) {
+        return HEADER + "[Journal]\nSystemMaxUse=" + manifest.journald().systemMaxUse() + "\n";
     }
 
     /**

@@ -62,7 +62,7 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                                 manifest.name(),
                                 HostFiles.modules(),
                                 HostFiles.sysctl(manifest, host),
-                                HostFiles.journald(),
+                                HostFiles.journald(view.manifest()),
                                 proxy,
                                 HostFiles.packageProxy(manifest, host.family()),
                                 Optional.of(manifest.hostPolicy().firewall().name()),
@@ -93,7 +93,7 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
         var files = Stream.of(
                         ManagedFiles.differing(host, HostFiles.MODULES, HostFiles.modules()),
                         ManagedFiles.differing(host, HostFiles.SYSCTL, HostFiles.sysctl(manifest, host)),
-                        ManagedFiles.differing(host, HostFiles.JOURNALD, HostFiles.journald()),
+                        ManagedFiles.differing(host, HostFiles.JOURNALD, HostFiles.journald(manifest)),
                         ManagedFiles.differing(host, HostFiles.PROXY_ENV, proxy))
                 .flatMap(Optional::stream);
         return Stream.of(machine(host), files, firewall(manifest, host))

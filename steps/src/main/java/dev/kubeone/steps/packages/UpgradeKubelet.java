@@ -63,7 +63,7 @@ public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, Sc
     @Override
     public Script script(String variant) {
         return InstallKubernetes.installing(variant)
-                .then(Script.of(getClass()).with("etcd/etcd.sh", "etcd/leadership.sh"));
+                .then(Script.of(getClass()).with("etcd/etcd.sh", "etcd/leadership.sh", "kubelet/checkpoints.sh"));
     }
 
     @Override

@@ -55,6 +55,7 @@ if [[ ${ENDS_STATIC_PODS:-false} == true ]] && ! runs_new_program; then
   wait
   end etcd 30
 fi
+if checkpoints_are_stale; then drop_checkpoints; fi
 systemctl restart kubelet
 before=$(restarts)
 if ! wait_until 120 "the kubelet" settled || ! healthy; then

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.pki;
 
+import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.ClusterView;
@@ -21,6 +22,7 @@ public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
      * @param kubeletUser the user in kubelet.conf, if that is not the node
      * @param replacedTokenKey the API server's service account key, if the tokens of pods were signed with another one
      * @param absentCaKeys on a control plane; an external CA has no key on the hosts
+     * @param credentialPods the manifests of the user's static pods that mount kubeconfigs or certificates
      */
     public record Facts(
             List<MissingKey> missingKeys,
@@ -28,7 +30,9 @@ public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
             Optional<String> kubeletUser,
             Optional<String> replacedTokenKey,
             Optional<Rotation> rotation,
-            List<String> absentCaKeys) {}
+            List<String> absentCaKeys,
+            boolean embeddedKubeletCertificate,
+            List<String> credentialPods) {}
 
     /** What a control plane has recorded about a rotation; see {@link OpenRotation}. */
     public record Rotation(String credential, String state) {}
@@ -41,13 +45,14 @@ public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
         guard(
                 Scope.CONFIGURE,
                 new AdminCredentials(),
-                HostGuard.of("AuthorityKeys", this::missingKey),
+                HostGuard.of(
+                        "AuthorityKeys", (view, host) -> missingKey(view, host).or(() -> externalCa(view, host))),
                 new RotationPending());
     }
 
     @Override
     public Script collector() {
-        return super.collector().with("pki/certificates.sh");
+        return super.collector().with("pki/certificates.sh", "kubelet/static-pods.sh");
     }
 
     /** A running component does not notice that its key is gone, but cannot restart. */
@@ -59,6 +64,24 @@ public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
                         view.controlPlanes().size() == 1
                                 ? "restore it from a backup"
                                 : "restore it from another control plane or from a backup"));
+    }
+
+    private Optional<Problem> externalCa(ClusterView view, HostView host) {
+        return of(host).absentCaKeys().stream()
+                .findFirst()
+                .filter(key -> Ownership.isForeign(view))
+                .map(key -> new Problem(
+                        key
+                                + " is missing; without the keys of its CAs, a cluster gets no backups, kubelet certificates or new control planes",
+                        "copy the keys to every control plane; a cluster with an external CA cannot be adopted"));
+    }
+
+    /** Names the user's static pods that restart when the credentials of these hosts change. */
+    public Stream<String> restartedPods(List<HostView> hosts) {
+        return hosts.stream()
+                .flatMap(host -> of(host).credentialPods().stream()
+                        .map(path -> host.name() + ": the static pod in " + path
+                                + " mounts credentials from /etc/kubernetes and is restarted when they change"));
     }
 
     Stream<String> untrusted(HostView host) {

@@ -123,7 +123,8 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("controlplane/api-server.sh", "kubelet/respawn.sh", "pki/bundle.sh");
+        return Script.of(getClass())
+                .with("controlplane/api-server.sh", "kubelet/respawn.sh", "pki/bundle.sh", "pki/user-pods.sh");
     }
 
     @Override

@@ -56,5 +56,6 @@ if [[ -e $restart_due ]]; then
   respawn kube-controller-manager kube-scheduler
   wait_until 180 "the controller manager and the scheduler to restart" all_run kube-controller-manager kube-scheduler ||
     fail "the controller manager or the scheduler did not restart" "check their logs in /var/log/pods on the host, then retry"
+  restart_credential_users
   rm -f "$restart_due"
 fi

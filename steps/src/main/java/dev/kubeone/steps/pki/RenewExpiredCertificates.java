@@ -58,7 +58,12 @@ public final class RenewExpiredCertificates implements HostStep<RenewExpiredCert
     @Override
     public Script script(String variant) {
         return Script.of(getClass())
-                .with("controlplane/api-server.sh", "kubelet/respawn.sh", "pki/certificates.sh", "pki/bundle.sh");
+                .with(
+                        "controlplane/api-server.sh",
+                        "kubelet/respawn.sh",
+                        "pki/certificates.sh",
+                        "pki/bundle.sh",
+                        "pki/user-pods.sh");
     }
 
     @Override

@@ -51,5 +51,6 @@ touch "$restart_due"
 kubeadm certs renew all --config "$config" >/dev/null
 follow_bundle
 respawn kube-apiserver kube-controller-manager kube-scheduler
+restart_credential_users
 rm -f "$restart_due"
 changed "control plane certificates"

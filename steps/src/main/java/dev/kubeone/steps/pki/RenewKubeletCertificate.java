@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Renews the client certificate of a worker's kubelet. The kubelet cannot rotate a certificate that has expired or was
- * truncated by a power failure, so it is bootstrapped again with a token.
+ * truncated by a power failure, so it is bootstrapped again with a token. On any node, an embedded certificate is replaced with
+ * the one that the kubelet rotates.
  */
 public final class RenewKubeletCertificate implements HostStep<RenewKubeletCertificate.Inputs>, ScriptStep {
     public record Inputs(String discovery) {}
@@ -37,15 +38,18 @@ public final class RenewKubeletCertificate implements HostStep<RenewKubeletCerti
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        if (host.controlPlane() || !host.member()) {
+        if (!host.member()) {
             return Optional.empty();
         }
         var ended = host.facts().cluster().expired()
                 ? Stream.of("the kubelet client certificate has expired or is missing")
                 : Stream.<String>empty();
-        var why = Stream.concat(ended, PKI.otherUser(host))
-                .map(Difference::because)
-                .toList();
+        // A control plane signs its own; see RenewExpiredCertificates.
+        var invalid = host.controlPlane() ? Stream.<String>empty() : Stream.concat(ended, PKI.otherUser(host));
+        var embedded = Stream.of(
+                        "/etc/kubernetes/kubelet.conf embeds a client certificate, which the kubelet does not rotate")
+                .filter(any -> PKI.of(host).embeddedKubeletCertificate());
+        var why = Stream.concat(invalid, embedded).map(Difference::because).toList();
         return why.isEmpty()
                 ? Optional.empty()
                 : Need.of(this, host, why)

@@ -91,10 +91,21 @@ kubelet_user() {
   if [[ $subject =~ CN\ ?=\ ?([^,/]+) && ${BASH_REMATCH[1]} != system:node:* ]]; then echo "${BASH_REMATCH[1]}"; fi
 }
 
+# embedded <certificate|key> <kubeconfig>: prints it as PEM, if the file embeds one
+embedded() { sed -n "s/^ *client-$1-data: //p" "$2" 2>/dev/null | base64 -d 2>/dev/null || true; }
+
+# kubelet_embeds_certificate: the kubelet does not rotate a certificate in kubelet.conf, and does not start once it has expired.
+kubelet_embeds_certificate() { grep -qs 'client-certificate-data: ' /etc/kubernetes/kubelet.conf; }
+
 # give_back_kubelet_conf: restores the file that kubeadm writes, which uses the kubelet's client certificate
 give_back_kubelet_conf() {
   local file=/etc/kubernetes/kubelet.conf own=/var/lib/kubelet/pki/kubelet-client-current.pem server
-  if [[ -z $(kubelet_user) ]]; then return 0; fi
+  if ! kubelet_embeds_certificate; then return 0; fi
+  if [[ -z $(kubelet_user) ]] && ! openssl x509 -noout -checkend 0 -in "$own" >/dev/null 2>&1; then
+    install -d -m 755 "${own%/*}"
+    (umask 077 && { embedded certificate "$file" && embedded key "$file"; } >"${own%current.pem}embedded.pem")
+    ln -sfn "${own%current.pem}embedded.pem" "$own"
+  fi
   server=$(sed -nE '/^ *server: *(.*)$/ {s//\1/p; q}' "$file")
   write_file "$file" 0600 "apiVersion: v1
 kind: Config

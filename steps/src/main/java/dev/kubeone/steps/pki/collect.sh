@@ -38,6 +38,11 @@ fi
 if grep -qs '^serverTLSBootstrap: true' /var/lib/kubelet/config.yaml $kubernetes/kubelet.conf.d/*.conf && ! serves_on; then
   say cluster.awaitsCertificate true
 fi
+# The paths must agree with pki/user-pods.sh.
+while read -r path; do
+  if grep -qsE 'path"?: *"?/etc/kubernetes(/?|/[a-z-]+\.conf|/pki(/[^", ]*)?)([", }]|$)' "$path"; then fact credentialPods "$path"; fi
+done < <(other_static_pods)
+
 if ! has openssl; then exit 0; fi
 
 certificate=/var/lib/kubelet/pki/kubelet-client-current.pem
@@ -45,7 +50,7 @@ if grep -qs "$certificate" $kubernetes/kubelet.conf && ! openssl x509 -noout -ch
   say cluster.expired true
 fi
 user=$(kubelet_user)
-if [[ -n $user ]]; then fact kubeletUser "$user"; fi
+if [[ -n $user ]]; then fact kubeletUser "$user"; elif kubelet_embeds_certificate; then fact embeddedKubeletCertificate; fi
 if [[ -e $manifest ]]; then
   while read -r path; do fact untrusted "$path"; done < <(other_authorities)
   token_key
@@ -57,6 +62,13 @@ for certificate in "$kubernetes"/pki/apiserver*.crt "$kubernetes"/pki/front-prox
   if [[ -s $certificate ]]; then ending+=("$certificate"); fi
 done
 if [[ ${#ending[@]} != 0 ]]; then
+  for config in "$kubernetes"/{admin,super-admin,controller-manager,scheduler}.conf; do
+    text=$(embedded certificate "$config")
+    if [[ $text == -----BEGIN*END*----- ]]; then
+      exec {pipe}< <(echo "$text")
+      ending+=("/dev/fd/$pipe")
+    fi
+  done
   text=$(certificates "${ending[@]}")
   paste -d ' ' <(sed -n 's/^ *Not After *: *//p' <<<"$text" | date -f - +%s) <(sed -n 's/^ *Not Before *: *//p' <<<"$text" | date -f - +%s) |
     sort -n | head -1 | while read -r until from; do

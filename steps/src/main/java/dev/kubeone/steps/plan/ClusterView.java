@@ -13,6 +13,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.model.plan.Loss;
 import dev.kubeone.steps.addons.objects.ObjectSet;
 import dev.kubeone.steps.addons.objects.ResolvedObjects;
 import dev.kubeone.steps.secrets.CloudCredentials;
@@ -220,6 +221,10 @@ public final class ClusterView {
     /** The request's options as the record of one operation. */
     public <T extends Record> T options(Class<T> type) {
         return desired.options().as(type);
+    }
+
+    public boolean accepts(Loss loss) {
+        return options(Loss.Accepted.class).acceptLoss().contains(loss);
     }
 
     public OsCatalog catalog() {

@@ -41,6 +41,11 @@ public final class Yaml {
         }
     }
 
+    /** Converts maps, lists, records and scalars. */
+    public static JsonNode tree(Object value) {
+        return MAPPER.valueToTree(value);
+    }
+
     public static Fields fields() {
         return new Fields();
     }

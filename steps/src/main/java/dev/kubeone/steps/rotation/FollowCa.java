@@ -42,7 +42,8 @@ public final class FollowCa implements RequestedStep<FollowCa.Inputs>, ScriptSte
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("pki/bundle.sh", "kubelet/kubelet-says.sh");
+        return Script.of(getClass())
+                .with("pki/bundle.sh", "kubelet/kubelet-says.sh", "kubelet/respawn.sh", "pki/user-pods.sh");
     }
 
     @Override

@@ -63,6 +63,8 @@ if [[ ! -e $restart_due ]]; then exit 0; fi
 unit_does restart kubelet
 wait_until 60 "the kubelet" curl -fs --noproxy '*' --max-time 3 http://127.0.0.1:10248/healthz ||
   fail "the kubelet is not healthy; $(kubelet_error)" "run journalctl -u kubelet on the host, then retry"
+# InstallKeys.sh has restarted those of a control plane.
+if [[ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ]]; then restart_credential_users; fi
 wait_until 60 "the API to accept the kubelet's certificate" "${kubectl[@]}" get node "$NODE" ||
   fail "the kubelet cannot use the API: $("${kubectl[@]}" get node "$NODE" 2>&1 | tail -1)" "check the API endpoint, then retry"
 rm -f "$restart_due"

@@ -56,6 +56,7 @@ public final class InstallKeys implements RequestedStep<InstallKeys.Inputs>, Scr
                         "etcd/etcd.sh",
                         "etcd/leadership.sh",
                         "kubelet/respawn.sh",
+                        "pki/user-pods.sh",
                         "controlplane/restart.sh");
     }
 

@@ -41,5 +41,6 @@ rm -f "$renewal_due"
 
 read -ra readers <<<"$COMPONENTS"
 restart_components "${readers[@]}"
+if [[ -e $files/ca.crt ]]; then restart_credential_users; fi
 rm -f "$restart_due"
 changed "restarted $COMPONENTS"

@@ -71,7 +71,7 @@ public final class ClusterFindings {
                     "the Kubernetes API is unavailable, so labels and addons were not checked: " + problem[0],
                     problem.length == 2 ? problem[1] : "repair the control plane first");
         }
-        return cluster.findings;
+        return FindingCauses.grouped(view, cluster.findings);
     }
 
     public static Finding notAdopted(ClusterView view) {
@@ -85,7 +85,7 @@ public final class ClusterFindings {
         var facts = host.facts();
         if (!facts.reachable()) {
             found(
-                    "silent",
+                    FindingCauses.SILENT,
                     DriftKind.hosts,
                     host.name(),
                     facts.whyUnobserved(),

@@ -1,9 +1,11 @@
 package dev.kubeone.steps.sequence;
 
+import dev.kubeone.model.messages.AddonScope;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
+import dev.kubeone.steps.drain.Drained;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.Phase;
 import dev.kubeone.steps.index.Features;
@@ -85,7 +87,8 @@ public final class Drift {
                         placed.step().title());
                 interrupts |= fix.filter(step -> step.mayInterrupt() && !outline.does(step))
                         .isPresent();
-                oneByOne.planned(fix);
+                fix.ifPresent(
+                        step -> Drained.around(view, host, placed.step(), step).forEach(oneByOne::planned));
             }
         }
         if (interrupts && host.controlPlane()) {
@@ -144,7 +147,8 @@ public final class Drift {
     private Optional<PlannedStep> fix(DriftKind kind, Optional<PlannedStep> needed, String host, String title) {
         if (needed.isEmpty()) {
             outline.kept(host, title);
-        } else if (!view.fixes(kind)) {
+        } else if (!view.fixes(kind)
+                || !view.options(AddonScope.class).includes(needed.get().subject())) {
             outline.found(finding(kind, needed.get()));
             return Optional.empty();
         }

@@ -22,4 +22,9 @@ public interface HostStep<I extends Record> extends Step<I> {
     default boolean wanted(ClusterView view, HostView host) {
         return true;
     }
+
+    /** Returns why the node must be drained while the step runs, if it must. */
+    default Optional<String> drainReason(ClusterView view, HostView host) {
+        return Optional.empty();
+    }
 }

@@ -4,9 +4,8 @@ import static dev.kubeone.steps.adoption.AdoptionCheck.ADOPTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.adoption.AdoptionCheck.ApiServer;
-import dev.kubeone.steps.adoption.AdoptionCheck.Flag;
-import dev.kubeone.steps.adoption.AdoptionCheck.Mount;
 import dev.kubeone.steps.check.ScratchHost;
+import dev.kubeone.steps.settings.Setting;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,15 +19,17 @@ class AdoptionCheckTest {
                 - kube-apiserver
                 - --advertise-address=192.0.2.11
                 - --authorization-mode=Node,RBAC,Webhook
-                - --client-ca-file=$ROOT/etc/kubernetes/pki/ca.crt
+                - --client-ca-file=/etc/kubernetes/pki/ca.crt
                 - --enable-admission-plugins=NodeRestriction
                 - '--oidc-username-prefix=sso:'
                 - --secure-port=6443
                 image: mirror.example:5000/k8s/kube-apiserver:v1.34.4
+                name: kube-apiserver
                 volumeMounts:
-                - mountPath: /usr/share/ca-certificates
-                - name: webhook
-                  mountPath: /srv/webhook
+                - {name: usr-share-ca-certificates, mountPath: /usr/share/ca-certificates}
+                - {name: webhook, mountPath: /srv/webhook}
+              volumes:
+              - {name: webhook, hostPath: {path: /srv/webhook}}
             """;
 
     private ScratchHost host;
@@ -52,12 +53,14 @@ class AdoptionCheckTest {
     void reportsOnlyWhatKubeadmDoesNotSetByDefault() {
         var facts = host.observe(ADOPTION);
 
-        assertThat(facts.flags())
+        assertThat(facts.inherited())
+                .map(Setting::text)
                 .containsExactly(
-                        new Flag("kube-apiserver", "authorization-mode", "Node,RBAC,Webhook"),
-                        new Flag("kube-apiserver", "oidc-username-prefix", "sso:"),
-                        new Flag("kubelet", "max-pods", "50"));
-        assertThat(facts.mounts()).containsExactly(new Mount("kube-apiserver", "/srv/webhook"));
+                        "--authorization-mode=Node,RBAC,Webhook",
+                        "--oidc-username-prefix=sso:",
+                        "the mount /srv/webhook",
+                        "--max-pods=50");
+        assertThat(facts.ofOtherTool()).isTrue();
         assertThat(facts.apiServer()).contains(new ApiServer("192.0.2.11", "6443", "mirror.example:5000/k8s"));
         assertThat(facts.domain()).contains("corp.local");
         assertThat(facts.selfSignedKubelet()).isTrue();
@@ -100,18 +103,17 @@ class AdoptionCheckTest {
                 .file("/etc/kubernetes/kubelet.conf.d/05-kubeone-serving.conf", "serverTLSBootstrap: true\n")
                 .observe(ADOPTION);
 
-        assertThat(facts.flags()).containsExactly(new Flag("kube-apiserver", "oidc-username-prefix", "sso:"));
-        assertThat(facts.mounts()).isEmpty();
+        assertThat(facts.inherited()).map(Setting::text).containsExactly("--oidc-username-prefix=sso:");
+        assertThat(facts.ofOtherTool()).isFalse();
         assertThat(facts.selfSignedKubelet()).isFalse();
-        assertThat(host.messages())
-                .anyMatch(text -> text.contains("removes: --oidc-username-prefix=sso:; to keep them"));
+        assertThat(host.messages()).anyMatch(text -> text.contains("lacks: --oidc-username-prefix=sso:; to keep them"));
     }
 
     @Test
     void aNodeThatARunCreatedHasNoFacts() {
         var facts = host.file("/var/lib/kubeone/cluster", "demo\n").observe(ADOPTION);
 
-        assertThat(facts.flags()).isEmpty();
+        assertThat(facts.inherited()).isEmpty();
         assertThat(facts.selfSignedKubelet()).isFalse();
     }
 }

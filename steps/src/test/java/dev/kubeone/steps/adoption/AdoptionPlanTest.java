@@ -3,6 +3,7 @@ package dev.kubeone.steps.adoption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.Cni;
@@ -18,6 +19,8 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
+import dev.kubeone.steps.kubeadm.ComponentArguments;
+import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.observe.HostFactsParser;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,8 +146,8 @@ class AdoptionPlanTest {
     }
 
     @Test
-    void everyHostAndTheApiMustRespond() {
-        cluster.silent("w-1").withoutApi();
+    void everyControlPlaneAndTheApiMustRespond() {
+        cluster.silent("cp-2").withoutApi();
 
         assertThat(adoption().blockers()).extracting(Blocker::guard).contains("HostReachable", "Adoptable");
     }
@@ -189,18 +193,32 @@ class AdoptionPlanTest {
     }
 
     @Test
+    void aClusterWithAnExternalCaIsRefused() {
+        changes.put(
+                "cp-2",
+                facts -> facts.toBuilder()
+                        .checks(Stream.concat(
+                                        facts.checks().stream(),
+                                        Stream.of(CheckFact.of("pki.absentCaKeys", "/etc/kubernetes/pki/ca.key")))
+                                .toList())
+                        .build());
+
+        assertThat(blockers()).contains("ca.key is missing", "external CA");
+    }
+
+    @Test
     void listsTheFlagsThatTheManifestLacks() {
         collected = List.of(
                 "kubeOne",
-                "flags\tkube-apiserver\tprofiling\tfalse",
-                "flags\tkube-apiserver\tenable-admission-plugins\tLimitRanger,ResourceQuota",
-                "flags\tkube-apiserver\trequest-timeout\t5m",
-                "flags\tkube-scheduler\tbind-address\t0.0.0.0",
-                "flags\tkubelet\timage-gc-low-threshold\t50");
+                "inherited\tkube-apiserver\tflag\tprofiling\tfalse",
+                "inherited\tkube-apiserver\tflag\tenable-admission-plugins\tLimitRanger,ResourceQuota",
+                "inherited\tkube-apiserver\tflag\trequest-timeout\t5m",
+                "inherited\tkube-scheduler\tflag\tbind-address\t0.0.0.0",
+                "inherited\tkubelet\tflag\timage-gc-low-threshold\t50");
 
         assertThat(adoption().warnings())
-                .filteredOn(warning -> warning.startsWith("cp-1: "))
-                .map(warning -> warning.replaceAll(".*removes: |; to keep.*", ""))
+                .filteredOn(warning -> warning.startsWith("an apply is blocked") && warning.contains("cp-1"))
+                .map(warning -> warning.replaceAll(".*lacks: |; to keep.*", ""))
                 .containsExactly("--request-timeout=5m", "--bind-address=0.0.0.0", "--image-gc-low-threshold=50");
     }
 
@@ -216,8 +234,9 @@ class AdoptionPlanTest {
 
     @Test
     void aMemberThatCouldFoundAClusterIsNamedAndTheNextApplyProtectsIt() {
-        changes.put("cp-1", facts -> withEtcdFlags(facts, Map.of()));
-        changes.put("cp-2", facts -> withEtcdFlags(facts, Map.of("initial-cluster-state", "existing")));
+        var checks = new ComponentArguments(manifest).corruptionChecks();
+        changes.put("cp-1", facts -> withEtcdFlags(facts, checks));
+        changes.put("cp-2", facts -> withEtcdFlags(facts, ComponentFlags.wanted(manifest, ComponentFlags.ETCD)));
 
         assertThat(adoption().warnings())
                 .filteredOn(warning -> warning.contains("empty cluster"))

@@ -14,7 +14,8 @@ class EscalationTest {
 
     @Test
     void eachLevelHasOwnTimeout() {
-        var ladder = new Escalation(new DrainPolicy(10, 20, 30, Then.park, "", Pods.evict, Pods.refuse), BEGAN);
+        var ladder =
+                new Escalation(new DrainPolicy(10, 20, 30, Then.park, "", Pods.evict, Pods.refuse, List.of()), BEGAN);
 
         assertThat(List.of(0, 9, 10, 29, 30, 59, 60, 1000))
                 .extracting(seconds -> ladder.at(BEGAN.plusSeconds(seconds)))
@@ -32,14 +33,15 @@ class EscalationTest {
 
     @Test
     void skipsLevelWithoutTimeout() {
-        var ladder = new Escalation(new DrainPolicy(0, 0, 5, Then.park, "", Pods.evict, Pods.refuse), BEGAN);
+        var ladder = new Escalation(new DrainPolicy(0, 0, 5, Then.park, "", Pods.evict, Pods.refuse, List.of()), BEGAN);
 
         assertThat(ladder.at(BEGAN)).isEqualTo(EscalationLevel.RETRY);
     }
 
     @Test
     void describesNextLevelAndWhoForcedIt() {
-        var ladder = new Escalation(new DrainPolicy(1, 1, 1, Then.force, "alice", Pods.evict, Pods.refuse), BEGAN);
+        var ladder = new Escalation(
+                new DrainPolicy(1, 1, 1, Then.force, "alice", Pods.evict, Pods.refuse, List.of()), BEGAN);
 
         assertThat(ladder.after(EscalationLevel.RETRY)).isEqualTo("deleting the pods, forced by alice");
     }

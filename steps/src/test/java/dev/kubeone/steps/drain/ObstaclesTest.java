@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class ObstaclesTest {
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
-    private static final DrainPolicy STRICT = new DrainPolicy(1, 1, 1, Then.park, "", Pods.refuse, Pods.refuse);
+    private static final DrainPolicy STRICT =
+            new DrainPolicy(1, 1, 1, Then.park, "", Pods.refuse, Pods.refuse, List.of());
 
     private static final NodePod WEB_1 =
             pod("web-1", "Deployment web", "ReplicaSet", Map.of("app", "web"), false, null);
@@ -114,11 +115,12 @@ class ObstaclesTest {
                 healthy,
                 wanted,
                 expected,
-                NOW.minusSeconds(3600));
+                NOW.minusSeconds(3600),
+                false);
     }
 
     private static Budget budget(String namespace, String name, List<Requirement> selector) {
-        return new Budget(namespace, name, "minAvailable 1", selector, 0, 1, 1, 1, null);
+        return new Budget(namespace, name, "minAvailable 1", selector, 0, 1, 1, 1, null, false);
     }
 
     private static NodePod pod(

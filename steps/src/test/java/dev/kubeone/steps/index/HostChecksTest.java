@@ -37,7 +37,12 @@ class HostChecksTest {
             "peers",
             "corruptMembers",
             "wrongVoters",
-            "unknownVoters");
+            "unknownVoters",
+            "inherited",
+            "edited",
+            "ofOtherTool",
+            "fromKubeOne",
+            "managers");
 
     static List<HostCheck<?>> checks() {
         return HostChecks.ALL;

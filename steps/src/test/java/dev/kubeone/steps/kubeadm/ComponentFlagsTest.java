@@ -7,6 +7,7 @@ import dev.kubeone.model.manifest.ControlPlaneComponents.Component;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.Example;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class ComponentFlagsTest {
     private static final String SCHEDULER = "kube-scheduler";
 
     private static KubeOneCluster with(Map<String, String> schedulerFlags) {
-        var scheduler = new Component(schedulerFlags, Map.of());
+        var scheduler = new Component(schedulerFlags, Map.of(), List.of(), List.of(), List.of(), List.of());
         var components = Example.manifest().controlPlaneComponents();
         return Example.manifest().toBuilder()
                 .controlPlaneComponents(new ControlPlaneComponents(

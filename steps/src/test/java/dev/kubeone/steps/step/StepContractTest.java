@@ -95,6 +95,7 @@ class StepContractTest {
                         "RegisterNode",
                         "RemoveComponents",
                         "RemoveEtcdMember",
+                        "RemoveFiles",
                         "RemoveLostNodes",
                         "RemoveLostPods",
                         "RemoveMachines",
@@ -128,7 +129,8 @@ class StepContractTest {
                         "UpgradeKubeadm",
                         "UpgradeKubelet",
                         "UpgradeMachineDeployment",
-                        "UploadSnapshot");
+                        "UploadSnapshot",
+                        "WriteFiles");
         // No longer planned, but kept so that waiting runs whose plan includes it can resume.
         assertThat(Operations.step("DeployMetricsServer").name()).isEqualTo("DeployMetricsServer");
     }

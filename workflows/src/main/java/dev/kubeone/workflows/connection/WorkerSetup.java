@@ -11,6 +11,7 @@ import dev.kubeone.workflows.orchestration.EtcdDisarmWorkflowImpl;
 import dev.kubeone.workflows.orchestration.EtcdStatusWorkflowImpl;
 import dev.kubeone.workflows.orchestration.HealthWorkflowImpl;
 import dev.kubeone.workflows.orchestration.HostKeysWorkflowImpl;
+import dev.kubeone.workflows.orchestration.ImportWorkflowImpl;
 import dev.kubeone.workflows.orchestration.KubeconfigWorkflowImpl;
 import dev.kubeone.workflows.orchestration.MachinesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.NoticeWorkflowImpl;
@@ -94,6 +95,7 @@ public final class WorkerSetup {
                 KubeconfigWorkflowImpl.class,
                 ClientCertificateWorkflowImpl.class,
                 PkiArchiveWorkflowImpl.class,
+                ImportWorkflowImpl.class,
                 CertificatesWorkflowImpl.class,
                 HealthWorkflowImpl.class,
                 EtcdStatusWorkflowImpl.class,

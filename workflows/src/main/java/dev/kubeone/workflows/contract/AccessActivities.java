@@ -6,6 +6,8 @@ import dev.kubeone.model.access.PkiArchiveAnswer;
 import dev.kubeone.model.access.PkiArchiveRequest;
 import dev.kubeone.model.health.ClusterHealth;
 import dev.kubeone.model.health.HealthRequest;
+import dev.kubeone.model.imports.ImportAnswer;
+import dev.kubeone.model.imports.ImportRequest;
 import dev.kubeone.model.pki.CertificateList;
 import dev.kubeone.model.pki.CertificatesRequest;
 import io.temporal.activity.ActivityInterface;
@@ -24,4 +26,7 @@ public interface AccessActivities {
 
     /** Checks the cluster. Unreachable hosts and an unavailable API are part of the result, not failures. */
     ClusterHealth observeHealth(HealthRequest request);
+
+    /** Returns what the manifest lacks to describe the running cluster, encrypted for the requesting client. */
+    ImportAnswer importCluster(ImportRequest request);
 }

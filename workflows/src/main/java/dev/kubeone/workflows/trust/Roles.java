@@ -17,7 +17,7 @@ final class Roles {
     private static final Set<String> LOOKS = Set.of(
             "RehearseWorkflow", "WorkerKeyWorkflow", "HealthWorkflow", "EtcdStatusWorkflow", "CertificatesWorkflow");
     private static final Set<String> CREDENTIALS =
-            Set.of("KubeconfigWorkflow", "ClientCertificateWorkflow", "PkiArchiveWorkflow");
+            Set.of("KubeconfigWorkflow", "ClientCertificateWorkflow", "PkiArchiveWorkflow", "ImportWorkflow");
 
     private Roles() {}
 

@@ -1,9 +1,11 @@
 package dev.kubeone.model.manifest.beside;
 
+import dev.kubeone.model.manifest.CustomFile;
 import dev.kubeone.model.manifest.rules.TextCheck;
 import dev.kubeone.model.schema.Findings;
 import dev.kubeone.model.schema.Trees;
 import dev.kubeone.model.schema.YamlTree;
+import dev.kubeone.model.secret.SecretHeuristics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -36,6 +38,14 @@ public enum FileKind {
             "an encryption configuration (apiVersion: apiserver.config.k8s.io/v1, kind: "
                     + "EncryptionConfiguration, with resources)",
             text -> isDocument(text, "apiserver.config.k8s.io/v1", "EncryptionConfiguration", "resources")),
+    AUTHENTICATION(
+            Size.ON_HOSTS,
+            "an authentication configuration (kind: AuthenticationConfiguration)",
+            text -> is(root(text), "kind", "AuthenticationConfiguration")),
+    PLAIN_TEXT(
+            CustomFile.LARGEST,
+            "UTF-8 text without private keys or passwords in URLs; for those, use secret: beside:PATH",
+            text -> text.indexOf(0) < 0 && text.indexOf(0xFFFD) < 0 && !SecretHeuristics.inText(text)),
     HELM_VALUES(
             8_000_000, "a YAML mapping", text -> new ValuesFile(text).problem().isEmpty());
 

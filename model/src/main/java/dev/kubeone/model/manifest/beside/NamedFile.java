@@ -23,6 +23,8 @@ public record NamedFile(String field, String path, FileKind kind) {
     public static final String EVENT_RATE_LIMIT = "features.eventRateLimit.config.configFilePath";
     public static final String POD_NODE_SELECTOR = "features.podNodeSelector.config.configFilePath";
 
+    public static final String AUTHENTICATION = "features.authenticationConfiguration.configFilePath";
+
     /** Returns the files that the enabled features require, in a fixed order. */
     public static List<NamedFile> of(KubeOneCluster cluster) {
         List<NamedFile> files = new ArrayList<>();
@@ -39,8 +41,23 @@ public record NamedFile(String field, String path, FileKind kind) {
             String path = features.podNodeSelector().config().configFilePath();
             add(files, POD_NODE_SELECTOR, path, FileKind.POD_NODE_SELECTOR);
         }
+        if (features.authenticationConfiguration().enable()) {
+            add(
+                    files,
+                    AUTHENTICATION,
+                    features.authenticationConfiguration().configFilePath(),
+                    FileKind.AUTHENTICATION);
+        }
+        for (int i = 0; i < cluster.files().size(); i++) {
+            add(files, customFile(i), cluster.files().get(i).source(), FileKind.PLAIN_TEXT);
+        }
         values(cluster, files);
         return List.copyOf(files);
+    }
+
+    /** Returns the identifier of the source of a file on hosts. */
+    public static String customFile(int index) {
+        return "files[" + index + "].source";
     }
 
     /** Returns the identifier of a Helm values file. */

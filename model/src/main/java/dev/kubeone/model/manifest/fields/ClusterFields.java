@@ -253,7 +253,10 @@ public final class ClusterFields {
             CONTROL_PLANE_COMPONENTS,
             DRAIN,
             UPGRADE,
-            HOST_POLICY);
+            HOST_POLICY,
+            CustomizationFields.JOURNALD,
+            CustomizationFields.KUBEADM,
+            CustomizationFields.FILES);
 
     private ClusterFields() {}
 
@@ -287,6 +290,9 @@ public final class ClusterFields {
                 v.get(CONTROL_PLANE_COMPONENTS),
                 v.get(DRAIN),
                 v.get(UPGRADE),
-                v.get(HOST_POLICY));
+                v.get(HOST_POLICY),
+                v.get(CustomizationFields.JOURNALD),
+                v.get(CustomizationFields.KUBEADM),
+                v.get(CustomizationFields.FILES));
     }
 }

@@ -35,9 +35,19 @@ final class ComponentFields {
             .like("{ContextualLogging: true}");
     static final Shape<ControlPlaneComponents.Component> COMPONENT = Kinds.shape(
             "component settings",
-            v -> new ControlPlaneComponents.Component(v.get(FLAGS), v.get(FEATURE_GATES)),
+            v -> new ControlPlaneComponents.Component(
+                    v.get(FLAGS),
+                    v.get(FEATURE_GATES),
+                    v.get(PodFields.ARGS),
+                    v.get(PodFields.ENVS),
+                    v.get(PodFields.VOLUMES),
+                    v.get(PodFields.PATCHES)),
             FLAGS,
-            FEATURE_GATES);
+            FEATURE_GATES,
+            PodFields.ARGS,
+            PodFields.ENVS,
+            PodFields.VOLUMES,
+            PodFields.PATCHES);
     static final Field<ControlPlaneComponents.Component> CONTROLLER_MANAGER =
             Field.of("controllerManager", COMPONENT, "kube-controller-manager.");
     static final Field<ControlPlaneComponents.Component> SCHEDULER =
@@ -70,11 +80,24 @@ final class ComponentFields {
             Kinds.shape(
                     "etcd settings",
                     v -> new ControlPlaneComponents.Etcd(
-                            v.get(QUOTA), v.get(RETENTION), v.get(MODE), v.get(ETCD_VERSION)),
+                            v.get(QUOTA),
+                            v.get(RETENTION),
+                            v.get(MODE),
+                            v.get(ETCD_VERSION),
+                            v.get(FLAGS),
+                            v.get(PodFields.ARGS),
+                            v.get(PodFields.ENVS),
+                            v.get(PodFields.VOLUMES),
+                            v.get(PodFields.PATCHES)),
                     QUOTA,
                     RETENTION,
                     MODE,
-                    ETCD_VERSION),
+                    ETCD_VERSION,
+                    FLAGS,
+                    PodFields.ARGS,
+                    PodFields.ENVS,
+                    PodFields.VOLUMES,
+                    PodFields.PATCHES),
             "etcd.");
     static final Shape<ControlPlaneComponents> COMPONENTS = Kinds.shape(
             "control plane components",

@@ -49,6 +49,12 @@ final class DrainFields {
                     new Choice(List.of("evict", "refuse")),
                     "Whether to evict pods that are not managed by a controller.")
             .or("refuse");
+    static final Field<List<String>> RELEASED = Kinds.texts(
+                    "releasedBudgets",
+                    TextCheck.BUDGET,
+                    "PodDisruptionBudgets that allow no eviction until their controller sees the cordon. They do not block a plan.")
+            .like("[databases/postgres-*]");
+
     static final Shape<DrainPolicy> SHAPE = Kinds.shape(
             "drain policy",
             v -> new DrainPolicy(
@@ -58,14 +64,16 @@ final class DrainFields {
                     Then.valueOf(v.get(THEN)),
                     v.get(FORCED_BY),
                     Pods.valueOf(v.get(EMPTY_DIR)),
-                    Pods.valueOf(v.get(UNMANAGED))),
+                    Pods.valueOf(v.get(UNMANAGED)),
+                    v.get(RELEASED)),
             WAIT,
             NOTIFY,
             RETRY,
             THEN,
             FORCED_BY,
             EMPTY_DIR,
-            UNMANAGED);
+            UNMANAGED,
+            RELEASED);
 
     private DrainFields() {}
 }

@@ -108,6 +108,20 @@ final class FeatureFields {
     static final Field<Features.PodSecurity> POD_SECURITY = Field.of(
             "podSecurity", PodSecurityFields.SHAPE, "Pod Security levels for namespaces without Pod Security labels.");
 
+    static final Field<String> AUTHENTICATION_FILE = text(
+                    "configFilePath",
+                    TextCheck.ANY,
+                    "Path to an AuthenticationConfiguration, relative to the manifest.")
+            .like("authentication.yaml");
+    static final Field<Features.AuthenticationConfiguration> AUTHENTICATION = Field.of(
+            "authenticationConfiguration",
+            Kinds.shape(
+                    "authentication configuration",
+                    v -> new Features.AuthenticationConfiguration(v.get(ENABLE), v.get(AUTHENTICATION_FILE)),
+                    ENABLE,
+                    AUTHENTICATION_FILE),
+            "Authenticate users with a structured authentication configuration.");
+
     static final Field<Features.Toggle> CIS_HARDENING = toggle(
             "cisHardening",
             "Apply the CIS Kubernetes Benchmark: an audit log of at least 30 days and 10 files of 100 MB, one-hour"
@@ -127,6 +141,7 @@ final class FeatureFields {
                     .encryptionProviders(v.get(ENCRYPTION))
                     .podSecurity(v.get(POD_SECURITY))
                     .nodeLocalDNS(v.get(NODE_LOCAL_DNS))
+                    .authenticationConfiguration(v.get(AUTHENTICATION))
                     .cisHardening(v.get(CIS_HARDENING))
                     .build(),
             CORE_DNS,
@@ -140,6 +155,7 @@ final class FeatureFields {
             ENCRYPTION,
             POD_SECURITY,
             NODE_LOCAL_DNS,
+            AUTHENTICATION,
             CIS_HARDENING);
 
     private static Field<Features.Toggle> toggle(String name, String meaning) {

@@ -67,6 +67,12 @@ final class KubeletFields {
             .orNull()
             .like("4096");
 
+    static final Field<Map<String, Object>> EXTRA = Field.of(
+                    "extraConfig",
+                    Kinds.FREE,
+                    "Other fields of the KubeletConfiguration. Those of a host are merged into those of the cluster.")
+            .like("{cpuManagerPolicy: static}");
+
     static final Shape<KubeletConfig> SHAPE = Kinds.shape(
             "kubelet settings",
             v -> KubeletConfig.DEFAULTS.toBuilder()
@@ -79,6 +85,7 @@ final class KubeletFields {
                     .imageMinimumGCAge(v.get(MIN_AGE))
                     .imageMaximumGCAge(v.get(MAX_AGE))
                     .podPidsLimit(v.get(PIDS))
+                    .extraConfig(v.get(EXTRA))
                     .build(),
             SYSTEM_RESERVED,
             KUBE_RESERVED,
@@ -88,7 +95,8 @@ final class KubeletFields {
             GC_LOW,
             MIN_AGE,
             MAX_AGE,
-            PIDS);
+            PIDS,
+            EXTRA);
 
     private KubeletFields() {}
 }

@@ -8,6 +8,7 @@ import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.rules.TextCheck;
 import dev.kubeone.model.schema.Choice;
 import dev.kubeone.model.schema.Field;
+import dev.kubeone.model.schema.ListOf;
 import dev.kubeone.model.schema.Shape;
 import java.util.List;
 import java.util.Map;
@@ -98,17 +99,29 @@ final class ManagedControlPlaneFields {
             flag("zoneAndRegionEnabled", "Label nodes with the zone and region from the infrastructure cluster.");
     static final Field<Boolean> LOAD_BALANCER_ENABLED =
             flag("loadBalancerEnabled", "Create Services of type LoadBalancer in the infrastructure cluster.");
+    static final Field<List<Map<String, Object>>> STORAGE_CLASSES = Field.of(
+                    "storageClasses", new ListOf<>(Kinds.FREE), "StorageClasses of the KubeVirt CSI operator.")
+            .like("[{infraStorageClassName: standard}]");
+    static final Field<List<Map<String, Object>>> SNAPSHOT_CLASSES = Field.of(
+                    "volumeSnapshotClasses",
+                    new ListOf<>(Kinds.FREE),
+                    "VolumeSnapshotClasses of the KubeVirt CSI operator.")
+            .like("[{infraVolumeSnapshotClass: standard}]");
     static final Shape<CloudProvider.Kubevirt> KUBEVIRT = Kinds.shape(
             "KubeVirt",
             v -> new CloudProvider.Kubevirt(
                     v.get(INFRA_NAMESPACE),
                     v.get(ZONE_AND_REGION),
                     v.get(LOAD_BALANCER_ENABLED),
-                    v.get(KUBEVIRT_CONTROL_PLANE)),
+                    v.get(KUBEVIRT_CONTROL_PLANE),
+                    v.get(STORAGE_CLASSES),
+                    v.get(SNAPSHOT_CLASSES)),
             INFRA_NAMESPACE,
             ZONE_AND_REGION,
             LOAD_BALANCER_ENABLED,
-            KUBEVIRT_CONTROL_PLANE);
+            KUBEVIRT_CONTROL_PLANE,
+            STORAGE_CLASSES,
+            SNAPSHOT_CLASSES);
 
     static final Field<String> OPENSTACK_NAME = text("name", TextCheck.ANY, "Name of the load balancer.")
             .orDerived("`<cluster>-kube-apiserver`")

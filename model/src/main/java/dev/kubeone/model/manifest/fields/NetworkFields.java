@@ -16,6 +16,7 @@ import dev.kubeone.model.schema.Field;
 import dev.kubeone.model.schema.Shape;
 import dev.kubeone.model.schema.Values;
 import java.util.List;
+import java.util.Map;
 
 /** Fields of {@link ClusterNetwork}. */
 final class NetworkFields {
@@ -71,13 +72,18 @@ final class NetworkFields {
                     "Run kube-proxy in nftables mode. Requires Linux 5.13 or later.")
             .orNull()
             .like("{}");
+    static final Field<Map<String, Object>> PROXY_EXTRA = Field.of(
+                    "extraConfig", Kinds.FREE, "Other fields of the KubeProxyConfiguration.")
+            .like("{metricsBindAddress: \"0.0.0.0:10249\"}");
     static final Shape<KubeProxy> KUBE_PROXY = Kinds.shape(
             "kube-proxy",
-            v -> new KubeProxy(v.get(SKIP_INSTALLATION), v.get(IPVS_FIELD), v.get(IPTABLES), v.get(NFTABLES)),
+            v -> new KubeProxy(
+                    v.get(SKIP_INSTALLATION), v.get(IPVS_FIELD), v.get(IPTABLES), v.get(NFTABLES), v.get(PROXY_EXTRA)),
             SKIP_INSTALLATION,
             IPVS_FIELD,
             IPTABLES,
-            NFTABLES);
+            NFTABLES,
+            PROXY_EXTRA);
 
     static final Field<String> POD_SUBNET =
             text("podSubnet", TextCheck.CIDR, "IPv4 CIDR for pods.").or("10.244.0.0/16");
@@ -110,6 +116,10 @@ final class NetworkFields {
     static final Field<Integer> NODE_MASK6 = number(
                     "nodeCIDRMaskSizeIPv6", NumberCheck.NODE_MASK6, "Prefix length of each node's IPv6 pod CIDR.")
             .or(64);
+    static final Field<List<String>> CLUSTER_DNS = texts(
+                    "clusterDNS", TextCheck.IP_ADDRESS, "Name servers that kubelets give to pods.")
+            .orDerived("the cluster's DNS Service")
+            .like("[10.96.0.53]");
     static final Shape<ClusterNetwork> SHAPE = Kinds.shape(
             "cluster network",
             NetworkFields::network,
@@ -123,7 +133,8 @@ final class NetworkFields {
             KUBE_PROXY_FIELD,
             IP_FAMILY,
             NODE_MASK,
-            NODE_MASK6);
+            NODE_MASK6,
+            CLUSTER_DNS);
 
     private NetworkFields() {}
 
@@ -141,6 +152,7 @@ final class NetworkFields {
                 .ipFamily(v.get(IP_FAMILY))
                 .nodeCIDRMaskSizeIPv4(v.get(NODE_MASK))
                 .nodeCIDRMaskSizeIPv6(v.get(NODE_MASK6))
+                .clusterDNS(v.get(CLUSTER_DNS))
                 .build();
     }
 }

@@ -62,7 +62,9 @@ final class ProviderDefaults {
                 new KubevirtControlPlane(new KubevirtLoadBalancer(
                         either(balancer.name(), service(cluster, "-kubeapi")),
                         balancer.serviceType(),
-                        balancer.annotations())));
+                        balancer.annotations())),
+                kubevirt.storageClasses(),
+                kubevirt.volumeSnapshotClasses());
     }
 
     private static @Nullable Openstack openstack(@Nullable Openstack openstack, String cluster) {

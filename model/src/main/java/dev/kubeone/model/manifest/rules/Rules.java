@@ -69,7 +69,13 @@ public final class Rules {
             new DistinctGates(),
             new ProbesOfApiServer(),
             new ServiceDomainOfMachines(),
-            new VirtualIpIsFree());
+            new VirtualIpIsFree(),
+            new ComponentSettingsFree(),
+            new PatchesKeepTheComponent(),
+            new ExtraConfigFree(),
+            new FilesWellDefined(),
+            new OneAuthenticationSource(),
+            new OneSourceOfNameServers());
 
     private Rules() {}
 

@@ -87,6 +87,14 @@ public enum TextCheck implements Check<String> {
     HOSTS_OR_NONE("number or percentage", "a number of hosts, or a percentage such as 5%", "", Limit::wellFormed),
     TIME_OF_DAY("time", "a time of day such as 22:00", "Quote the value", Times::ofDay),
     TIME_ZONE("time zone", "UTC or a time zone such as Europe/Berlin", "", Times::zone),
+    BUDGET(
+            "budget",
+            "NAMESPACE/NAME, in which * matches any text",
+            "",
+            value -> value.matches("[a-z0-9*-]+/[a-z0-9*.-]+")),
+    VARIABLE("name", "a variable name (letters, digits and _)", "", value -> value.matches("[A-Za-z_]\\w*")),
+    FILE_MODE("mode", "an octal mode such as 0644", "", value -> value.matches("0?[0-7]{3}")),
+    JOURNAL_SIZE("size", "a size such as 500M or 5G", "", value -> value.matches("[1-9][0-9]*[KMGTPE]?")),
     PACKAGE_VERSION("version", "a version or version prefix such as 2.2", "", Quantities::packageVersion);
 
     private final String label;

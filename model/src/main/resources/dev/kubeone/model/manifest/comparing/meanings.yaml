@@ -140,3 +140,11 @@
 - {path: upgrade.returnMinutes, effect: CLIENT, text: "Sets how long the next upgrade waits at the end for unreachable workers."}
 
 - {path: hostPolicy, effect: CLIENT, text: "Applies when a host joins the cluster and when operating system drift is repaired."}
+
+- {path: drain.releasedBudgets, effect: CLIENT, text: "Sets which PodDisruptionBudgets may allow no eviction when an upgrade is planned."}
+- {path: clusterNetwork.clusterDNS, effect: NODE, text: "Every kubelet is restarted. Only new pods get the new name servers."}
+- {path: features.authenticationConfiguration, effect: RESTART, text: "The API server is restarted with the new configuration on each control plane."}
+- {path: kubeletConfig.extraConfig, effect: NODE, text: "Every kubelet is restarted with the new settings. A node is drained first if its CPU or memory manager changes."}
+- {path: journald, effect: NODE, text: "journald is restarted on each host with the new limit."}
+- {path: kubeadm, effect: RESTART, text: "The control plane is generated again and restarted, one host at a time."}
+- {path: "files[]", effect: NODE, text: "The file is written or removed. containerd, the kubelet or a control plane component is restarted if it reads the file."}

@@ -16,3 +16,11 @@ gaps:
   - {path: cloudProvider.openstack.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
   - {path: cloudProvider.equinixmetal, effect: warns, reason: "Equinix Metal and its cloud controller manager were discontinued in June 2026", instead: the cluster is installed on the hosts as with provider none}
   - {path: features.dynamicAuditLog.enable, effect: blocks, reason: dynamic audit logging was removed in Kubernetes 1.19, instead: use features.staticAuditLog}
+  - path: cloudProvider.kubevirt.storageClasses[]
+    effect: blocks
+    reason: the KubeVirt CSI operator is not deployed
+    instead: deploy the operator and its Tenant as an addon and set cloudProvider.disableBundledCSIDrivers
+  - path: cloudProvider.kubevirt.volumeSnapshotClasses[]
+    effect: blocks
+    reason: the KubeVirt CSI operator is not deployed
+    instead: deploy the operator and its Tenant as an addon and set cloudProvider.disableBundledCSIDrivers

@@ -35,6 +35,9 @@ class FieldTablesTest {
             "features.cisHardening.",
             "controlPlaneComponents.etcd.version",
             "clusterNetwork.cni.flannel.",
+            "controlPlaneComponents.etcd.flags",
+            "kubeadm.",
+            "files[].",
             "clusterNetwork.kubeProxy.nftables");
 
     @Test
@@ -76,7 +79,8 @@ class FieldTablesTest {
         Set<String> strangers = new TreeSet<>();
         leaves(ClusterFields.SHAPE, "").stream()
                 .filter(leaf -> OURS.stream().noneMatch(leaf::startsWith) && !leaf.endsWith("sshPrivateKeyPassphrase"))
-                .filter(leaf -> !leaf.endsWith(".podPidsLimit"))
+                .filter(leaf -> !leaf.matches(
+                        ".*[.](podPidsLimit|extraConfig|(extraArgs|extraEnvs|extraVolumes|patches)\\[].*)"))
                 .filter(leaf -> !UpstreamFields.leaves().contains(leaf))
                 .forEach(strangers::add);
 
@@ -84,14 +88,14 @@ class FieldTablesTest {
     }
 
     @Test
-    void kubeOnesManifestHas248LeafFields() {
+    void kubeOnesManifestHas254LeafFields() {
         List<String> all = UpstreamFields.leaves();
         List<String> ours = leaves(ClusterFields.SHAPE, "");
         System.out.printf(
                 "%d of %d leaf fields are supported%n",
                 all.stream().filter(ours::contains).count(), all.size());
 
-        assertThat(all).hasSize(248).doesNotHaveDuplicates();
+        assertThat(all).hasSize(254).doesNotHaveDuplicates();
     }
 
     @Test

@@ -20,6 +20,7 @@ class SecretFieldsTest {
                         "features.encryptionProviders.customEncryptionConfiguration",
                         "dynamicWorkers[].providerSpec.overwriteCloudConfig",
                         "helmReleases[].auth.username",
-                        "helmReleases[].auth.password");
+                        "helmReleases[].auth.password",
+                        "files[].secret");
     }
 }

@@ -132,6 +132,10 @@ final class GeneratedTexts {
         texts.put(TextCheck.HOSTS_OR_NONE, random -> random.nextInt(9) + (random.nextBoolean() ? "%" : ""));
         texts.put(TextCheck.TIME_OF_DAY, random -> pick(random, List.of("00:00", "09:05", "23:59")));
         texts.put(TextCheck.TIME_ZONE, random -> pick(random, List.of("UTC", "Europe/Berlin", "America/New_York")));
+        texts.put(TextCheck.BUDGET, random -> pick(random, List.of("shop/db", "*/manager-*")));
+        texts.put(TextCheck.VARIABLE, random -> pick(random, List.of("GOGC", "http_proxy")));
+        texts.put(TextCheck.FILE_MODE, random -> pick(random, List.of("0644", "600")));
+        texts.put(TextCheck.JOURNAL_SIZE, random -> pick(random, List.of("500M", "5G")));
         texts.put(TextCheck.PACKAGE_VERSION, random -> pick(random, List.of("2", "2.2", "1.7.24-1~deb12u1")));
         return texts;
     }

@@ -33,13 +33,22 @@ class EveryLeafTest {
 
     /** Alternative values for fields that accept only certain values and whose example is the default. */
     private static final Map<String, String> VALID = Map.of(
-            "podSubnet", "10.200.0.0/16",
-            "serviceSubnet", "10.201.0.0/16",
-            "podSubnetIPv6", "fd10::/48",
-            "serviceSubnetIPv6", "fd11::/112",
-            "nodePortRange", "30001-32000",
-            "kubeProxyReplacement", "strict",
-            "containerLogMaxSize", "50Mi");
+            "podSubnet",
+            "10.200.0.0/16",
+            "serviceSubnet",
+            "10.201.0.0/16",
+            "podSubnetIPv6",
+            "fd10::/48",
+            "serviceSubnetIPv6",
+            "fd11::/112",
+            "nodePortRange",
+            "30001-32000",
+            "kubeProxyReplacement",
+            "strict",
+            "containerLogMaxSize",
+            "50Mi",
+            "systemMaxUse",
+            "1G");
 
     @TestFactory
     Stream<DynamicTest> arrivesInTheModel() throws JsonProcessingException {

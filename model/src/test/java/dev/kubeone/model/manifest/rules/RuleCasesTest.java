@@ -7,6 +7,7 @@ import dev.kubeone.model.golden.ReadingCases;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.fields.ClusterDefaults;
 import dev.kubeone.model.manifest.fields.ClusterFields;
+import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.manifest.reading.Problem;
 import dev.kubeone.model.schema.Check;
 import dev.kubeone.model.schema.Findings;
@@ -149,7 +150,7 @@ class RuleCasesTest {
     }
 
     private static List<String> brokenRules(Path file) throws IOException {
-        Findings findings = new Findings();
+        Findings findings = new Findings(secret -> ManifestReader.UNSEALED);
         KubeOneCluster cluster = YamlTree.parse(Files.readString(file), findings)
                 .map(root -> ClusterFields.SHAPE.read(root, YamlPath.ROOT, findings))
                 .map(read -> ClusterDefaults.filled(read, KubernetesReleases.bundled()))

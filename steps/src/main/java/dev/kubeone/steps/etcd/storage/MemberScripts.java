@@ -9,7 +9,7 @@ public final class MemberScripts {
     /** Adds {@code member.sh} and what it needs. */
     public static Script checking(Script script) {
         return script.with("access/api-server-files.sh", "etcd/etcd.sh", "etcd/leadership.sh", "packages/pull.sh")
-                .with("kubelet/static-pods.sh", "controlplane/out-of-service.sh")
+                .with("kubelet/static-pods.sh", "controlplane/out-of-service.sh", "files/undo.sh")
                 .with("etcd/storage/directory.sh", "etcd/storage/member.sh");
     }
 

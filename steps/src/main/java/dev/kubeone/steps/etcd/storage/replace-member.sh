@@ -23,6 +23,7 @@ replace_member() {
   if [[ -n $why ]]; then
     rm "$manifest"
     withdraw etcd
+    put_files_back etcd
     return_withdrawn
     wait_until 180 "this host's API server" own_api || why+="; the API server is not ready yet"
     fail --decision "etcd's previous configuration was restored, because with the new one $why" \

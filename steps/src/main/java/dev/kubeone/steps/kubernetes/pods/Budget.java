@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param wanted the required number of healthy pods
  * @param expected the number of selected pods
  * @param exhaustedSince when it stopped allowing disruptions, or null if it allows some or the time is unknown
+ * @param owned whether it has an owner, which is usually an operator's resource
  */
 public record Budget(
         String namespace,
@@ -26,7 +27,8 @@ public record Budget(
         int healthy,
         int wanted,
         int expected,
-        @Nullable Instant exhaustedSince) {
+        @Nullable Instant exhaustedSince,
+        boolean owned) {
     public Budget {
         selector = selector == null ? null : List.copyOf(selector);
     }
@@ -40,6 +42,19 @@ public record Budget(
         return selector != null
                 && namespace.equals(pod.namespace())
                 && selector.stream().allMatch(requirement -> requirement.met(pod.labels()));
+    }
+
+    /**
+     * Whether an operator may lift the budget when it sees a cordon, as those of Longhorn, Rook and CloudNativePG do. The
+     * controllers of Kubernetes never do, but a drain does not evict the pods of a DaemonSet.
+     */
+    public boolean mayBeReleased(List<NodePod> pods) {
+        var covered = pods.stream().filter(this::covers).toList();
+        return owned
+                || (!covered.isEmpty()
+                        && covered.stream()
+                                .noneMatch(pod ->
+                                        pod.ownerKind().matches("ReplicaSet|StatefulSet|ReplicationController|Job")));
     }
 
     /** A label selector requirement with a Kubernetes operator. */

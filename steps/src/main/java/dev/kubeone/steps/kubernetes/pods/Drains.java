@@ -1,6 +1,7 @@
 package dev.kubeone.steps.kubernetes.pods;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The API operations used to drain a node. */
@@ -26,4 +27,7 @@ public interface Drains {
 
     /** Records a warning event on each pod, stating that it blocks the drain. */
     void warnOwners(String node, List<NodePod> pods, String why);
+
+    /** Returns the bound volumes that only one node can use, by the name or hostname label of that node. */
+    Map<String, List<String>> localVolumes();
 }

@@ -57,4 +57,7 @@ public interface Workloads {
 
     /** Starts a rolling restart of a Deployment such as "Deployment/coredns". Does nothing if it does not exist. */
     void restart(String namespace, String workload);
+
+    /** Returns the images of the Deployments, DaemonSets and StatefulSets that KubeOne deployed, sorted. */
+    List<String> imagesOfKubeOne();
 }

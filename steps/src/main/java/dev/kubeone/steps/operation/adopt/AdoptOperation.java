@@ -3,6 +3,8 @@ package dev.kubeone.steps.operation.adopt;
 import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
+import dev.kubeone.steps.losses.LostSettings;
+import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Sequence;
@@ -16,13 +18,22 @@ import java.util.stream.Stream;
 public final class AdoptOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
-        var own = Guards.toConfigure(new ClusterExists(), new NoDowngrade(), EtcdCheck.ETCD.alarm());
+        var own = Guards.toConfigure(
+                new ClusterExists(),
+                new NoDowngrade(),
+                EtcdCheck.ETCD.alarm(),
+                new LostSettings(LostSettings.Extent.NOTHING));
         return Stream.concat(Guards.allHostsObserved(), own.stream()).toList();
     }
 
     @Override
     public boolean acceptsForeignCluster(ClusterView view) {
         return true;
+    }
+
+    @Override
+    public Quarantine quarantine(ClusterView view) {
+        return Quarantine.ofUnreachable(view);
     }
 
     @Override

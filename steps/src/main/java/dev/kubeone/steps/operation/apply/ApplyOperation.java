@@ -1,6 +1,8 @@
 package dev.kubeone.steps.operation.apply;
 
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.drain.LocalVolumes;
+import dev.kubeone.steps.endpoint.PreviousEndpoints;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
@@ -13,6 +15,7 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.repair.Repair;
 import dev.kubeone.steps.sequence.EndpointChange;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Combines repair, install, upgrade and reconcile as the cluster needs them. */
 public final class ApplyOperation implements Operation {
@@ -20,7 +23,9 @@ public final class ApplyOperation implements Operation {
     public List<Guard> guards(ClusterView view) {
         var repair = new Repair(view);
         var after = repair.after();
-        return repair.guards(EndpointChange.guards(after, guardsAfter(after)));
+        var guards = Stream.concat(guardsAfter(after).stream(), Stream.of(new LocalVolumes()))
+                .toList();
+        return repair.guards(EndpointChange.guards(after, guards));
     }
 
     private static List<Guard> guardsAfter(ClusterView view) {
@@ -50,8 +55,17 @@ public final class ApplyOperation implements Operation {
 
     @Override
     public Quarantine quarantine(ClusterView view) {
+        // A worker that misses a change of the endpoint could not return.
+        if (!PreviousEndpoints.of(view).isEmpty()) {
+            return Quarantine.none(view);
+        }
         var quarantine = Quarantine.of(view);
-        return Needs.of(new Repair(quarantine.view()).after()).upgrades() ? quarantine : Quarantine.none(view);
+        var needs = Needs.of(new Repair(quarantine.view()).after());
+        if (needs.upgrades()) {
+            return quarantine;
+        }
+        // Otherwise an unreachable worker is a finding, or blocks a new cluster.
+        return needs.joins() && !needs.creates() ? Quarantine.ofUnreachable(view) : Quarantine.none(view);
     }
 
     @Override

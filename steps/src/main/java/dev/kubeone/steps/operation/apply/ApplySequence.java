@@ -77,7 +77,8 @@ public final class ApplySequence implements Sequence {
     private Outline converge(ClusterView view, Needs needs, OutlineBuilder outline) {
         var upgrades = needs.upgrades();
         var joins = needs.joins();
-        if (adopts(view)) {
+        // A worker that was down during the adoption is adopted when it returns.
+        if (adopts(view) || (!onlyDrift && !Ownership.isForeign(view))) {
             adoption.adopt(view, outline);
         } else if (Ownership.isForeign(view)) {
             outline.found(ClusterFindings.notAdopted(view));

@@ -3,7 +3,10 @@ package dev.kubeone.steps.operation.install;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.index.Guards;
+import dev.kubeone.steps.losses.LostSettings;
+import dev.kubeone.steps.losses.NewerComponents;
 import dev.kubeone.steps.network.PodNetworkPlanned;
+import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.nodes.RenamedHosts;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
@@ -32,10 +35,22 @@ public final class InstallOperation implements Operation {
         return Completion.CONVERGED;
     }
 
+    @Override
+    public Quarantine quarantine(ClusterView view) {
+        return view.toInitialise().isEmpty() && !InstallSequence.waiting(view).isEmpty()
+                ? Quarantine.ofUnreachable(view)
+                : Quarantine.none(view);
+    }
+
     /** The guards for adding hosts, preceded by others. */
     public static List<Guard> guards(Guard... first) {
         var own = Stream.of(
-                new RenamedHosts(false), EtcdCheck.ETCD.alarm(), new PodNetworkPlanned(), new EncryptionSwitch(false));
+                new RenamedHosts(false),
+                EtcdCheck.ETCD.alarm(),
+                new PodNetworkPlanned(),
+                new EncryptionSwitch(false),
+                new LostSettings(LostSettings.Extent.DIFFERING),
+                new NewerComponents(true));
         return Guards.toInstall(true, Stream.concat(Stream.of(first), own).toArray(Guard[]::new));
     }
 }

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.reconcile;
 
+import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
@@ -7,6 +8,8 @@ import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.etcd.data.EtcdVoters;
 import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
+import dev.kubeone.steps.losses.LostSettings;
+import dev.kubeone.steps.losses.NewerComponents;
 import dev.kubeone.steps.nodes.RenamedHosts;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
@@ -28,7 +31,12 @@ public final class ReconcileOperation implements Operation {
                 new ForeignCordons(false),
                 new ControlPlaneAtVersion(),
                 new RenamedHosts(false),
-                new EncryptionSwitch(false));
+                new EncryptionSwitch(false),
+                new LostSettings(
+                        view.fixes(DriftKind.files) || view.fixes(DriftKind.containerd)
+                                ? LostSettings.Extent.DIFFERING
+                                : LostSettings.Extent.NOTHING),
+                new NewerComponents(view.fixes(DriftKind.addons) || view.fixes(DriftKind.containerd)));
         return onlyReports(view)
                 ? guards
                 : Stream.concat(guards.stream(), Stream.of(new EtcdVoters())).toList();

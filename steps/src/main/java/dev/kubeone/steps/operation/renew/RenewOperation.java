@@ -3,6 +3,7 @@ package dev.kubeone.steps.operation.renew;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.index.Guards;
+import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.OutlineBuilder;
@@ -10,6 +11,7 @@ import dev.kubeone.steps.operation.Sequence;
 import dev.kubeone.steps.operation.SequenceSteps;
 import dev.kubeone.steps.pki.ApproveServingCertificate;
 import dev.kubeone.steps.pki.CaKeysPresent;
+import dev.kubeone.steps.pki.PkiCheck;
 import dev.kubeone.steps.pki.RenewCertificates;
 import dev.kubeone.steps.pki.RenewExpiredCertificates;
 import dev.kubeone.steps.pki.RenewKubeletCertificate;
@@ -33,6 +35,16 @@ public final class RenewOperation implements Operation, Sequence {
     @Override
     public List<Guard> guards(ClusterView view) {
         return Guards.toMaintain(new CaKeysPresent());
+    }
+
+    @Override
+    public List<String> notes(ClusterView view) {
+        return PkiCheck.PKI.restartedPods(view.controlPlanes()).toList();
+    }
+
+    @Override
+    public Quarantine quarantine(ClusterView view) {
+        return Quarantine.ofUnreachable(view);
     }
 
     @Override

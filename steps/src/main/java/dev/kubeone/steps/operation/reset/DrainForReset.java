@@ -7,6 +7,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.drain.DrainNode;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import java.util.List;
 import java.util.Optional;
 
 /** Plans the drain for a reset. Pods terminate gracefully, but the drain does not wait for capacity on other nodes. */
@@ -15,7 +16,7 @@ public final class DrainForReset {
     private static final int BUDGETS_COUNT_SECONDS = 30;
 
     private static final DrainPolicy POLICY =
-            new DrainPolicy(BUDGETS_COUNT_SECONDS, 0, 0, Then.force, "start-reset", Pods.evict, Pods.evict);
+            new DrainPolicy(BUDGETS_COUNT_SECONDS, 0, 0, Then.force, "start-reset", Pods.evict, Pods.evict, List.of());
     private static final DrainNode DRAIN = new DrainNode();
 
     private DrainForReset() {}

@@ -53,6 +53,10 @@ give_others_back() {
   echo "kubeone: kept unmanaged files in /etc/kubernetes: $(cd "$spared" && find . -type f | sed 's|^[.]/||' | sort | paste -sd ' ' | cut -c 1-300)"
   rm -rf "$spared"
 }
+if [[ -s $KUBEONE_STATE/files ]]; then
+  while read -r path _; do remove_file "$path" || true; done <"$KUBEONE_STATE/files"
+  rm -rf "$KUBEONE_STATE"/files{,-before,-undone}
+fi
 keep_others
 keep_static_pods "$spared/manifests"
 

@@ -5,12 +5,14 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.nodes.NodesReady;
+import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Sequence;
 import dev.kubeone.steps.pki.CaKeysPresent;
 import dev.kubeone.steps.pki.CertificatesHold;
 import dev.kubeone.steps.pki.OpenRotation;
+import dev.kubeone.steps.pki.PkiCheck;
 import dev.kubeone.steps.pki.RotationState;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -45,7 +47,14 @@ public final class RotateOperation implements Operation {
     public List<String> notes(ClusterView view) {
         var route = Route.of(view);
         var forced = NoDependents.problem(view).map(Problem::why).stream();
-        return Stream.of(forced, route.legs().stream().flatMap(leg -> outside(route, leg).stream()), afterwards(route))
+        var pods = route.credential() == Credential.CA && !route.legs().isEmpty()
+                ? PkiCheck.PKI.restartedPods(view.hosts())
+                : Stream.<String>of();
+        return Stream.of(
+                        forced,
+                        pods,
+                        route.legs().stream().flatMap(leg -> outside(route, leg).stream()),
+                        afterwards(route))
                 .flatMap(texts -> texts)
                 .toList();
     }
@@ -80,6 +89,14 @@ public final class RotateOperation implements Operation {
                 : Stream.of("this run stops after the " + last.word() + " phase, and the old "
                         + route.credential().title() + " stays valid; to continue, run kubeone-client rotate "
                         + route.credential().word() + " again");
+    }
+
+    /** A worker that misses a phase of the other rotations could lose its access. */
+    @Override
+    public Quarantine quarantine(ClusterView view) {
+        return Route.of(view).credential() == Credential.ENCRYPTION_KEY
+                ? Quarantine.ofUnreachable(view)
+                : Quarantine.none(view);
     }
 
     @Override

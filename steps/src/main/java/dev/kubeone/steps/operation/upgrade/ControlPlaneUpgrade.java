@@ -24,6 +24,7 @@ final class ControlPlaneUpgrade {
                         "encryption/encryption.sh",
                         "controlplane/health.sh",
                         "kubeadm/render.sh",
+                        "kubeadm/patches.sh",
                         "kubelet/respawn.sh",
                         "operation/upgrade/prepare-etcd.sh")
                 .with("operation/upgrade/upgrade.sh", "operation/upgrade/render-pods.sh")

@@ -51,7 +51,7 @@ final class FactsAfter {
         return facts.toBuilder()
                 .software(fetched ? software(facts.software()) : facts.software())
                 .files(fetched ? files(view) : facts.files())
-                .components(view.controlPlane() ? components(facts.components()) : facts.components())
+                .components(view.controlPlane() ? components(view) : facts.components())
                 .record(hop.movesKubelets() ? recorded() : facts.record())
                 .build();
     }
@@ -88,7 +88,9 @@ final class FactsAfter {
         return files;
     }
 
-    private ComponentFacts components(ComponentFacts now) {
+    private ComponentFacts components(HostView host) {
+        var now = host.facts().components();
+        var flags = ComponentFlags.wanted(at, host);
         var versions = new HashMap<>(now.versions());
         ComponentFacts.OF_KUBERNETES.forEach(name -> versions.computeIfPresent(name, (pod, old) -> hop.version()));
         EtcdVersion.selected(at).ifPresent(tag -> versions.replace("etcd", tag));
@@ -99,8 +101,8 @@ final class FactsAfter {
                 .apiServerFlags(
                         now.apiServerFlags().isEmpty()
                                 ? Map.of()
-                                : ComponentFlags.wanted(at.manifest(), ComponentFlags.API_SERVER))
-                .flags(now.flags().isEmpty() ? Map.of() : ComponentFlags.wanted(at.manifest()))
+                                : flags.getOrDefault(ComponentFlags.API_SERVER, Map.of()))
+                .flags(now.flags().isEmpty() ? Map.of() : flags)
                 .build();
     }
 

@@ -6,6 +6,7 @@ import dev.kubeone.steps.apiserver.ControlPlaneFiles;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.encryption.UpgradeSecrets;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.kubeadm.PodPatches;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
@@ -31,7 +32,8 @@ public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.I
             ControlPlaneFiles.Inputs files,
             Encryption.Inputs encryption,
             Optional<Boolean> fast,
-            Optional<String> node) {}
+            Optional<String> node,
+            PodPatches.Inputs patches) {}
 
     @Override
     public String title() {
@@ -57,7 +59,8 @@ public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.I
                 ControlPlaneFiles.inputs(view),
                 Encryption.inputs(view.manifest()),
                 Optional.of(ControlPlaneUpgrade.fast(view)),
-                Optional.of(host.nodeName()));
+                Optional.of(host.nodeName()),
+                PodPatches.inputs(view, host));
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.apiserver.ControlPlaneFiles;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.encryption.UpgradeSecrets;
+import dev.kubeone.steps.kubeadm.PodPatches;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Role;
@@ -28,7 +29,8 @@ public final class KubeadmUpgradeNode implements HostStep<KubeadmUpgradeNode.Inp
             ControlPlaneFiles.Inputs files,
             Encryption.Inputs encryption,
             Optional<Boolean> fast,
-            Optional<String> node) {}
+            Optional<String> node,
+            PodPatches.Inputs patches) {}
 
     @Override
     public String title() {
@@ -55,7 +57,8 @@ public final class KubeadmUpgradeNode implements HostStep<KubeadmUpgradeNode.Inp
                 host.controlPlane() ? ControlPlaneFiles.inputs(view) : ControlPlaneFiles.Inputs.NONE,
                 host.controlPlane() ? Encryption.inputs(view.manifest()) : Encryption.Inputs.NONE,
                 controlPlane.map(any -> ControlPlaneUpgrade.fast(view)),
-                controlPlane.map(HostView::nodeName));
+                controlPlane.map(HostView::nodeName),
+                PodPatches.inputs(view, host));
     }
 
     @Override

@@ -4,6 +4,7 @@
 #          ROLE                 control-plane or worker
 #          AUDIT_POLICY, … API_SERVER_FILE_<n>   optional API server files; see write_api_server_files
 #          FAST, NODE, CHANGED_BY_OTHERS   see KubeadmUpgradeApply.sh; control plane nodes only
+#          KUBEADM_PATCH_<n>    see kubeadm/patches.sh
 #          ENCRYPTION, and as a secret ENCRYPTION_CONFIGURATION: see encryption/encryption.sh
 # Effect:  static pods, certificates and the kubelet's configuration are upgraded; the kubelet binary is not
 
@@ -16,8 +17,10 @@ if control_plane_done; then
   echo "kubeone: the control plane is already at $KUBERNETES_VERSION"
   exit 0
 fi
+require_files
 mark_started
 write_api_server_files
+write_patches
 if [[ ${ENCRYPTION:-} == given ]]; then write_encryption key || true; fi
 keep_changes
 upgrade node phase preflight
@@ -26,7 +29,7 @@ if [[ ${FAST:-} == true ]]; then
   upgrade node --skip-phases=preflight,control-plane
 else
   replace_etcd
-  upgrade node --skip-phases=preflight --etcd-upgrade=false
+  upgrade node --skip-phases=preflight --etcd-upgrade=false --patches "${patches:?}"
 fi
 give_back_changes
 mark_done

@@ -2,6 +2,7 @@ package dev.kubeone.steps.operation.upgrade;
 
 import dev.kubeone.steps.controlplane.ControlPlanePodsAllowed;
 import dev.kubeone.steps.disk.DiskCheck;
+import dev.kubeone.steps.dns.DnsMigration;
 import dev.kubeone.steps.drain.BudgetsCanBeMet;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.drain.PodsMayLeave;
@@ -15,6 +16,8 @@ import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.kubelet.FilesEditedByHand;
 import dev.kubeone.steps.kubelet.KubeadmEditedByHand;
+import dev.kubeone.steps.losses.LostSettings;
+import dev.kubeone.steps.losses.NewerComponents;
 import dev.kubeone.steps.nodes.HostsAreNodes;
 import dev.kubeone.steps.nodes.NodesReady;
 import dev.kubeone.steps.nodes.Quarantine;
@@ -76,9 +79,12 @@ public final class UpgradeOperation implements Operation {
                 new BudgetsCanBeMet(),
                 new PodsMayLeave(),
                 new RemovedApisInUse(),
+                new DnsMigration(),
                 new UnhealthyWorkloads(),
                 new WebhooksAnswer(),
                 new ControlPlanePodsAllowed(),
+                new LostSettings(LostSettings.Extent.EVERYTHING),
+                new NewerComponents(true),
                 new KubeadmEditedByHand(),
                 new FilesEditedByHand(),
                 new EncryptionSwitch(true));

@@ -5,9 +5,12 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.drain.DrainNode;
+import dev.kubeone.steps.drain.Drained;
 import dev.kubeone.steps.drain.UncordonNode;
 import dev.kubeone.steps.etcd.SnapshotEtcd;
+import dev.kubeone.steps.files.WriteFiles;
 import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.kubelet.ConfigureKubelet;
 import dev.kubeone.steps.kubelet.RecordFiles;
 import dev.kubeone.steps.network.RenewPodRange;
 import dev.kubeone.steps.nodes.WorkerGroups;
@@ -17,17 +20,20 @@ import dev.kubeone.steps.operation.SequenceSteps;
 import dev.kubeone.steps.packages.ConfigureRepositories;
 import dev.kubeone.steps.packages.UpgradeKubeadm;
 import dev.kubeone.steps.packages.UpgradeKubelet;
+import dev.kubeone.steps.pki.ApproveServingCertificate;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.runtime.InstallContainerd;
 import dev.kubeone.steps.sequence.ComponentChecks;
 import dev.kubeone.steps.sequence.Drift;
+import dev.kubeone.steps.sequence.LeavingHosts;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.versions.UpgradePath;
 import dev.kubeone.steps.workloads.CheckHttp;
 import dev.kubeone.steps.workloads.CheckJob;
 import dev.kubeone.steps.workloads.CheckWorkloads;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,6 +59,9 @@ public final class UpgradeSequence implements Sequence {
     private final CheckComponents components = own.add(new CheckComponents());
     private final FindVersion find = own.add(new FindVersion());
     private final ComponentChecks checks = new ComponentChecks(own);
+    private final WriteFiles files = new WriteFiles();
+    private final ConfigureKubelet kubeletSettings = new ConfigureKubelet();
+    private final ApproveServingCertificate serving = new ApproveServingCertificate();
     private final InstallContainerd containerd = new InstallContainerd();
 
     /**
@@ -91,6 +100,7 @@ public final class UpgradeSequence implements Sequence {
         outline.rollout(WorkerGroups.rollout(view.manifest()));
         gatesHold(view, outline);
         find(view, path, outline);
+        settings(view, outline);
         var picture = view;
         for (var hop : path.hops()) {
             var at = picture.to(hop.version());
@@ -101,6 +111,28 @@ public final class UpgradeSequence implements Sequence {
         }
         outline.at(picture, "");
         return picture;
+    }
+
+    /**
+     * The new static pods need the manifest's files. kubeadm replaces each kubelet's configuration, so the drop-in file
+     * must already have the settings that are to be kept.
+     */
+    private void settings(ClusterView view, OutlineBuilder outline) {
+        var lane = outline.stage("Apply the settings of the hosts").lane("hosts, one by one");
+        for (var host : view.hosts()) {
+            var steps = new ArrayList<>(files.needed(view, host).stream().toList());
+            if (!ConfigureKubelet.lacksCloudFlag(view, host)) {
+                kubeletSettings.needed(view, host).ifPresent(step -> {
+                    steps.addAll(Drained.around(view, host, kubeletSettings, step));
+                    serving.needed(view, host).ifPresent(steps::add);
+                });
+            }
+            steps.forEach(lane::planned);
+            if (host.controlPlane() && steps.stream().anyMatch(PlannedStep::mayInterrupt)) {
+                lane.planned(gate.planned(view, host, LeavingHosts.members(view), "settings"));
+            }
+        }
+        lane.end().end();
     }
 
     /** If the path has several hops, checks that each version is available before the upgrade starts. */

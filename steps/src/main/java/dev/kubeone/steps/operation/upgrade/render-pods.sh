@@ -28,6 +28,7 @@ $(grep '^apiVersion:' <<<"$cluster")
 kind: InitConfiguration
 localAPIEndpoint: {advertiseAddress: "${address//[][]/}", bindPort: ${endpoint##*:}}
 nodeRegistration: {name: "$own_node", criSocket: "unix:///run/containerd/containerd.sock"}
+patches: {directory: "$patches"}
 ---
 $(grep -v '^kubernetesVersion:' <<<"$cluster")
 kubernetesVersion: v$KUBERNETES_VERSION

@@ -28,6 +28,7 @@ roll_back_etcd() {
 roll_back() {
   local why component others=() answers="which is responding"
   why=${2:-$(last_error "$1")}
+  put_files_back "${control_plane[@]}"
   for component in "${control_plane[@]:1}"; do
     if [[ -e $old_manifests/$component.yaml ]]; then others+=("$component"); fi
   done

@@ -30,6 +30,8 @@ mark_started() {
   echo "$KUBERNETES_VERSION" >"$started"
 }
 mark_done() {
+  forget_files etcd kube-apiserver kube-controller-manager kube-scheduler
+  disinherit etcd kube-apiserver kube-controller-manager kube-scheduler kubeadm
   flush_node
   echo "$KUBERNETES_VERSION" >"$KUBEONE_STATE/upgraded"
   rm -f "$started"
@@ -82,14 +84,22 @@ name_runtime() {
   fi
 }
 
-# upgrade <kubeadm arguments…>: kubeadm waits for each component and rolls back if one does not start.
+# failed_checks <log>: prints them on one line. A message may continue on the following lines.
+failed_checks() {
+  awk '/^[ \t]*\[ERROR [^]]+\]:/ {sub(/^[ \t]*\[ERROR /, ""); sub(/\]: */, ": "); printf "%s%s", (seen ? "; " : ""), $0; open = seen = 1; next}
+    /^(\[preflight\]|error|To see the stack)/ {open = 0}
+    open && NF {sub(/^[ \t]+/, ""); printf " %s", $0}' "$1"
+}
+
+# upgrade <kubeadm arguments…>: kubeadm waits for each component and rolls back if one does not start. It keeps the plugins of a
+# Corefile that it does not know, and the plan has named them.
 upgrade() {
   local log checks began=$SECONDS
   log=$(mktemp)
   name_runtime
-  until kubeadm upgrade "$@" "--ignore-preflight-errors=$(spared_checks)" 2>&1 | tee "$log"; do
+  until kubeadm upgrade "$@" "--ignore-preflight-errors=$(spared_checks)" --ignore-preflight-errors=CoreDNSUnsupportedPlugins 2>&1 | tee "$log"; do
     # The last line only reports that checks failed. The failed checks are listed above it.
-    checks=$(sed -nE 's/^\s*\[ERROR ([^]]+)\]: */\1: /p' "$log" | paste -sd ';' | sed 's/;/; /g')
+    checks=$(failed_checks "$log")
     if [[ ! $checks =~ ^CreateJob:\ [^\;]*did\ not\ complete\ in[^\;]*$ ]]; then upgrade_failed "$log" "$checks"; fi
     if ((SECONDS - began >= job_patience)); then
       rm -f "$log"
@@ -134,9 +144,13 @@ give_back_changes() {
 upgrade_failed() { # <log> <failed checks>
   local failed answers
   failed=$(grep -vE '^\s*$|--v=5|stack trace' "$1" | tail -1)
-  if [[ -n $2 ]]; then failed="error: $2"; fi
+  if [[ -n $2 ]]; then
+    rm -f "$1"
+    fail --decision "kubeadm's preflight checks failed: $2" "fix the cause, then retry"
+  fi
   if grep -q 'tried to recover everything into the earlier state' "$1"; then
     rm -f "$1"
+    put_files_back kube-apiserver kube-controller-manager kube-scheduler
     wait_until 120 "the old API server" own_api || true
     if own_api; then answers="which is responding"; else answers="which is not responding yet"; fi
     fail --decision "the new control plane did not start; kubeadm rolled back to the previous one (API server $(version_of kube-apiserver)), $answers: $(sed -E 's/^.*error( execution phase [a-z/-]+)?:? *//' <<<"$failed")" \

@@ -91,7 +91,8 @@ class SafetyGuardsTest {
                         List.of(),
                         List.of("apiServer.certSANs: localhost", "apiServer.extraArgs: profiling"),
                         "",
-                        Map.of()),
+                        Map.of(),
+                        SafetyFacts.Contents.NONE),
                 Map.of());
 
         assertThat(texts(view)).isEmpty();
@@ -135,7 +136,8 @@ class SafetyGuardsTest {
                         Map.of(
                                 "w-1",
                                 List.of(
-                                        "no controller would recreate shop/debug, and drain.unmanaged is set to refuse"))),
+                                        "no controller would recreate shop/debug, and drain.unmanaged is set to refuse")),
+                        SafetyFacts.Contents.NONE),
                 Map.of("old.yaml", """
                         apiVersion: v1
                         kind: Namespace
@@ -169,7 +171,8 @@ class SafetyGuardsTest {
                 List.of(),
                 List.of(),
                 "",
-                Map.of());
+                Map.of(),
+                SafetyFacts.Contents.NONE);
 
         assertThat(texts(wanted(List.of(), safety, Map.of())))
                 .satisfiesExactly(

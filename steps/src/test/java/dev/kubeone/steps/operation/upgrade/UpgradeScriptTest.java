@@ -18,6 +18,9 @@ class UpgradeScriptTest {
 
     private static final String OTHER = "	[ERROR ControlPlaneNodesReady]: there are NotReady control-planes";
 
+    private static final String CALL =
+            "upgrade apply v1.34.4 --yes --ignore-preflight-errors=Spared --ignore-preflight-errors=CoreDNSUnsupportedPlugins\n";
+
     @TempDir
     private Path folder;
 
@@ -52,8 +55,7 @@ class UpgradeScriptTest {
     @Test
     void retriesOnBusyCluster() throws IOException {
         assertThat(upgrade("", LATE, LATE, "")).endsWith("upgraded\n").doesNotContain("kubeone: failed");
-        assertThat(folder.resolve("calls"))
-                .hasContent("upgrade apply v1.34.4 --yes --ignore-preflight-errors=Spared\n".repeat(3));
+        assertThat(folder.resolve("calls")).hasContent(CALL.repeat(3));
     }
 
     @Test
@@ -65,10 +67,20 @@ class UpgradeScriptTest {
     }
 
     @Test
+    void anErrorOfSeveralLinesIsQuotedWhole() throws IOException {
+        assertThat(upgrade(
+                        "",
+                        "\t[ERROR CoreDNSMigration]: cannot migrate the following plugins:\n[whoami]\n"
+                                + "[preflight] If you know what you are doing, you can make a check non-fatal\n"))
+                .containsPattern("(?m)^kubeone: failed \\[decision] .*following plugins: \\[whoami]$");
+    }
+
+    @Test
     void otherChecksThatFailAreNamedAtOnce() throws IOException {
         assertThat(upgrade("", OTHER + "\n" + LATE + "\nerror: preflight checks failed"))
-                .contains("kubeone: failed kubeadm upgrade failed: error: ControlPlaneNodesReady: there are NotReady"
-                        + " control-planes; CreateJob: Job");
-        assertThat(folder.resolve("calls")).hasContent("upgrade apply v1.34.4 --yes --ignore-preflight-errors=Spared");
+                .contains(
+                        "kubeone: failed [decision] kubeadm's preflight checks failed: ControlPlaneNodesReady: there are NotReady"
+                                + " control-planes; CreateJob: Job");
+        assertThat(folder.resolve("calls")).hasContent(CALL);
     }
 }

@@ -1,0 +1,126 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.dialogue.ImportDialogue;
+import dev.kubeone.client.manifest.CredentialCheck;
+import dev.kubeone.client.manifest.ImportedManifest;
+import dev.kubeone.client.manifest.ManifestSource;
+import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.terraform.TerraformSource;
+import java.util.LinkedHashMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+@Command(
+        name = "import",
+        description = {
+            "Print the manifest of a running cluster, and save the files that it references.",
+            "Reads the cluster through one control plane and changes nothing. With -m, adds what that manifest lacks and "
+                    + "keeps its values. Lists on standard error what a manifest cannot express."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  kubeone-client config import --host 192.0.2.11 --ssh-user ubuntu > kubeone.yaml",
+            "  kubeone-client config import -m kubeone.yaml > completed.yaml"
+        })
+final class ConfigImportCommand implements Callable<Integer> {
+    @ParentCommand
+    private ConfigCommand config;
+
+    @Mixin
+    private HostKeysOption hostKeys;
+
+    @Option(
+            names = {"-m", "--manifest"},
+            defaultValue = "",
+            paramLabel = "FILE",
+            description = "Manifest to complete. It is not changed.")
+    private String file;
+
+    @Option(
+            names = {"-t", "--tfjson", "--terraform"},
+            defaultValue = "",
+            paramLabel = "SOURCE",
+            description = "Terraform or OpenTofu output with the hosts of that manifest.")
+    private String terraform;
+
+    @Option(
+            names = {"-c", "--credentials"},
+            defaultValue = "",
+            paramLabel = "FILE",
+            description = "Credentials file, if the manifest needs its entries.")
+    private String credentials;
+
+    @Option(
+            names = "--host",
+            defaultValue = "",
+            paramLabel = "ADDRESS",
+            description = "SSH address of a control plane. Required unless the manifest has hosts.")
+    private String host;
+
+    @Option(
+            names = "--ssh-user",
+            defaultValue = "",
+            paramLabel = "NAME",
+            description = "SSH user on all hosts. Default: root.")
+    private String user;
+
+    @Option(
+            names = "--ssh-key",
+            defaultValue = "",
+            paramLabel = "FILE",
+            description = "SSH private key. Default: the SSH agent.")
+    private String key;
+
+    @Option(
+            names = "--ssh-port",
+            defaultValue = "",
+            paramLabel = "PORT",
+            description = "SSH port on all hosts. Default: 22.")
+    private String port;
+
+    @Option(names = "--bastion", defaultValue = "", paramLabel = "ADDRESS", description = "Jump host for SSH.")
+    private String bastion;
+
+    @Option(
+            names = "--name",
+            defaultValue = "",
+            paramLabel = "NAME",
+            description = "Name of the cluster in a new manifest. Default: kubeadm's clusterName.")
+    private String name;
+
+    @Option(
+            names = "--files",
+            defaultValue = "files",
+            paramLabel = "DIR",
+            description =
+                    "Directory for the files, relative to the manifest or the working directory. Default: ${DEFAULT-VALUE}.")
+    private String files;
+
+    @Override
+    public Integer call() {
+        var root = config.root();
+        var around = root.around();
+        var source = ManifestSource.of(file.isEmpty() ? "kubeone.yaml" : file, around.directory())
+                .over(TerraformSource.read(terraform, around))
+                .with(CredentialCheck.read(credentials, around.directory()));
+        var manifest = file.isEmpty() ? ImportedManifest.fresh(name) : ImportedManifest.of(source);
+        var access = new LinkedHashMap<String, String>();
+        access.put("publicAddress", host);
+        access.put("sshUsername", user);
+        access.put("sshPrivateKeyFile", key);
+        access.put("sshPort", port);
+        access.put("bastion", bastion);
+        access.values().removeIf(String::isEmpty);
+        manifest.reachAt(access, !terraform.isEmpty());
+        var loaded = source.load(manifest.readable());
+        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+            var sent = ClusterOption.forWorker(loaded, server, around);
+            hostKeys.confirm(sent, server, around);
+            return new ImportDialogue(around, server).run(source, manifest, sent, files);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.kubeone.client.dialogue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.console.PrivateFile;
+import dev.kubeone.client.manifest.ImportedManifest;
+import dev.kubeone.client.manifest.ManifestRefusedException;
+import dev.kubeone.client.manifest.ManifestSource;
+import dev.kubeone.client.run.WorkerRequest;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.imports.ImportAnswer;
+import dev.kubeone.model.imports.ImportRequest;
+import dev.kubeone.model.imports.Imported;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.sealing.RecipientKey;
+import dev.kubeone.workflows.contract.ImportWorkflow;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Completes a manifest from a running cluster. The settings travel encrypted with a key that exists only in this process. */
+public record ImportDialogue(ConsoleContext around, Server server) {
+    private static final WorkerRequest READ =
+            new WorkerRequest(ImportWorkflow.class, "import", "read the cluster's settings", Duration.ofMinutes(5));
+
+    /**
+     * Prints the manifest, and returns the exit code.
+     *
+     * @param directory for the files, relative to the manifest
+     */
+    public int run(ManifestSource source, ImportedManifest manifest, KubeOneCluster sent, String directory) {
+        var key = RecipientKey.generate();
+        var request = new ImportRequest(sent, manifest.seeded(), directory.replaceFirst("/+$", ""), key.publicKeyset());
+        var imported = Imported.of(key.opener()
+                .open(
+                        READ.send(server, sent.name(), request, ImportAnswer.class)
+                                .sealed(),
+                        sent.name()));
+        if (imported.managed() && manifest.isFresh()) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "import the cluster",
+                    "",
+                    "it was installed from a manifest, and a new one would lack its pod network, addons and machines",
+                    "pass that manifest with -m FILE");
+        }
+        save(source.folder(), directory, imported.files());
+        manifest.complete(imported);
+        var text = manifest.text();
+        around.out().print(text);
+        around.out().flush();
+        manifest.notes().forEach(note -> around.err().println("warning: " + note.replaceAll("\\p{Cc}", "?")));
+        var reading = source.read(text.getBytes(UTF_8));
+        if (!reading.good()) {
+            throw new ManifestRefusedException("the imported manifest", reading.problems(), reading.warnings());
+        }
+        return 0;
+    }
+
+    /** Nothing is written if one file would be replaced. */
+    private void save(Path folder, String directory, Map<String, String> files) {
+        var root = folder.resolve(directory).normalize();
+        try {
+            for (var file : files.entrySet()) {
+                var path = folder.resolve(file.getKey()).normalize();
+                if (!path.startsWith(root)
+                        || (Files.exists(path)
+                                && !Arrays.equals(
+                                        Files.readAllBytes(path),
+                                        file.getValue().getBytes(UTF_8)))) {
+                    throw refused(path.toString(), "it exists with other content, or is outside " + directory, null);
+                }
+            }
+            for (var file : files.entrySet()) {
+                var path = folder.resolve(file.getKey()).normalize();
+                Files.createDirectories(Objects.requireNonNull(path.getParent()));
+                PrivateFile.write(
+                        path,
+                        file.getValue().getBytes(UTF_8),
+                        "an imported file",
+                        "choose another directory with --files");
+                around.err().println("saved " + file.getKey());
+            }
+        } catch (IOException e) {
+            throw refused(root.toString(), e.toString(), e);
+        }
+    }
+
+    private static OperatorException refused(String path, String why, @Nullable Throwable cause) {
+        return new OperatorException(
+                new Failure(
+                        FailureKind.USAGE, "save an imported file", path, why, "choose another directory with --files"),
+                cause);
+    }
+}

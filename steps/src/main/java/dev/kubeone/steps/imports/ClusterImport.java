@@ -1,0 +1,107 @@
+package dev.kubeone.steps.imports;
+
+import dev.kubeone.hosts.Command;
+import dev.kubeone.hosts.CommandResult;
+import dev.kubeone.hosts.HostException;
+import dev.kubeone.hosts.HostSession;
+import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.imports.ImportRequest;
+import dev.kubeone.model.imports.Imported;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.messages.NamedFiles;
+import dev.kubeone.steps.hosts.HostAddresses;
+import dev.kubeone.steps.hosts.HostFailures;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.settings.KeptSettings;
+import dev.kubeone.steps.settings.SettingsReport;
+import dev.kubeone.steps.step.ScriptReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Reads the cluster through the first control plane that responds. It changes nothing. */
+public final class ClusterImport {
+    private static final String WHAT = "read the cluster's settings";
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    private final Hosts hosts;
+
+    public ClusterImport(Hosts hosts) {
+        this.hosts = hosts;
+    }
+
+    /** @throws OperatorException if no control plane can be read */
+    public Imported read(ImportRequest request) {
+        var failures = new ArrayList<OperatorException>();
+        for (var host : request.manifest().controlPlane().hosts()) {
+            try {
+                var session = hosts.session(HostAddresses.of(host));
+                var script = Script.file("imports/read-cluster.sh")
+                        .with("settings/report.sh", "pki/certificates.sh", "kubelet/static-pods.sh");
+                return of(
+                        request,
+                        host,
+                        report(session, script, Map.of()),
+                        paths -> report(
+                                session,
+                                Script.file("imports/read-files.sh"),
+                                Map.of("PATHS", String.join("\n", paths))));
+            } catch (HostException e) {
+                failures.add(new OperatorException(HostFailures.of(WHAT, e), e));
+            } catch (OperatorException e) {
+                failures.add(e);
+            }
+        }
+        throw failures.get(0);
+    }
+
+    private static SettingsReport report(HostSession session, Script script, Map<String, String> environment) {
+        var result = session.run(new Command("import", script.text(), environment, LIMIT));
+        if (!result.succeeded()) {
+            // Standard output has the contents of files, which must not become the failure's text.
+            var failure = ScriptReport.failure(
+                    WHAT, session.address().name(), new CommandResult(result.exitCode(), "", result.stderr()));
+            throw new OperatorException(failure);
+        }
+        return new SettingsReport(result.stdout().lines().toList());
+    }
+
+    /** @param files reads files of the host by path */
+    static Imported of(
+            ImportRequest request,
+            HostConfig host,
+            SettingsReport report,
+            Function<Collection<String>, SettingsReport> files) {
+        var manifest = request.manifest();
+        var additions = new Additions();
+        try {
+            var kept = new KeptSettings(manifest, NamedFiles.NONE, host, report.has("kubeOne"));
+            var lost = kept.lost(report.settings("")).stream()
+                    .filter(setting -> !kept.isKubeOnesDefault(setting))
+                    .toList();
+            new ImportedCluster(manifest, report, additions).add();
+            new ImportedNodes(request, host, report, additions).add();
+            var imported = new ImportedComponents(manifest, report, additions).add(lost);
+            new ImportedFiles(request, files, additions).add(imported);
+        } catch (IllegalArgumentException e) {
+            // The parser's message could quote a secret.
+            throw new OperatorException(
+                    FailureKind.COMMAND_FAILED,
+                    WHAT,
+                    host.displayName(),
+                    "a static pod manifest, the kubelet's configuration or one of kubeadm's ConfigMaps is not valid YAML",
+                    "correct it, then retry");
+        }
+        report.text("unmanaged")
+                .lines()
+                .filter(path ->
+                        manifest.files().stream().noneMatch(file -> file.path().equals(path)))
+                .forEach(path -> additions.note(path
+                        + " is not imported; it stays on its host, but new hosts get it only if you add it to files"));
+        return additions.result(report.has("kubeOne") || report.has("ours"));
+    }
+}

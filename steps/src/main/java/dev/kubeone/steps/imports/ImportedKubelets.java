@@ -1,0 +1,103 @@
+package dev.kubeone.steps.imports;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.kubeone.model.manifest.OwnedSettings;
+import dev.kubeone.steps.render.Yaml;
+import dev.kubeone.steps.settings.KubeletFileSettings;
+import dev.kubeone.steps.settings.Setting;
+import dev.kubeone.steps.settings.SettingsReport;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the settings of each kubelet. A kubelet reports all its fields with their defaults, so a field counts if a file on
+ * the control plane or kubeadm's ConfigMap sets it, or if the nodes disagree.
+ */
+final class ImportedKubelets {
+    /** These differ by host without being a choice. */
+    private static final Pattern OF_HOST = Pattern.compile(
+            "providerID|registerWithTaints|tls(Cert|PrivateKey)File|containerRuntimeEndpoint|serverTLSBootstrap|rotateCertificates");
+
+    private final Map<String, Map<String, JsonNode>> byNode = new LinkedHashMap<>();
+    private final Set<String> fields = new TreeSet<>();
+
+    ImportedKubelets(SettingsReport report, List<String> nodes, Additions additions) {
+        var shared = KubeletFileSettings.leaves(Yaml.read(report.text("KubeletConfiguration")));
+        Stream.concat(
+                        Stream.of("KubeletConfiguration", "kubelet"),
+                        report.names("kubelet-drop-in/").stream().map("kubelet-drop-in/"::concat))
+                .flatMap(name -> KubeletFileSettings.of(report.text(name)).stream())
+                .forEach(setting -> fields.add(setting.name()));
+        KubeletFileSettings.ofFlags(report.text("kubelet-flags"))
+                .forEach(flag -> fields.add(KubeletFileSettings.OF_FLAGS.getOrDefault(flag.name(), "")));
+        var reported = new ArrayList<Map<String, JsonNode>>();
+        for (var node : nodes) {
+            var own = KubeletFileSettings.leaves(
+                    Yaml.read(report.text("configz/" + node)).path("kubeletconfig"));
+            if (own.isEmpty()) {
+                additions.note("the kubelet on " + node
+                        + " did not report its settings; those in kubeadm's ConfigMap are assumed");
+            } else {
+                reported.add(own);
+            }
+            byNode.put(node, own.isEmpty() ? shared : own);
+        }
+        reported.stream()
+                .flatMap(own -> own.keySet().stream())
+                .filter(field -> reported.stream()
+                                .map(own -> own.getOrDefault(field, MissingNode.getInstance()))
+                                .distinct()
+                                .count()
+                        > 1)
+                .forEach(fields::add);
+        fields.removeIf(OF_HOST.asMatchPredicate());
+    }
+
+    /** Returns the settings that all nodes have with the same value. */
+    List<Setting> common() {
+        return byNode.keySet().stream()
+                .limit(1)
+                .flatMap(node -> all(node).stream())
+                .filter(setting -> byNode.keySet().stream()
+                        .allMatch(node -> value(node, setting.name()).toString().equals(setting.value())))
+                .toList();
+    }
+
+    /** Returns the node's settings, including the common ones. */
+    List<Setting> all(String node) {
+        return fields.stream()
+                .filter(field ->
+                        !value(node, field).isMissingNode() && !KubeletFileSettings.isUsual(field, value(node, field)))
+                .map(field -> new Setting(
+                        Setting.KUBELET,
+                        Setting.CONFIG,
+                        field,
+                        value(node, field).toString()))
+                .toList();
+    }
+
+    private JsonNode value(String node, String field) {
+        return byNode.getOrDefault(node, Map.of()).getOrDefault(field, MissingNode.getInstance());
+    }
+
+    /** Returns the field for a setting in a block of kubelet settings, or empty if such a block cannot have it. */
+    static Optional<String> field(Setting setting) {
+        var instead = OwnedSettings.kubelet(setting.name());
+        if (setting.looksSecret()) {
+            return Optional.empty();
+        }
+        return instead.isEmpty()
+                ? Optional.of("extraConfig." + setting.name())
+                : Optional.of(setting.name())
+                        .filter(name ->
+                                KubeletFileSettings.OF_FLAGS.containsValue(name) || name.equals("imageMaximumGCAge"));
+    }
+}

@@ -1,0 +1,90 @@
+package dev.kubeone.steps.losses;
+
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.model.components.WantedComponents;
+import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.model.plan.Loss;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.step.ImageVersions;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Blocks a run that would replace a component of an adopted cluster with an older version. */
+public final class NewerComponents implements Guard {
+    /** The sidecars of storage drivers have versions of their own in each driver. */
+    private static final Pattern SIDECARS =
+            Pattern.compile("csi-(attacher|provisioner|resizer|snapshotter|node-driver-registrar)|livenessprobe");
+
+    private final boolean deploys;
+
+    /** @param deploys whether the run changes components; otherwise the guard only warns */
+    public NewerComponents(boolean deploys) {
+        this.deploys = deploys;
+    }
+
+    @Override
+    public List<Blocker> blockers(ClusterView view) {
+        return blocks(view)
+                ? downgrades(view)
+                        .map(problem -> blocker("", problem.why(), problem.next() + "; " + Loss.versions.advice()))
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public List<String> warnings(ClusterView view) {
+        return blocks(view) ? List.of() : downgrades(view).map(Problem::why).toList();
+    }
+
+    private boolean blocks(ClusterView view) {
+        return deploys && !view.accepts(Loss.versions);
+    }
+
+    private static Stream<Problem> downgrades(ClusterView view) {
+        return Stream.concat(components(view), containerd(view).stream());
+    }
+
+    private static Stream<Problem> components(ClusterView view) {
+        var running = view.facts().api().adoptedImages();
+        return running.isEmpty()
+                ? Stream.of()
+                : WantedComponents.of(view.manifest()).stream()
+                        .filter(component -> view.components().stream()
+                                .anyMatch(set -> !set.own() && set.name().equals(component.name())))
+                        .flatMap(component -> component.images(view.version(), "").values().stream()
+                                .filter(wanted -> !SIDECARS.matcher(ImageVersions.name(wanted))
+                                        .matches())
+                                .flatMap(wanted -> running.stream()
+                                        .filter(image ->
+                                                ImageVersions.name(image).equals(ImageVersions.name(wanted))
+                                                        && ImageVersions.isNewer(image, wanted))
+                                        .map(image -> new Problem(
+                                                component.name() + " would be downgraded from " + image + " to "
+                                                        + wanted,
+                                                "keep it with an addon named " + component.kubeone()
+                                                        + ", or use a newer release of this tool")))
+                                .limit(1));
+    }
+
+    /** A version in the manifest is the user's decision. */
+    private static Optional<Problem> containerd(ClusterView view) {
+        var wanted = KubernetesReleases.bundled().programs().containerd();
+        return view.hosts().stream()
+                .filter(host ->
+                        view.manifest().packageSources().containerd().version().isEmpty())
+                .filter(host -> host.member()
+                        && host.supported()
+                        && host.family().packages().isPresent())
+                .filter(host ->
+                        ImageVersions.isNewer(":" + host.facts().software().containerd(), ":" + wanted))
+                .findFirst()
+                .map(host -> new Problem(
+                        "containerd on " + host.name() + " would be downgraded from "
+                                + host.facts().software().containerd() + " to " + wanted,
+                        "set packageSources.containerd.version"));
+    }
+}

@@ -1,0 +1,34 @@
+package dev.kubeone.steps.step;
+
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Compares the versions in image tags. */
+public final class ImageVersions {
+    private static final Pattern TAG = Pattern.compile("[^@]*:v?(\\d{1,9}(\\.\\d{1,9})+)[^:/@]*(@.*)?");
+
+    private ImageVersions() {}
+
+    /** Returns the last part of the image's repository, which is the same in every registry. */
+    public static String name(String image) {
+        return image.replaceFirst("@.*", "").replaceFirst(".*/", "").replaceFirst(":.*", "");
+    }
+
+    /** False if a tag is not a version. Numbers that only one version has are not compared. */
+    public static boolean isNewer(String image, String other) {
+        var one = numbers(image);
+        var two = numbers(other);
+        var common = Math.min(one.length, two.length);
+        return Arrays.compare(one, 0, common, two, 0, common) > 0;
+    }
+
+    private static int[] numbers(String image) {
+        var tag = TAG.matcher(image);
+        return tag.matches()
+                ? Stream.of(tag.group(1).split("\\.", -1))
+                        .mapToInt(Integer::parseInt)
+                        .toArray()
+                : new int[0];
+    }
+}

@@ -1,0 +1,127 @@
+package dev.kubeone.steps.imports;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.model.imports.ImportRequest;
+import dev.kubeone.model.imports.Imported;
+import dev.kubeone.steps.Example;
+import dev.kubeone.steps.render.Yaml;
+import dev.kubeone.steps.settings.SettingsReport;
+import java.util.Base64;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ClusterImportTest {
+    private static final String NODES = """
+            - [cp-1, {"node-role.kubernetes.io/control-plane":""}, [{"type":"InternalIP","address":"192.0.2.11"}], [], ""]
+            - [big, {}, [{"type":"InternalIP","address":"192.0.2.31"}], [], ""]
+            - [down, {}, [{"type":"InternalIP","address":"192.0.2.32"}], [], ""]
+            - [machine, {}, [{"type":"InternalIP","address":"192.0.2.33"}], [], "kube-system/pool-1"]
+            """;
+
+    private static final String API_SERVER = """
+            spec:
+              containers:
+                - name: kube-apiserver
+                  command:
+                    - --advertise-address=192.0.2.11
+                    - --bind-address=192.0.2.11
+                    - --feature-gates=A=true,B=false
+                    - --service-node-port-range=20000-22767
+                    - --authorization-config=/auth/config.yaml
+                    - --encryption-provider-config=/keys/config.yaml
+                  env: [{name: VAULT_TOKEN, value: planted}]
+                  volumeMounts: [{name: auth, mountPath: /auth}, {name: keys, mountPath: /keys}]
+                - {name: kms}
+              volumes: [{name: auth, hostPath: {path: /srv/auth}}, {name: keys, hostPath: {path: /srv/keys}}]
+            """;
+
+    private static final Map<String, String> FILES = Map.of(
+            "/srv/auth/config.yaml", "kind: AuthorizationConfiguration\nkubeConfigFile: /auth/webhook.conf\n",
+            "/srv/auth/webhook.conf", "kind: Config\nusers: [{user: {token: planted}}]\n",
+            "/srv/keys/config.yaml", "kind: EncryptionConfiguration\n");
+
+    private final Imported imported = ClusterImport.of(
+            new ImportRequest(Example.manifest(), false, "files", ""),
+            Example.manifest().leader(),
+            report(
+                    Map.of(
+                            "kube-apiserver", API_SERVER,
+                            "nodes", NODES,
+                            "ClusterConfiguration",
+                                    "{controlPlaneEndpoint: 'api.example.com:8443', etcd: {local: {peerCertSANs: [a]}}}",
+                            "KubeletConfiguration", "{serializeImagePulls: false, maxPods: 110}",
+                            "configz/cp-1",
+                                    "kubeletconfig: {serializeImagePulls: false, maxPods: 110, providerID: a, oomScoreAdj: -999}",
+                            "configz/big",
+                                    "kubeletconfig: {serializeImagePulls: false, maxPods: 250, providerID: b, oomScoreAdj: -999}")),
+            paths -> report(paths.stream()
+                    .filter(FILES::containsKey)
+                    .flatMap(path ->
+                            Stream.of(Map.entry("file" + path, FILES.get(path)), Map.entry("mode" + path, "600")))
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))));
+
+    private static SettingsReport report(Map<String, String> files) {
+        return new SettingsReport(files.entrySet().stream()
+                .map(file -> file.getKey() + " "
+                        + Base64.getEncoder().encodeToString(file.getValue().getBytes(UTF_8)))
+                .toList());
+    }
+
+    private Map<String, String> additions() {
+        return imported.additions().stream()
+                .collect(Collectors.toMap(
+                        addition ->
+                                addition.path().stream().map(String::valueOf).collect(Collectors.joining(".")),
+                        addition -> Yaml.read(addition.yaml())
+                                .path("value")
+                                .toString()
+                                .replace("\"", "")));
+    }
+
+    @Test
+    void flagsThatHaveAFieldGoThere() {
+        assertThat(additions())
+                .containsEntry("apiEndpoint.port", "8443")
+                .containsEntry("clusterNetwork.nodePortRange", "20000-22767")
+                .containsEntry("controlPlaneComponents.apiServer.featureGates.B", "false")
+                .containsEntry("features.encryptionProviders.enable", "true")
+                .containsEntry(
+                        "controlPlaneComponents.apiServer.extraVolumes",
+                        "[{name:auth,hostPath:/srv/auth,mountPath:/auth}]");
+    }
+
+    @Test
+    void aKubeletSettingIsTheClustersOrAHosts() {
+        assertThat(additions())
+                .containsEntry("kubeletConfig.extraConfig.serializeImagePulls", "false")
+                .containsEntry(
+                        "staticWorkers.hosts",
+                        "[{publicAddress:192.0.2.31,privateAddress:192.0.2.31,hostname:big,kubelet:{maxPods:250}},"
+                                + "{publicAddress:192.0.2.32,privateAddress:192.0.2.32,hostname:down}]");
+        assertThat(additions().toString()).doesNotContain("providerID", "oomScoreAdj");
+    }
+
+    @Test
+    void followsTheFilesThatFlagsNameAndTreatsUnknownOnesAsSecrets() {
+        assertThat(imported.files()).containsOnlyKeys("files/srv/auth/config.yaml", "files/srv/auth/webhook.conf");
+        assertThat(additions().get("files"))
+                .contains("source:files/srv/auth/config.yaml", "secret:beside:files/srv/auth/webhook.conf");
+    }
+
+    @Test
+    void listsWhatItCannotExpressWithoutSecrets() {
+        assertThat(imported.notes())
+                .map(note -> note.replaceFirst(" (is not imported|did not report).*", ""))
+                .containsExactlyInAnyOrder(
+                        "kubeadm: etcd.local.peerCertSANs",
+                        "the kubelet on down",
+                        "kube-apiserver: --bind-address=192.0.2.11",
+                        "kube-apiserver: the variable VAULT_TOKEN",
+                        "kube-apiserver: the container kms");
+        assertThat(imported.notes().toString() + additions()).doesNotContain("planted");
+    }
+}

@@ -3,6 +3,7 @@ package dev.kubeone.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.Program.Ended;
+import dev.kubeone.model.failure.FailureKind;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -182,6 +183,17 @@ final class Lifecycle implements AutoCloseable {
     void partition(int number) {
         hosts.lab("net", "cut", controlPlane(number), "20");
         faults.awaitRecovery(controlPlane(number));
+    }
+
+    /** A renewal does not need the worker, and an apply completes it afterwards. */
+    void loseWorker() {
+        faults.cutPower(hosts.worker(1));
+        var renewed = runOnce(List.of("certificates", "renew", "-y"));
+        assertThat(renewed.code()).as(renewed.output()).isEqualTo(FailureKind.DONE_IN_PART.exitCode());
+        assertThat(renewed.output()).contains("quarantined: " + hosts.worker(1));
+        hosts.lab("start", hosts.worker(1));
+        faults.awaitRecovery(controlPlane(1));
+        run("apply", "-y");
     }
 
     private String controlPlane(int number) {

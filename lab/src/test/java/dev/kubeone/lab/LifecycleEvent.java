@@ -31,6 +31,7 @@ record LifecycleEvent(
             operation("restore", 6, Lifecycle::restore).weighted(past -> 3),
             operation("lose-disk", 3, Lifecycle::loseDisk),
             operation("reinstall", 3, Lifecycle::reinstall),
+            operation("worker-down", Lifecycle::loseWorker).weighted(past -> 2 * workers(past)),
             withoutRun("reboot", 3, Lifecycle::reboot),
             withoutRun("power-cut", 3, Lifecycle::cutPower),
             withoutRun("partition", 3, Lifecycle::partition));

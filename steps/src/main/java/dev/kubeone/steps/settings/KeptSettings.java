@@ -13,6 +13,7 @@ import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.kubeadm.KubeletSettings;
 import dev.kubeone.steps.render.Yaml;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -90,7 +91,7 @@ public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig
                                 .anyMatch(feature -> feature.flags(manifest).containsKey(setting.name()))
                         || (kubeOne && setting.name().equals("admission-control-config-file")));
         var onlyIfSet = setting.name().matches("(tls-)?cipher-suites|quota-backend-bytes|auto-compaction-.*");
-        return stated.sets(setting.name()) || ofFeature || onlyIfSet
+        return (stated.sets(setting.name()) || ofFeature || onlyIfSet)
                 ? wanted.split(ComponentFlags.THEN, -1).length
                         >= setting.values().size()
                 : items(wanted).containsAll(items(setting.value()));
@@ -129,7 +130,8 @@ public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig
             case "containerLogMaxSize" ->
                 !manifest.loggingConfig().containerLogMaxSize().equals(LoggingConfig.DEFAULTS.containerLogMaxSize());
             case "containerLogMaxFiles" ->
-                manifest.loggingConfig().containerLogMaxFiles() != LoggingConfig.DEFAULTS.containerLogMaxFiles();
+                !Objects.equals(
+                        manifest.loggingConfig().containerLogMaxFiles(), LoggingConfig.DEFAULTS.containerLogMaxFiles());
             case "clusterDNS" ->
                 !manifest.clusterNetwork().clusterDNS().isEmpty()
                         || manifest.features().nodeLocalDNS().deploy();

@@ -68,10 +68,11 @@ class UpgradeScriptTest {
 
     @Test
     void anErrorOfSeveralLinesIsQuotedWhole() throws IOException {
-        assertThat(upgrade(
-                        "",
-                        "\t[ERROR CoreDNSMigration]: cannot migrate the following plugins:\n[whoami]\n"
-                                + "[preflight] If you know what you are doing, you can make a check non-fatal\n"))
+        assertThat(upgrade("", """
+                \t[ERROR CoreDNSMigration]: cannot migrate the following plugins:
+                [whoami]
+                [preflight] If you know what you are doing, you can make a check non-fatal
+                """))
                 .containsPattern("(?m)^kubeone: failed \\[decision] .*following plugins: \\[whoami]$");
     }
 

@@ -153,9 +153,11 @@ class ChainE2E {
                         .output())
                 .as("what an upgrade would lose, and nothing that the manifest asks for")
                 .contains("not in the manifest: apiServer.certSANs: admin.example.test, kubelet.maxPods: 200; to keep")
-                .containsPattern("reverts a manual change: .*registryPullQPS: 7");
+                .containsPattern("reverts a manual change: .*registryPullQPS: 7")
+                .contains("registryPullQPS: 7 [LostSettings]");
         assertThat(hosts.onHost(hosts.worker(1), CUT_OFF_KUBECTL)).isEqualTo("reinstreq");
-        try (var client = cluster.startUpgrade(manifest)) {
+        try (var client = cluster.startClient(
+                List.of("start-upgrade", "-y", "--accept-loss", "settings", "-m", manifest.toString()))) {
             killWhenItHasBegun(client, hosts.controlPlane(1), "KubeadmUpgradeApply");
             killWhenItHasBegun(client, hosts.controlPlane(2), "KubeadmUpgradeNode");
             killWhenItHasBegun(client, hosts.controlPlane(2), "UpgradeKubelet");

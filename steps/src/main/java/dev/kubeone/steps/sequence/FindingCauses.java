@@ -19,6 +19,8 @@ final class FindingCauses {
 
     private static final String WORKLOAD = PlannedStep.CLUSTER + "/workload/";
 
+    private static final String API = PlannedStep.CLUSTER + "/api/";
+
     private FindingCauses() {}
 
     /** The effects of a quarantined host are dropped, because a warning names it. */
@@ -33,12 +35,14 @@ final class FindingCauses {
                 continue;
             }
             var onNode = Pattern.compile("\\bon " + Pattern.quote(nodeName(view, host)) + "(?![\\w.-])");
-            var effects = Stream.concat(
+            var direct = Stream.concat(
                             own.stream().skip(1),
                             all.stream()
                                     .filter(finding -> finding.kind() == DriftKind.system
                                             && (silent || finding.id().startsWith(WORKLOAD))
                                             && onNode.matcher(finding.what()).find()))
+                    .toList();
+            var effects = Stream.concat(direct.stream(), all.stream().filter(finding -> isServedBy(finding, direct)))
                     .toList();
             own.stream().findFirst().ifPresent(cause -> all.set(all.indexOf(cause), with(cause, effects)));
             all.removeAll(effects);
@@ -46,14 +50,26 @@ final class FindingCauses {
         return all;
     }
 
+    /** Whether this is an APIService that lacks the endpoints of a Service which is named after one of the workloads. */
+    private static boolean isServedBy(Finding api, List<Finding> effects) {
+        return api.id().startsWith(API)
+                && effects.stream()
+                        .filter(effect -> effect.id().startsWith(WORKLOAD))
+                        .anyMatch(workload -> api.what().contains("service/" + name(workload) + " "));
+    }
+
+    private static String name(Finding effect) {
+        return effect.id().startsWith(WORKLOAD) || effect.id().startsWith(API)
+                ? effect.id().replaceFirst(".*/", "")
+                : "its pods";
+    }
+
     private static Finding with(Finding cause, List<Finding> effects) {
         if (effects.isEmpty()) {
             return cause;
         }
         var names = effects.stream()
-                .map(effect -> effect.host().equals(cause.host())
-                        ? "its node"
-                        : effect.id().startsWith(WORKLOAD) ? effect.id().substring(WORKLOAD.length()) : "its pods")
+                .map(effect -> effect.host().equals(cause.host()) ? "its node" : name(effect))
                 .distinct()
                 .collect(Collectors.joining(", "));
         var differences = Stream.concat(Stream.of(cause), effects.stream())

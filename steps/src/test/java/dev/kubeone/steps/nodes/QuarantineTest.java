@@ -112,6 +112,22 @@ class QuarantineTest {
     }
 
     @Test
+    void anApiWhoseServerRanOnADeadWorkerIsListedUnderIt() {
+        var cluster = withDeadWorker();
+        cluster.api = cluster.api.toBuilder()
+                .symptoms(List.of(
+                        new Symptom("workload/metrics-server", "metrics-server-x on w-1 is not ready", ""),
+                        new Symptom("api/metrics", "endpointslices for service/metrics-server have no addresses", ""),
+                        new Symptom("api/other", "endpointslices for service/other have no addresses", "")))
+                .build();
+
+        var findings = cluster.plan(RunKind.APPLY).findings();
+
+        assertThat(findings).extracting(Finding::id).containsExactly("w-1/silent", "cluster/api/other");
+        assertThat(findings.get(0).what()).endsWith("not ready as a result: metrics-server, metrics");
+    }
+
+    @Test
     void theEffectsOfADeadWorkerAreListedUnderIt() {
         var cluster = withDeadWorker();
         cluster.api = cluster.api.toBuilder()

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The text of a manifest while an import completes it. Comments are kept, except in a list that gets more items. */
+/** The text of a manifest while an import completes it. Its comments are kept. */
 public final class ImportedManifest {
     private static final YamlPlace HOSTS = YamlPlace.of("controlPlane", "hosts");
     private static final YamlPlace NODE_SETS = YamlPlace.of("controlPlane", "nodeSets");

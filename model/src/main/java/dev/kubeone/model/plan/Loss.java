@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a run can take away. A plan with such a loss is blocked unless the request accepts it. */
+/** What a run can remove. A plan with such a loss is blocked unless the request accepts it. */
 public enum Loss {
     /** Settings of the control plane, the kubelets or containerd that the manifest lacks. */
     settings,

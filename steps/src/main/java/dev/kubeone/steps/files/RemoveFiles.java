@@ -13,13 +13,13 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
-/** Removes the files that a run wrote and that are no longer in the manifest. */
+/** Removes the files that a run wrote and that the manifest does not list. */
 public final class RemoveFiles implements HostStep<RemoveFiles.Inputs>, ScriptStep {
     public record Inputs(List<String> obsoleteFiles) {}
 
     @Override
     public String title() {
-        return "remove files that are no longer in the manifest";
+        return "remove obsolete files";
     }
 
     @Override

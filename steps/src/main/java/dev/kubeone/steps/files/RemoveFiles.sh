@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: remove files that are no longer in the manifest.
+# Purpose: remove the files that a run wrote and that the manifest does not list.
 # Inputs:  OBSOLETE_FILES   their paths, separated by spaces
 # Effect:  each file is removed, or replaced by the one that the host had before. Restarts containerd or the kubelet if it read one.
 

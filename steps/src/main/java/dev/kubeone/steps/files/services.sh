@@ -9,7 +9,7 @@ files_list=$KUBEONE_STATE/files
 
 listed_id() { awk -v path="$1" '$1 == path {print $2}' "$files_list" 2>/dev/null || true; }
 
-# list_file <path> [ID]: without an ID, the file is no longer listed.
+# list_file <path> [ID]: without an ID, removes the file from the list.
 list_file() {
   touch "$files_list"
   (umask 077 && awk -v path="$1" '$1 != path' "$files_list" >"$files_list.new")

@@ -67,7 +67,7 @@ public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig
             case Setting.MOUNT ->
                 ComponentArguments.volumes(manifest, setting.component()).stream()
                                 .anyMatch(volume -> volume.mountPath().equals(setting.name()))
-                        || holdsEncryption(setting, all);
+                        || containsEncryption(setting, all);
             case Setting.PATCH ->
                 stated.patches().stream()
                         .anyMatch(patch -> patch.patch().contains(setting.name().replaceFirst("^\\w+\\.", "")));
@@ -104,7 +104,7 @@ public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig
     }
 
     /** An adoption copies the encryption configuration. Another file or socket in the mount has a flag of its own. */
-    private static boolean holdsEncryption(Setting mount, List<Setting> all) {
+    private static boolean containsEncryption(Setting mount, List<Setting> all) {
         var users = all.stream()
                 .filter(other ->
                         other.kind().equals(Setting.FLAG) && other.component().equals(mount.component()))

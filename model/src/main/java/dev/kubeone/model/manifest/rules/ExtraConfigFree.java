@@ -50,7 +50,8 @@ final class ExtraConfigFree implements Rule {
             } else if (value instanceof Map<?, ?> below) {
                 check(root, path + ".", below, owned, findings);
             } else if (String.valueOf(value).contains("sealed:")) {
-                findings.problem(root + "." + path, "looks like a secret, which this field cannot hold", "Remove it");
+                findings.problem(
+                        root + "." + path, "looks like a secret, which this field cannot contain", "Remove it");
             }
         });
     }

@@ -14,7 +14,7 @@ memory=/run/kubeone/$id
 
 record() {
   local code=$1 result=$2 ended
-  ended=$(date +%s%3N)
+  ended=$(($(date +%s%N) / 1000000))
   echo "$ended" >"$job/ended"
   echo "$result" >"$job/result"
   echo "$code" >"$job/exit-code.new"

@@ -25,7 +25,9 @@ enter() {
 
 leave() { exec 9>&-; }
 
-journal() { printf '%s %s %s %s %s\n' "$(date +%s%3N)" "$1" "$JOB_ID" "$attempt" "$2" >>"$ledger/journal"; }
+now_ms() { echo $(($(date +%s%N) / 1000000)); }
+
+journal() { printf '%s %s %s %s %s\n' "$(now_ms)" "$1" "$JOB_ID" "$attempt" "$2" >>"$ledger/journal"; }
 
 # A fencing token lower than the one recorded for the scope means that the requesting worker was superseded.
 check_fence() {
@@ -109,7 +111,7 @@ start() {
   printf '%s' "$JOB_UNIT" >"$job/unit.sh"
   cat /proc/sys/kernel/random/uuid >"$job/mark"
   echo "$JOB_NAME" >"$job/name"
-  date +%s%3N >"$job/started"
+  now_ms >"$job/started"
   : >"$job/output.log"
   if [[ -n $secret_env ]]; then
     mkdir -p "$memory"

@@ -55,4 +55,4 @@ await_processor() {
 
 started=()
 processors=$(getconf _NPROCESSORS_ONLN)
-echo "clock.ms=$(date +%s%3N)"
+echo "clock.ms=$(($(date +%s%N) / 1000000))"

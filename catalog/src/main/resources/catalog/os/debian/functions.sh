@@ -167,3 +167,12 @@ finish_packages() {
     changed "partially installed packages reinstalled: ${again[*]}"
   fi
 }
+
+# install_packages <package…>: from the distribution. Its lists may be missing, or name files that the repository has replaced.
+install_packages() {
+  finish_packages
+  if apt_get -y --no-install-recommends install "$@" 2>/dev/null; then return 0; fi
+  refresh_packages
+  require_packages "$@"
+  apt_get -y --no-install-recommends install "$@"
+}

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Purpose: define how keepalived and haproxy are installed in this OS family.
-# Inputs:  none
-# Effect:  none by itself
+# Purpose: let haproxy reach the API servers. SELinux limits it to a few ports, and 6443 is not among them.
+# Inputs:  VIRTUAL_ADDRESS   empty if the endpoint is removed
+# Effect:  the boolean haproxy_connect_any is on, also in permissive mode, until the endpoint is removed
 
-# install_packages <package…>
-install_packages() {
-  dnf_install "$@"
-}
+if [[ -n $VIRTUAL_ADDRESS ]] && haproxy_confined; then
+  remember sebool haproxy_connect_any
+  setsebool -P haproxy_connect_any on
+  changed "SELinux boolean haproxy_connect_any on"
+fi

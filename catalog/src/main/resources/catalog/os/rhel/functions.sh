@@ -27,3 +27,6 @@ dnf_install() {
   if [[ ${output,,} == *@(gpg|signature|public key)* ]]; then renew_keys; fi
   dnf -q -y --refresh install "$@"
 }
+
+# install_packages <package…>: from the distribution
+install_packages() { dnf_install "$@"; }

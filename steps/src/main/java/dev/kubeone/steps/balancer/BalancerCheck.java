@@ -20,6 +20,7 @@ public final class BalancerCheck extends HostCheck<BalancerCheck.Facts> {
     /**
      * @param otherSubnets the host's subnets, if none of them contains the virtual IP
      * @param holds whether the host has the virtual IP
+     * @param confined whether an SELinux boolean keeps haproxy from connecting to the API servers
      * @param configured whether the host was set up to serve this virtual IP
      * @param stoppedUnits on a configured host: units that are not running or not enabled
      * @param newInterface on a configured host: the interface for the virtual IP, if keepalived has another one
@@ -29,6 +30,7 @@ public final class BalancerCheck extends HostCheck<BalancerCheck.Facts> {
     public record Facts(
             Optional<String> otherSubnets,
             boolean holds,
+            boolean confined,
             boolean configured,
             List<String> stoppedUnits,
             Optional<String> newInterface,

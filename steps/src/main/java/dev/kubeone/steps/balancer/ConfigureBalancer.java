@@ -51,7 +51,11 @@ public final class ConfigureBalancer implements HostStep<ConfigureBalancer.Input
                         facts.stoppedUnits().stream().map(unit -> unit + " is not running, or not enabled"),
                         facts.newInterface().stream().map(name -> "the virtual IP belongs on interface " + name))
                 .map(Difference::because);
-        var differences = Stream.concat(files, state).toList();
+        var selinux = facts.confined()
+                ? Stream.of(Difference.of("SELinux boolean haproxy_connect_any", "off", "on"))
+                : Stream.<Difference>of();
+        var differences =
+                Stream.of(selinux, files, state).flatMap(found -> found).toList();
         return differences.isEmpty()
                 ? Optional.empty()
                 : Need.of(this, host, differences)

@@ -10,9 +10,12 @@ keepalived_unit=api-endpoint-keepalived
 # interface_for <address>: prints the interface whose subnet contains the address, or nothing
 interface_for() { ip -o -4 route show proto kernel match "$1" | awk '$2 == "dev" {name = $3} END {if (name) print name}'; }
 
+# haproxy_confined: whether SELinux keeps haproxy from connecting to the API servers, or would if it were enforcing
+haproxy_confined() { command -v getsebool >/dev/null && [[ $(getsebool haproxy_connect_any 2>/dev/null) == *' off' ]]; }
+
 # remove_endpoint: keepalived stops first, which hands the address to another host. The packages stay.
 remove_endpoint() {
-  local unit
+  local unit name
   for unit in "$keepalived_unit" "$haproxy_unit"; do
     if [[ -e /etc/systemd/system/$unit.service ]]; then
       systemctl disable --quiet --now "$unit"
@@ -20,6 +23,12 @@ remove_endpoint() {
       remove_file "/etc/systemd/system/$unit.service"
       systemctl daemon-reload
     fi
+  done
+  for name in $(remembered sebool); do
+    # The command fails if SELinux has been disabled since.
+    if getsebool "$name" >/dev/null 2>&1; then setsebool -P "$name" off; fi
+    forget sebool "$name"
+    changed "SELinux boolean $name off"
   done
   rm -rf "$endpoint_files"
 }

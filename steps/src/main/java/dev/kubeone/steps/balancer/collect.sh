@@ -11,6 +11,7 @@ if [[ -z $interface ]]; then
   fact otherSubnets "$(ip -o -4 route show proto kernel | awk '{print $1}' | paste -sd ' ')"
   exit 0
 fi
+if haproxy_confined; then fact confined; fi
 if [[ -n $(ip -o -4 address show to "$VIRTUAL_IP") ]]; then fact holds; fi
 
 if grep -qsF " $VIRTUAL_IP/32" "$endpoint_files/keepalived.conf"; then

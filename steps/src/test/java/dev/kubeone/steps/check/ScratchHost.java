@@ -12,6 +12,7 @@ import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.observe.HostFactsParser;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.scripts.Script;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ public final class ScratchHost {
     private static final Pattern HOST_PATH = Pattern.compile(
             "(?<![\\w/.*}\\]$-])/(?=etc\\b|var\\b|run/|opt\\b|usr/l|lib/modules|sys/|proc/(swaps|net|sys/))");
     private static final String ISOLATED =
-            "systemctl journalctl iptables nft ufw getenforce modprobe pgrep ss ip getent curl apt-get dpkg-query rpm";
+            "systemctl journalctl iptables nft ufw getenforce getsebool modprobe pgrep ss ip getent curl apt-get dpkg-query rpm";
 
     private final Path root;
     private final StringBuilder functions = new StringBuilder();
@@ -92,6 +93,11 @@ public final class ScratchHost {
                 .build();
         assertThat(facts.checks()).noneMatch(fact -> fact.is(CheckFact.INCOMPLETE));
         return check.of(facts);
+    }
+
+    /** Runs a step's script, which must succeed. */
+    public void runJob(Script script) {
+        run(functions + "(\n" + HOST_PATH.matcher(script.text()).replaceAll(root + "/") + "\n) >" + root + "/job.log");
     }
 
     /** Runs the script and parses its output. */

@@ -4,7 +4,27 @@
 # Effect:  an image in containerd
 
 # pull <image> <log>
-pull() { timeout 540 ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d "$1" >"$2" 2>&1; }
+pull() {
+  if grep -qs '^\[plugins\..*\.registry\.configs\.' /etc/containerd/config.toml; then
+    pull_through_cri "$1"
+  else
+    timeout 540 ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d "$1"
+  fi >"$2" 2>&1
+}
+
+# pull_through_cri <image>: ctr ignores the credentials in config.toml, and not every host has crictl. The request is a gRPC frame
+# with PullImageRequest{image: ImageSpec{image}}, whose lengths take two bytes each. Prints an error as ctr does.
+pull_through_cri() {
+  local size=${#1} frame said
+  printf -v frame '\\x%02x' 0 0 0 $(((size + 6) >> 8)) $(((size + 6) & 255)) \
+    10 $(((size + 3) & 127 | 128)) $(((size + 3) >> 7)) 10 $((size & 127 | 128)) $((size >> 7))
+  said=$(printf '%b%s' "$frame" "$1" |
+    curl -sS --noproxy '*' --max-time 540 --http2-prior-knowledge --unix-socket /run/containerd/containerd.sock -D - -o /dev/null \
+      -H 'content-type: application/grpc' -H 'te: trailers' --data-binary @- http://localhost/runtime.v1.ImageService/PullImage 2>&1) || true
+  if [[ $said == *'grpc-status: 0'* ]]; then return 0; fi
+  sed -nE 's/\r$//; s/^(grpc-message|curl): /ctr: /p' <<<"$said"
+  return 1
+}
 
 # not_pulled <image> <log> <next action>: fails the step with containerd's error
 not_pulled() {

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.kubeone.model.manifest.ContainerdRegistry;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** containerd's configuration: {@code config.toml}, and {@code hosts.toml} for each registry. */
 public final class ContainerdConfig {
@@ -49,7 +51,31 @@ public final class ContainerdConfig {
                   runtime_type = "io.containerd.runc.v2"
                 [plugins."%s".containerd.runtimes.runc.options]
                   SystemdCgroup = true
-                """.formatted(old ? 2 : 3, FOLDER, sandbox, images, runtime, runtime);
+                """.formatted(old ? 2 : 3, FOLDER, sandbox, images, runtime, runtime) + logins(images);
+    }
+
+    /**
+     * The credentials that a header in {@code hosts.toml} cannot carry. containerd sends such headers to a registry's token
+     * service only from 2.1, and an identity token must be exchanged there. The section is deprecated, so it is not used otherwise.
+     */
+    private String logins(String plugin) {
+        var headersSuffice = !version.matches("1\\..*|2\\.0(\\..*)?");
+        var logins = new TreeMap<String, String>();
+        var n = 0;
+        for (var entry : manifest.containerRuntime().containerd().registries().entrySet()) {
+            var registry = entry.getValue();
+            if (hasAuth(registry) && (hasToken(registry) || !headersSuffice)) {
+                var login =
+                        (hasToken(registry) ? "identitytoken" : "auth") + " = \"@@REGISTRY_AUTH_" + n + "_LOGIN@@\"";
+                hosts(directory(entry.getKey()), registry)
+                        .forEach(host -> logins.putIfAbsent(URI.create(host).getAuthority(), login));
+            }
+            n++;
+        }
+        return logins.entrySet().stream()
+                .map(login -> "[plugins.\"%s\".registry.configs.%s.auth]\n  %s\n"
+                        .formatted(plugin, quoted(login.getKey()), login.getValue()))
+                .collect(Collectors.joining());
     }
 
     /**
@@ -59,7 +85,7 @@ public final class ContainerdConfig {
         var files = new TreeMap<String, String>();
         var n = 0;
         for (var entry : manifest.containerRuntime().containerd().registries().entrySet()) {
-            var name = entry.getKey().equals("*") ? "_default" : entry.getKey();
+            var name = directory(entry.getKey());
             files.put(name, hostsToml(name, entry.getValue(), n++));
         }
         var overwrite = manifest.registryConfiguration();
@@ -89,10 +115,7 @@ public final class ContainerdConfig {
         if (!name.equals("_default")) {
             text.append("server = ").append(quoted(upstream(name))).append('\n');
         }
-        var hosts = registry.mirrors().isEmpty() && !name.equals("_default")
-                ? java.util.List.of(upstream(name))
-                : registry.mirrors().stream().map(ContainerdConfig::url).toList();
-        for (var host : hosts) {
+        for (var host : hosts(name, registry)) {
             text.append("[host.").append(quoted(host)).append("]\n  capabilities = [\"pull\", \"resolve\"]\n");
             if (registry.tlsConfig() != null && registry.tlsConfig().insecureSkipVerify()) {
                 text.append("  skip_verify = true\n");
@@ -100,12 +123,22 @@ public final class ContainerdConfig {
             if (registry.overridePath()) {
                 text.append("  override_path = true\n");
             }
-            if (hasAuth(registry)) {
+            if (hasAuth(registry) && !hasToken(registry)) {
                 text.append("  [host.").append(quoted(host)).append(".header]\n    authorization = ");
                 text.append(quoted("@@REGISTRY_AUTH_" + n + "@@")).append('\n');
             }
         }
         return text.toString();
+    }
+
+    private static String directory(String registry) {
+        return registry.equals("*") ? "_default" : registry;
+    }
+
+    private static List<String> hosts(String name, ContainerdRegistry registry) {
+        return registry.mirrors().isEmpty() && !name.equals("_default")
+                ? List.of(upstream(name))
+                : registry.mirrors().stream().map(ContainerdConfig::url).toList();
     }
 
     private static String insecure(String host) {
@@ -129,6 +162,10 @@ public final class ContainerdConfig {
 
     private static boolean hasAuth(ContainerdRegistry registry) {
         return registry.auth() != null;
+    }
+
+    private static boolean hasToken(ContainerdRegistry registry) {
+        return !registry.auth().identityToken().isEmpty();
     }
 
     /** Returns a TOML basic string, which uses the same escapes as JSON (toml.io/en/v1.0.0#string). */

@@ -69,7 +69,7 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
         return context.runJob(
                 script(inputs.family()),
                 inputs,
-                () -> RegistryCredentials.headers(inputs.registryAuth().values(), context.secrets()));
+                () -> RegistryCredentials.values(inputs.registryAuth().values(), context.secrets()));
     }
 
     private static String version(ClusterView view, HostView host) {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Purpose: configure containerd, including its registries.
-# Inputs:  CONTAINERD_CONFIG   content of config.toml; empty to leave it unchanged
+# Inputs:  CONTAINERD_CONFIG   content of config.toml; empty to leave it unchanged; may contain @@SECRET@@ placeholders
 #          REGISTRIES          hosts of the configured registries, separated by spaces; "_default" for all others
 #          REGISTRY_<n>        content of hosts.toml for the n-th registry; may contain @@SECRET@@ placeholders
 # Effect:  writes files under /etc/containerd and backs up user-managed ones for a reset. containerd is running, and is
@@ -14,12 +14,13 @@ keep_theirs() {
   remember file "$1"
 }
 
-restart=false
+# The marker outlasts an attempt that fails before the restart.
+restart=$KUBEONE_STATE/restart-containerd
 config=/etc/containerd/config.toml
 if [[ -n $CONTAINERD_CONFIG ]] && grep -qsvE '^ *(#|$)|^version|^disabled_plugins = \["cri"\]$' "$config"; then keep_theirs "$config"; fi
 # If Docker is installed, a reset keeps the package, so its default file must be restored too.
 if [[ -n $CONTAINERD_CONFIG ]] && command -v dockerd >/dev/null; then keep_theirs "$config"; fi
-if [[ -n $CONTAINERD_CONFIG ]] && write_file /etc/containerd/config.toml 0600 "$CONTAINERD_CONFIG"; then restart=true; fi
+if [[ -n $CONTAINERD_CONFIG ]] && write_file /etc/containerd/config.toml 0600 "$CONTAINERD_CONFIG"; then touch "$restart"; fi
 
 # containerd reads the registry directory on each pull, so no restart is needed. Obsolete managed files are removed.
 n=0
@@ -38,6 +39,9 @@ for folder in /etc/containerd/certs.d/*/; do
   fi
 done
 
-if [[ $restart == true ]]; then unit_does restart containerd; fi
+if [[ -e $restart ]]; then
+  unit_does restart containerd
+  rm "$restart"
+fi
 unit_on containerd
 wait_until 30 "containerd's socket" test -S /run/containerd/containerd.sock

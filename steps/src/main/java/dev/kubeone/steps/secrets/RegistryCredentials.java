@@ -1,5 +1,6 @@
 package dev.kubeone.steps.secrets;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.manifest.ContainerdRegistry.Auth;
 import java.nio.charset.StandardCharsets;
@@ -8,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Passes registry credentials from the manifest to a host: as references in the plan's inputs, and as an Authorization
- * header in the host's memory.
+ * Passes registry credentials from the manifest to a host: as references in the plan's inputs, and as values
+ * in the host's memory.
  */
 public final class RegistryCredentials {
     private static final String USERNAME = "__USERNAME";
@@ -30,27 +31,31 @@ public final class RegistryCredentials {
         return inputs;
     }
 
-    /** Returns the headers by their placeholder name in the files. */
-    public static Map<String, Secret> headers(Map<String, String> references, Secrets secrets) {
-        var headers = new TreeMap<String, Secret>();
-        references.keySet().stream()
-                .filter(key -> key.endsWith(USERNAME))
-                .map(key -> key.substring(0, key.length() - USERNAME.length()))
-                .forEach(registry -> headers.put(PREFIX + registry, header(registry, references, secrets)));
-        return headers;
+    /** Returns the values by their placeholder name in the files: a header, and the login for config.toml. */
+    public static Map<String, Secret> values(Map<String, String> references, Secrets secrets) {
+        var values = new TreeMap<String, Secret>();
+        for (var key : references.keySet()) {
+            if (key.endsWith(USERNAME)) {
+                var registry = key.substring(0, key.length() - USERNAME.length());
+                var token = value(references, registry + "__TOKEN", secrets);
+                var login = token.isEmpty() ? basic(registry, references, secrets) : token;
+                // Plans of older versions have a header for a token too.
+                values.put(PREFIX + registry, new Secret((token.isEmpty() ? "Basic " : "Bearer ") + login));
+                values.put(
+                        PREFIX + registry + "_LOGIN",
+                        new Secret(new String(JsonStringEncoder.getInstance().quoteAsString(login))));
+            }
+        }
+        return values;
     }
 
-    private static Secret header(String name, Map<String, String> inputs, Secrets secrets) {
-        var token = value(inputs, name + "__TOKEN", secrets);
-        if (!token.isEmpty()) {
-            return new Secret("Bearer " + token);
-        }
+    private static String basic(String name, Map<String, String> inputs, Secrets secrets) {
         var auth = value(inputs, name + "__AUTH", secrets);
         if (!auth.isEmpty()) {
-            return new Secret("Basic " + auth);
+            return auth;
         }
-        var pair = value(inputs, name + "__USERNAME", secrets) + ":" + value(inputs, name + "__PASSWORD", secrets);
-        return new Secret("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
+        var pair = value(inputs, name + USERNAME, secrets) + ":" + value(inputs, name + "__PASSWORD", secrets);
+        return Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String value(Map<String, String> inputs, String key, Secrets secrets) {

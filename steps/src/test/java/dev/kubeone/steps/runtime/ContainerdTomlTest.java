@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The generated containerd configuration is valid TOML for any manifest values. */
@@ -60,6 +61,32 @@ class ContainerdTomlTest {
 
         assertThat(new ContainerdConfig(manifest, "2.2").registries().get("docker.io"))
                 .containsSubsequence("[host.\"https://b.example.com\"]", "[host.\"https://a.example.com\"]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1.7.27, '', auth, true",
+        "2.0, '', auth, true",
+        "2.2, '', '', true",
+        "2.2, env:TOKEN, identitytoken, false"
+    })
+    void credentialsAreWhereThisContainerdSendsThemToATokenService(
+            String version, String token, String login, boolean header) throws IOException {
+        var auth = new ContainerdRegistry.Auth("", "", token.isEmpty() ? "env:AUTH" : "", token);
+        var registries = Map.of("docker.io", new ContainerdRegistry(List.of(), false, null, auth));
+        var config = new ContainerdConfig(with(new Containerd(registries, false, "")), version);
+
+        assertThat(read(config.configToml())
+                        .findPath("configs")
+                        .path("registry-1.docker.io")
+                        .path("auth")
+                        .properties())
+                .extracting(Map.Entry::getKey)
+                .isEqualTo(login.isEmpty() ? List.of() : List.of(login));
+        assertThat(read(config.registries().get("docker.io"))
+                        .findPath("authorization")
+                        .isTextual())
+                .isEqualTo(header);
     }
 
     private static JsonNode read(String toml) throws IOException {

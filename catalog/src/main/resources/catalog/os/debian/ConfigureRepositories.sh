@@ -27,14 +27,11 @@ list() {
 if [[ -z $KUBERNETES_LIST ]]; then remove_file /etc/apt/sources.list.d/kubeone-kubernetes.list || true; fi
 if [[ -z $CONTAINERD_LIST ]]; then remove_file /etc/apt/sources.list.d/kubeone-containerd.list || true; fi
 supersede /etc/apt/sources.list.d/{kubernetes,docker}.list /etc/apt/keyrings/{kubernetes-apt-keyring,docker}.gpg
-for program in curl gpg; do
-  if ! command -v "$program" >/dev/null; then
-    finish_packages
-    refresh_packages
-    apt_get -y install curl gnupg ca-certificates
-    changed "curl and gnupg installed"
-  fi
-done
+# Plans of older versions have no InstallPrograms step, and ca-certificates is only recommended by curl.
+if ! hash curl gpg update-ca-certificates 2>/dev/null; then
+  install_packages curl gnupg ca-certificates
+  changed "curl, gnupg and ca-certificates installed"
+fi
 
 refresh=false
 list kubernetes "$KUBERNETES_LIST" "$KUBERNETES_REPOSITORY/Release.key"

@@ -2,12 +2,14 @@
 systems:
   ubuntu: [ubuntu]
   debian: [debian]
+tested: [debian 12, debian 13, ubuntu 22.04, ubuntu 24.04]
 method: packages
 binDir: /usr/local/bin
 packages:
   manager: apt
   format: deb
   holdsContainerd: true
+  programs: {cmp: diffutils, curl: curl, diff: diffutils, gpg: gnupg, gzip: gzip, openssl: openssl, tar: tar}
   repositories:
     kubernetes:
       file: /etc/apt/sources.list.d/kubeone-kubernetes.list

@@ -1,7 +1,7 @@
 # Red Hat Enterprise Linux and what is built from its sources. What the fields mean: docs/adding-an-os.md.
 systems:
   centos: [centos]
-  rhel: [rhel]
+  rhel: [rhel, almalinux]
   rockylinux: [rocky, rockylinux]
 method: packages
 binDir: /usr/local/bin
@@ -9,6 +9,7 @@ packages:
   manager: dnf
   format: rpm
   holdsContainerd: false
+  programs: {cmp: diffutils, cpio: cpio, curl: curl, diff: diffutils, gpg: gnupg2, gzip: gzip, openssl: openssl, tar: tar}
   repositories:
     kubernetes:
       file: /etc/yum.repos.d/kubeone-kubernetes.repo

@@ -7,6 +7,7 @@ packages:
   manager: zypper
   format: rpm
   holdsContainerd: true
+  programs: {tar: tar}
   repositories:
     kubernetes:
       file: /etc/zypp/repos.d/kubeone-kubernetes.repo

@@ -12,3 +12,5 @@ install_locked() {
   fi
   zypper --quiet addlock "$1"
 }
+
+install_packages() { zypper --quiet --non-interactive install "$@"; }

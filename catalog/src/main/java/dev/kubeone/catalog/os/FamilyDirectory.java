@@ -28,12 +28,13 @@ public final class FamilyDirectory {
             "FindVersion",
             "InstallKubernetes",
             "PrefetchUpgrade",
+            "functions",
             "observe",
             "ResetHost");
 
     /** The functions that generic scripts call, keyed by the family script that must define them. */
     private static final Map<String, String> FUNCTIONS =
-            Map.of("observe", "held_packages", "ResetHost", "remove_packages");
+            Map.of("functions", "install_packages", "observe", "held_packages", "ResetHost", "remove_packages");
 
     private final String name;
     private final Function<String, Optional<String>> files;

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Parses a family.yaml and collects all errors. */
 final class FamilyFile {
@@ -27,6 +29,7 @@ final class FamilyFile {
         this.family = new OsFamily(
                 name,
                 systems,
+                root.has("tested") ? root.texts("tested") : List.of(),
                 method,
                 root.path("binDir"),
                 packages ? Optional.of(manager(root.section("packages"))) : Optional.empty(),
@@ -79,12 +82,17 @@ final class FamilyFile {
                 section.text("manager"),
                 section.text("format"),
                 section.flag("holdsContainerd"),
+                programs(section.section("programs")),
                 repositories(section.section("repositories")),
                 section.has("proxy")
                         ? Optional.of(template(section.section("proxy"), PROXY_PLACEHOLDERS))
                         : Optional.empty());
         section.close();
         return manager;
+    }
+
+    private static Map<String, String> programs(Section section) {
+        return section.names().stream().collect(Collectors.toMap(name -> name, section::text));
     }
 
     private static RepositoryFiles repositories(Section section) {

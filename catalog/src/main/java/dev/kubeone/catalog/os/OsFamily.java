@@ -7,6 +7,7 @@ import java.util.Optional;
  * A family of operating systems that are configured the same way.
  *
  * @param name the family name, which is also its directory name
+ * @param tested the releases on which tests have run, as "ID VERSION_ID" of /etc/os-release
  * @param method the default installation method for the Kubernetes binaries
  * @param binDir the installation directory for release binaries
  * @param packages the package manager; if there is none, the operating system provides containerd
@@ -16,6 +17,7 @@ import java.util.Optional;
 public record OsFamily(
         String name,
         List<OsName> systems,
+        List<String> tested,
         Method method,
         String binDir,
         Optional<PackageManager> packages,
@@ -24,6 +26,7 @@ public record OsFamily(
         KubeOneSetup kubeOne) {
     public OsFamily {
         systems = List.copyOf(systems);
+        tested = List.copyOf(tested);
         unitsOff = List.copyOf(unitsOff);
     }
 

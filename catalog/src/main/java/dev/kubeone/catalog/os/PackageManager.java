@@ -1,5 +1,6 @@
 package dev.kubeone.catalog.os;
 
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -8,6 +9,7 @@ import java.util.Optional;
  * @param name the command name
  * @param format the package format, "deb" or "rpm", which is the last path segment of the Kubernetes repository URL
  * @param holdsContainerd whether a missing version hold on containerd must be repaired
+ * @param programs the package of each program that scripts need and that is installed if it is missing
  * @param repositories the repository configuration files
  * @param proxy the proxy configuration file, if the package manager does not use the proxy environment variables
  */
@@ -15,5 +17,10 @@ public record PackageManager(
         String name,
         String format,
         boolean holdsContainerd,
+        Map<String, String> programs,
         RepositoryFiles repositories,
-        Optional<FileTemplate> proxy) {}
+        Optional<FileTemplate> proxy) {
+    public PackageManager {
+        programs = Map.copyOf(programs);
+    }
+}

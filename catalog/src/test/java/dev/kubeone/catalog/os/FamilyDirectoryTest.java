@@ -42,6 +42,9 @@ class FamilyDirectoryTest {
     void systemBelongsToOneFamily() {
         assertThat(OsCatalog.shipped().names()).doesNotHaveDuplicates();
         assertThat(OsCatalog.shipped().families()).flatExtracting(OsFamily::ids).doesNotHaveDuplicates();
+        assertThat(OsCatalog.shipped().familyOf("almalinux"))
+                .map(OsFamily::name)
+                .contains("rhel");
         assertThat(OsCatalog.shipped().familyOf("rocky"))
                 .hasValueSatisfying(family ->
                         assertThat(family.calls("rockylinux", "rocky")).isTrue());
@@ -90,6 +93,7 @@ class FamilyDirectoryTest {
                         "FindVersion.sh",
                         "InstallKubernetes.sh",
                         "PrefetchUpgrade.sh",
+                        "functions.sh with the function install_packages",
                         "observe.sh with the function held_packages",
                         "ResetHost.sh with the function remove_packages");
     }
@@ -106,6 +110,7 @@ class FamilyDirectoryTest {
                         "packages.manager",
                         "packages.format",
                         "packages.holdsContainerd",
+                        "packages.programs",
                         "packages.repositories.kubernetes.file",
                         "packages.repositories.kubernetes.content",
                         "packages.repositories.containerd.file",

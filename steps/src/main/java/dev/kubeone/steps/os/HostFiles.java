@@ -20,6 +20,9 @@ public final class HostFiles {
     public static final String SYSCTL = "/etc/sysctl.d/zzz-kubeone.conf";
 
     public static final String JOURNALD = "/etc/systemd/journald.conf.d/kubeone.conf";
+    /** The name sorts after other files, whose {@code unmanaged-devices=} would replace the list. */
+    public static final String NETWORK_MANAGER = "/etc/NetworkManager/conf.d/zzz-kubeone.conf";
+
     /** The journal that jobs write on every host. A reset removes it last. */
     public static final String LEDGER = "/var/lib/kubeone/journal";
 
@@ -89,6 +92,24 @@ public final class HostFiles {
                 .forEach((name, value) ->
                         text.append(name).append(" = ").append(value).append('\n'));
         return text.toString();
+    }
+
+    /** Keeps NetworkManager from removing the routes of pod interfaces. Returns "" for a host without it. */
+    public static String networkManager(HostView host) {
+        var interfaces = Stream.of(
+                "cali*",
+                "vxlan*.calico",
+                "wireguard.cali",
+                "cni0",
+                "flannel*",
+                "cilium_*",
+                "lxc_health",
+                "kube-ipvs0",
+                "nodelocaldns");
+        return OsCheck.OS.of(host).networkManager()
+                ? HEADER + "[keyfile]\nunmanaged-devices+="
+                        + interfaces.map(name -> "interface-name:" + name).collect(Collectors.joining(",")) + "\n"
+                : "";
     }
 
     public static String journald(KubeOneCluster manifest) {

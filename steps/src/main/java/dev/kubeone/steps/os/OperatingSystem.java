@@ -30,6 +30,7 @@ public final class OperatingSystem extends Feature {
                 HostFiles.MODULES,
                 HostFiles.SYSCTL,
                 HostFiles.JOURNALD,
+                HostFiles.NETWORK_MANAGER,
                 HostFiles.PROXY_ENV,
                 HostFiles.LEDGER,
                 FirewallRules.PATH);

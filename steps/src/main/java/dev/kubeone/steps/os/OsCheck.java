@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The operating system: kernel, swap, SELinux, proxy and clock. */
@@ -29,6 +30,8 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
             List<Swap> swap,
             List<MissingModule> missingModules,
             List<Sysctl> sysctls,
+            List<String> missingPrograms,
+            boolean networkManager,
             boolean selinuxEnforcing,
             Optional<Proxy> proxy,
             List<Job> otherJobs) {}
@@ -54,7 +57,13 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
                 HostGuard.of("NoOtherRun", this::otherRun),
                 HostGuard.of("SupportedOs", this::unsupported));
         guard(Scope.INSTALL, HostGuard.of("ClockSkew", this::skew), new CgroupVersion(), new NamedOperatingSystem());
-        guard(Scope.JOIN, new EnoughResources(), new BareHostGuard("KernelModules", this::modules));
+        guard(
+                Scope.JOIN,
+                new EnoughResources(),
+                new BareHostGuard("KernelModules", this::modules),
+                new KernelVersion(),
+                HostGuard.of("RequiredPrograms", (view, host) -> HostPrograms.unobtainable(host)),
+                new UntestedSystem());
     }
 
     @Override
@@ -65,6 +74,8 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
     @Override
     public Map<String, String> environment(KubeOneCluster manifest, HostConfig host) {
         return Map.of(
+                "PROGRAMS",
+                HostPrograms.ofAllFamilies().collect(Collectors.joining(" ")),
                 "MODULES",
                 String.join(" ", HostFiles.WANTED_MODULES),
                 "SYSCTLS",

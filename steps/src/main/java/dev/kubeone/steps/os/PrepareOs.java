@@ -42,7 +42,8 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
             Optional<String> firewallRules,
             Optional<String> selinux,
             Optional<List<String>> podNetworks,
-            Optional<List<String>> hiding) {}
+            Optional<List<String>> hiding,
+            Optional<String> networkManagerConf) {}
 
     @Override
     public String title() {
@@ -69,7 +70,8 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                                 Optional.of(FirewallRules.of(manifest, host)),
                                 Optional.of(manifest.hostPolicy().selinux().name()),
                                 Optional.of(NETWORK.movedAside(host)),
-                                Optional.of(PACKAGES.movedAside(manifest, host))))
+                                Optional.of(PACKAGES.movedAside(manifest, host)),
+                                Optional.of(HostFiles.networkManager(host))))
                         // Allows time for the host's first boot to finish.
                         .policy(900, 4, false)
                         .planned();
@@ -94,6 +96,7 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                         ManagedFiles.differing(host, HostFiles.MODULES, HostFiles.modules()),
                         ManagedFiles.differing(host, HostFiles.SYSCTL, HostFiles.sysctl(manifest, host)),
                         ManagedFiles.differing(host, HostFiles.JOURNALD, HostFiles.journald(manifest)),
+                        ManagedFiles.differing(host, HostFiles.NETWORK_MANAGER, HostFiles.networkManager(host)),
                         ManagedFiles.differing(host, HostFiles.PROXY_ENV, proxy))
                 .flatMap(Optional::stream);
         return Stream.of(machine(host), files, firewall(manifest, host))

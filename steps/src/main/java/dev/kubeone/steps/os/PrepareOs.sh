@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Purpose: configure the kernel, swap, journal and proxy settings that a node needs.
 # Inputs:  MODULES_CONF, SYSCTL_CONF, JOURNALD_CONF   contents of the managed files
+#          NETWORK_MANAGER_CONF                       content of its drop-in, or empty if the host has no NetworkManager
 #          PROXY_ENV                                  content of the proxy file, or empty for none
 #          PACKAGE_PROXY_CONF                         content of the package manager's proxy file
 #          CLUSTER                                    the cluster that this host is assigned to
@@ -73,6 +74,12 @@ sysctl --quiet --load=/etc/sysctl.d/zzz-kubeone.conf
 
 if write_file /etc/systemd/journald.conf.d/kubeone.conf 0644 "$JOURNALD_CONF"; then
   systemctl restart systemd-journald
+fi
+
+if [[ -z ${NETWORK_MANAGER_CONF:-} ]]; then
+  remove_file /etc/NetworkManager/conf.d/zzz-kubeone.conf || true
+elif write_file /etc/NetworkManager/conf.d/zzz-kubeone.conf 0644 "$NETWORK_MANAGER_CONF" && systemctl is-active --quiet NetworkManager; then
+  systemctl reload NetworkManager
 fi
 
 if [[ -n $PROXY_ENV ]]; then

@@ -1,9 +1,15 @@
 #!/usr/bin/env bash
-# Purpose: collects kernel settings and modules, swap, SELinux, the system proxy, and the jobs of other runs.
+# Purpose: collects kernel settings and modules, programs, swap, SELinux, the system proxy, and the jobs of other runs.
 # Inputs:  MODULES   kernel modules that a node needs, separated by spaces
 #          SYSCTLS   names of the kernel settings that a node needs, separated by spaces
+#          PROGRAMS  programs that scripts need, separated by spaces
 # Family:  install_extra_modules   optional: prints the command that installs the running kernel's extra modules
 # Effect:  none
+
+for name in $PROGRAMS; do
+  if ! PATH=$PATH:/usr/sbin:/sbin has "$name"; then fact missingPrograms "$name"; fi
+done
+if has NetworkManager; then fact networkManager; fi
 
 swap=false
 while read -r device _; do

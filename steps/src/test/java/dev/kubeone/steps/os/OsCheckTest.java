@@ -45,4 +45,14 @@ class OsCheckTest {
                 .anyMatch(text -> text.startsWith("NoOtherRun: "))
                 .anyMatch(text -> text.startsWith("KernelModules: "));
     }
+
+    @Test
+    void missingProgramsAndNetworkManagerAreFound() {
+        var facts = host.command("NetworkManager", "true")
+                .input("PROGRAMS", "bash no-such-program")
+                .observe(OS);
+
+        assertThat(facts.missingPrograms()).containsExactly("no-such-program");
+        assertThat(facts.networkManager()).isTrue();
+    }
 }

@@ -67,6 +67,7 @@ class StepContractTest {
                         "InstallContainerd",
                         "InstallKeys",
                         "InstallKubernetes",
+                        "InstallPrograms",
                         "JoinControlPlane",
                         "JoinWorker",
                         "KubeadmInit",

@@ -8,7 +8,7 @@ export LC_ALL=C
 findings=$(
   for path in /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/cni /etc/cni/net.d /etc/kubeone /var/lib/kubeone /run/kubeone \
     /run/flannel /var/log/pods /var/log/containers /var/lib/containerd /run/containerd /etc/modules-load.d/kubeone.conf \
-    /etc/sysctl.d/zzz-kubeone.conf /etc/systemd/journald.conf.d/kubeone.conf; do
+    /run/calico /run/nodeagent /var/lib/calico /var/log/calico /etc/sysctl.d/zzz-kubeone.conf /etc/systemd/journald.conf.d/kubeone.conf; do
     # An empty mount point of a dedicated disk is expected to remain.
     if mountpoint -q "$path" && [[ -z $(find "$path" -mindepth 1 -print -quit) ]]; then continue; fi
     if [[ -e $path ]]; then echo "file $path"; fi
@@ -31,7 +31,7 @@ findings=$(
   find /run/netns -name 'cni-*' -printf 'network namespace %p\n' 2>/dev/null || true
   for program in iptables-nft iptables-legacy ip6tables-nft ip6tables-legacy; do
     if command -v "$program-save" >/dev/null; then
-      "$program-save" 2>/dev/null | { grep -E 'KUBE-|NodeLocal|CNI-|FLANNEL|cali-|CILIUM|10\.244\.' || true; } | sed "s/^/rule of $program: /"
+      "$program-save" 2>/dev/null | { grep -E 'KUBE-|NodeLocal|CNI-|FLANNEL|cali[-:]|CILIUM|10\.244\.' || true; } | sed "s/^/rule of $program: /"
     fi
   done
   if command -v nft >/dev/null; then

@@ -107,7 +107,12 @@ fi
 if has kubeadm && { [[ -e /etc/kubernetes/admin.conf || -e /etc/kubernetes/kubelet.conf ]] ||
   has_control_plane || holds /var/lib/kubelet || holds /var/lib/etcd; }; then
   arguments=(--force --cleanup-tmp-dir --cri-socket unix:///run/containerd/containerd.sock)
-  if [[ $member != remove ]]; then arguments+=(--skip-phases=remove-etcd-member); fi
+  skipped=
+  if [[ $member != remove ]]; then skipped+=,remove-etcd-member; fi
+  # That phase has the pod network release each pod, and plugins such as Calico's then wait for the API that it has just stopped.
+  # The code below removes the same things, unless containerd keeps running.
+  if has_control_plane && [[ ${API_GOES_ON:-false} != true && -z $others ]]; then skipped+=,cleanup-node; fi
+  if [[ -n $skipped ]]; then arguments+=("--skip-phases=${skipped#,}"); fi
   if timeout 180 kubeadm reset "${arguments[@]}" </dev/null; then
     changed "kubeadm reset"
   else
@@ -118,6 +123,8 @@ if systemctl cat kubelet >/dev/null 2>&1; then
   systemctl disable --quiet --now kubelet || true
   systemctl reset-failed kubelet 2>/dev/null || true
 fi
+# Without the manifest, a retry does not try to remove the member again.
+rm -f /etc/kubernetes/manifests/etcd.yaml
 
 # ---- Stop containers through containerd if it responds, then through their cgroups.
 if has ctr && systemctl is-active --quiet containerd; then

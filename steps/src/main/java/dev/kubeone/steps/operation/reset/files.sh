@@ -45,8 +45,8 @@ fi
 
 # ---- files
 remove_endpoint
-wipe /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/cni /etc/cni/net.d /run/flannel /run/calico \
-  /var/lib/calico /run/cilium /var/run/kubernetes /var/log/pods /var/log/containers /run/kubeone-discovery.conf /etc/kubeone
+wipe /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/cni /etc/cni/net.d /run/flannel /run/calico /run/nodeagent \
+  /var/lib/calico /var/log/calico /run/cilium /var/run/kubernetes /var/log/pods /var/log/containers /run/kubeone-discovery.conf /etc/kubeone
 give_others_back
 if [[ -e $KUBEONE_STATE/inherited ]]; then
   while read -r sort path; do
@@ -57,6 +57,9 @@ rmdir /etc/kubernetes/{encryption-providers,audit,admission,} 2>/dev/null || tru
 rmdir /etc/cni 2>/dev/null || true
 if remove_file /etc/systemd/journald.conf.d/kubeone.conf; then systemctl restart systemd-journald; fi
 rmdir /etc/systemd/journald.conf.d 2>/dev/null || true
+if remove_file /etc/NetworkManager/conf.d/zzz-kubeone.conf && systemctl is-active --quiet NetworkManager; then
+  systemctl reload NetworkManager
+fi
 for path in /etc/modules-load.d/kubeone.conf /etc/sysctl.d/{zzz,99}-kubeone.conf \
   "$PACKAGE_PROXY_FILE" /etc/systemd/system/containerd.service.d/kubeone-proxy.conf \
   /etc/systemd/system/kubelet.service.d/kubeone-proxy.conf /etc/systemd/system/containerd.service.d/10-kubeone.conf; do

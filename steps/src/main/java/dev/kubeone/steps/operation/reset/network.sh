@@ -21,7 +21,7 @@ pod_prefixes=$({ pod_routes | awk '{print $2}' && tr ' ' '\n' <<<"$POD_SUBNETS";
 remove_pod_interfaces
 
 # Restore the iptables-save output without the cluster's rules, which preserves all other rules.
-cluster_rules='KUBE-|NodeLocal DNS Cache|CNI-|cali-|CILIUM_|OLD_CILIUM_|FLANNEL-|WEAVE|ANTREA-'
+cluster_rules='KUBE-|NodeLocal DNS Cache|CNI-|cali[-:]|CILIUM_|OLD_CILIUM_|FLANNEL-|WEAVE|ANTREA-'
 if [[ -n $pod_prefixes ]]; then cluster_rules+="|^-A POSTROUTING -s ($pod_prefixes) .*-j MASQUERADE"; fi
 for program in iptables-nft iptables-legacy ip6tables-nft ip6tables-legacy iptables ip6tables; do
   if has "$program-save" && rules=$("$program-save" 2>/dev/null) && grep -qE "$cluster_rules" <<<"$rules"; then
@@ -33,7 +33,7 @@ if has nft; then
   while read -r family table; do
     nft delete table "$family" "$table"
     changed "nft table $family $table removed"
-  done < <(nft list tables 2>/dev/null | awk '$3 ~ /^(kube-proxy|flannel-ipv[46]|cni_plugins_.*|cilium.*|calico)$/ {print $2, $3}')
+  done < <(nft list tables 2>/dev/null | awk '$3 ~ /^(kube-proxy|flannel-ipv[46]|cni_plugins_.*|cilium.*|calico(-.*)?)$/ {print $2, $3}')
 fi
 if has ipset; then
   while read -r set; do

@@ -26,6 +26,7 @@ packages=(
 ubuntu=
 case $1 in
   bookworm | trixie) suite=$1 ;;
+  uutils) suite=trixie ;;
   jammy | noble)
     suite=$1 ubuntu=http://archive.ubuntu.com/ubuntu
     packages+=(ufw needrestart)
@@ -38,7 +39,7 @@ case $1 in
     # debootstrap does not resolve virtual packages.
     packages+=(cloud-init python3-cffi-backend)
     ;;
-  *) die "unknown system \"$1\". Use one of: bookworm, trixie, jammy, noble, dnf" ;;
+  *) die "unknown system \"$1\". Use one of: bookworm, trixie, jammy, noble, dnf, uutils" ;;
 esac
 
 # ubuntu_keys FILE: downloads the Ubuntu archive keyring, which Debian 12 does not package.
@@ -58,6 +59,27 @@ as_rocky() {
   rm -f "$1"/usr/bin/apt{,-get} "$1/etc/dnf/plugins/local.conf"
 }
 
+# with_uutils ROOT: adds the Rust coreutils and sudo-rs that Ubuntu 26.04 was released with, and their C library. That release
+# itself does not boot on a machine with cgroup v1.
+with_uutils() {
+  local digest path file=$cache/host/uutils.deb
+  while read -r digest path; do
+    curl -fsS --retry 3 -o "$file" "http://archive.ubuntu.com/ubuntu/pool/main/${path}.deb"
+    sha256sum --check --quiet <<<"$digest  $file"
+    dpkg-deb --fsys-tarfile "$file" | tar -C "$1" --keep-directory-symlink -x
+  done <<'PACKAGES'
+c13775dc0c984403f3fcad229d14507a9f387763bd07ace1e5f93897ee6b8434 g/glibc/libc6_2.43-2ubuntu2_amd64
+c34230e6892fa95e498e51640f7131946120b83eb672f586e341fa53bf504359 g/glibc/libc-bin_2.43-2ubuntu2_amd64
+6b5b60a5c372b6e9d1dcfa1507317aae59bf809d4f4d6d363d3ef0a58a189137 c/coreutils/gnu-coreutils_9.7-3ubuntu2_amd64
+c5c87994f543e3a771803e8cffce87a7e4e133dda59318bd874f58aaf40ac91f r/rust-coreutils/rust-coreutils_0.8.0-0ubuntu3_amd64
+fd89943a93fdb3e2746faff8fe1bb23106dbdd6c891df0f50fe2f8b42d6f089d c/coreutils-from/coreutils-from-uutils_0.0.0~ubuntu25_all
+c346b4e766578fc82af855616570b308850c5531a9f41a3247141875727ae391 r/rust-sudo-rs/sudo-rs_0.2.13-0ubuntu1_amd64
+PACKAGES
+  ln -sf sudo-rs "$1/usr/bin/sudo"
+  echo '@includedir /etc/sudoers.d' >"$1/etc/sudoers"
+  rm "$file"
+}
+
 make_rootfs() {
   local work=$cache/host/work-$variant list options=() from=()
   rm -rf "$work"
@@ -71,6 +93,7 @@ make_rootfs() {
   debootstrap --variant=minbase --include="$list" "${options[@]}" "$suite" "$work" "${from[@]}" >"$cache/host/debootstrap.log" 2>&1 ||
     die "debootstrap of $suite failed; see $cache/host/debootstrap.log"
   if [[ $variant == dnf ]]; then as_rocky "$work"; fi
+  if [[ $variant == uutils ]]; then with_uutils "$work"; fi
   # With systemd-resolved, this is a symlink into /run. lab-init writes the file instead.
   rm -f "$work/etc/resolv.conf"
   # Remove all package sources. The installer adds the ones that its manifest specifies.

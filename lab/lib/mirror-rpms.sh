@@ -11,12 +11,13 @@ make_rpm() {
   rm -rf "$work"
   mkdir -p "$root" "$1"
   if [[ -n ${5:-} ]]; then dpkg-deb -x "$5" "$root"; fi
+  rm -rf "$root"/{usr/share,etc/rmt}
   if [[ -d $root/etc/default ]]; then mv "$root/etc/default" "$root/etc/sysconfig"; fi
   find "$root" -name 10-kubeadm.conf -exec sed -i 's|/etc/default/|/etc/sysconfig/|' {} +
   {
     printf '%s\n' "Name: $2" "Version: $3" 'Release: 1' "Summary: $2, built for the lab" 'License: Apache-2.0' 'AutoReqProv: no' "$4" \
       %description "$2" %files
-    find "$root" -type f -printf '/%P\n' | sed 's|^/etc/|%config(noreplace) &|'
+    find "$root" ! -type d -printf '/%P\n' | sed 's|^/etc/|%config(noreplace) &|'
   } >"$work/spec"
   rpmbuild --quiet -bb --buildroot "$root" -D "_topdir $work" -D "_dbpath $work/db" -D "_rpmdir $1" -D '_binary_payload w1.zstdio' \
     -D '_build_id_links none' "$work/spec"
@@ -43,7 +44,7 @@ rpm_repository() {
 }
 
 rpm_repositories() {
-  local version vendor=$mirror/deb/docker.com/linux/rhel base=$mirror/deb/baseos
+  local version name vendor=$mirror/deb/docker.com/linux/rhel base=$mirror/deb/baseos
   if ! { command -v rpmbuild && command -v createrepo_c; } >/dev/null; then
     DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends rpm createrepo-c >/dev/null
   fi
@@ -52,9 +53,15 @@ rpm_repositories() {
   done
   rpm_repository "$vendor/9/x86_64/stable" "$mirror"/deb/containerd/amd64/*.deb
   cp "$mirror/gnupg/public.asc" "$vendor/gpg"
-  # Empty stubs for the distribution's packages. The versionlock plugin itself is in the image.
-  if [[ ! -d $base/repodata || ! -e $base/x86_64/toolbox-0.1-1.x86_64.rpm ]]; then
+  if [[ ! -d $base/repodata || ! -e $base/x86_64/tar-1-1.x86_64.rpm ]]; then
     rm -rf "$base"
+    # The packages that minimal images lack, with Debian's binaries.
+    for name in tar cpio diffutils openssl; do
+      (cd "$mirror/build" && apt-get -qq -o APT::Sandbox::User=root download "$name")
+      make_rpm "$base" "$name" 1 '' "$mirror/build/$name"_*.deb
+      rm "$mirror/build/$name"_*.deb
+    done
+    # Empty stubs for the distribution's other packages. The versionlock plugin itself is in the image.
     make_rpm "$base" python3-dnf-plugin-versionlock 4.3.1 ''
     make_rpm "$base" runc 1.1.12 ''
     make_rpm "$base" podman 4.9.4 'Requires: runc'

@@ -92,7 +92,7 @@ other_systems() {
   local system
   for system in "${systems[@]}"; do
     case $system in
-      trixie) vendor_layout debian "$system" ;;
+      trixie | uutils) vendor_layout debian trixie ;;
       jammy | noble) vendor_layout ubuntu "$system" ;;
       dnf) part "rpm repositories" rpm_repositories ;;
     esac

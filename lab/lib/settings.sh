@@ -3,7 +3,7 @@
 # Inputs:  LAB_CACHE          directory for the mirror, keys and state (default /var/cache/kubeone-lab)
 #          LAB_NETWORK        name of the Docker network               (default lab)
 #          LAB_SUBNET         subnet of the network, a /24             (default 172.30.0.0/24)
-#          LAB_SYSTEMS        systems for new hosts, assigned in turn: bookworm, trixie, jammy, noble, dnf (default bookworm)
+#          LAB_SYSTEMS        systems for new hosts, assigned in turn: bookworm, trixie, jammy, noble, dnf, uutils (default bookworm)
 #          LAB_CLOUD_IMAGE    image for hosts with cloud-init          (default lab/host:bookworm-cloud)
 #          LAB_HTTP_PORT      port of the file server                  (default 8880)
 #          LAB_REGISTRY_PORT  port of the image registry               (default 5000)

@@ -3,10 +3,12 @@
 and unpack those in a quarter of the time that gzip takes.
 
 Usage:  push-image.py ARCHIVE REGISTRY REPOSITORY:TAG…
+        LAB_COMPRESSION=gzip is for containerd 1, which does not know these zstd layers.
 """
 
 import hashlib
 import json
+import os
 import subprocess
 import sys
 import tarfile
@@ -39,11 +41,12 @@ def described(kind, digest, content):
 
 def main():
     archive, registry, *references = sys.argv[1:]
+    compression = os.environ.get("LAB_COMPRESSION", "zstd")
     with tarfile.open(archive) as tar:
         saved = json.load(tar.extractfile("manifest.json"))[0]
         config = tar.extractfile(saved["Config"]).read()
         layers = [
-            subprocess.run(["zstd", "-q", "-c"], input=tar.extractfile(layer).read(), stdout=subprocess.PIPE, check=True).stdout
+            subprocess.run([compression, "-q", "-c"], input=tar.extractfile(layer).read(), stdout=subprocess.PIPE, check=True).stdout
             for layer in saved["Layers"]
         ]
     for reference in references:
@@ -52,7 +55,7 @@ def main():
             "schemaVersion": 2,
             "mediaType": "application/vnd.docker.distribution.manifest.v2+json",
             "config": described("container.image.v1+json", push_blob(registry, repository, config), config),
-            "layers": [described("image.rootfs.diff.tar.zstd", push_blob(registry, repository, layer), layer) for layer in layers],
+            "layers": [described(f"image.rootfs.diff.tar.{compression}", push_blob(registry, repository, layer), layer) for layer in layers],
         }
         body = json.dumps(manifest).encode()
         request("PUT", f"{registry}/v2/{repository}/manifests/{tag}", body, manifest["mediaType"])

@@ -21,14 +21,14 @@ class MinimalHostsE2E {
     private static final String FROM = "1.33.4";
     private static final String TO = "1.34.3";
 
-    /** What Calico leaves on a node, and a plugin that records being called. Calico's then waits for the API. */
+    /** What Calico leaves on a node, and a plugin that records the calls that kubeadm causes. Calico's then waits for the API. */
     private static final String CALICO = """
             set -e
             iptables -A FORWARD -m comment --comment cali:S93hcgKJrXEqnTfs -m mark --mark 0x10000/0x10000 -j ACCEPT
             nft add table arp calico-arp
             mkdir -p /var/log/calico/cni /run/nodeagent
             mv /opt/cni/bin/flannel /opt/cni/bin/flannel-real
-            printf '%s\\n' '#!/bin/sh' 'echo $CNI_COMMAND >>/root/cni-calls' 'exec /opt/cni/bin/flannel-real' >/opt/cni/bin/flannel
+            printf '%s\\n' '#!/bin/sh' 'pgrep -x kubeadm >/dev/null && echo $CNI_COMMAND >>/root/cni-calls' 'exec /opt/cni/bin/flannel-real' >/opt/cni/bin/flannel
             chmod +x /opt/cni/bin/flannel
             touch /root/cni-calls
             """;

@@ -75,8 +75,10 @@ public final class TemporalConnection implements AutoCloseable {
         // Loading the serialization classes takes about as long as connecting, so the two run in parallel.
         var clientOptions = CompletableFuture.supplyAsync(() -> options(profile, signer));
         var network = new NetworkThread();
-        var stubs = WorkflowServiceStubs.newServiceStubs(
-                options.setChannelInitializer(network::serve).build());
+        // The SDK keeps only one initializer, and implements the profile's TLS server name as one.
+        var ofProfile = options.build().getChannelInitializer();
+        options.setChannelInitializer(ofProfile == null ? network::serve : ofProfile.andThen(network::serve));
+        var stubs = WorkflowServiceStubs.newServiceStubs(options.build());
         try {
             var testServer = serverVersion(stubs, deadlines).isEmpty();
             if (testServer) {
@@ -165,10 +167,13 @@ public final class TemporalConnection implements AutoCloseable {
 
     /** Registers the search attributes of runs; see {@link RunAttributes#register}. */
     public boolean registerRunAttributes() {
-        // The stubs are not shut down because they share the connection's channel.
+        // The stubs are not shut down because they share the connection's channel, which does not carry the API key.
+        var options = stubs.getOptions();
         return RunAttributes.register(
                 OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()
                         .setChannel(stubs.getRawChannel())
+                        .setHeaders(options.getHeaders())
+                        .setGrpcMetadataProviders(options.getGrpcMetadataProviders())
                         .validateAndBuildWithDefaults()),
                 namespace());
     }

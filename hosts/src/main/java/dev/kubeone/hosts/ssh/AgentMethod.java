@@ -1,7 +1,9 @@
 package dev.kubeone.hosts.ssh;
 
 import dev.kubeone.hosts.HostException;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.Message;
 import net.schmizz.sshj.common.SSHPacket;
@@ -21,6 +23,7 @@ final class AgentMethod extends AbstractAuthMethod {
     private final AgentSocket.Key key;
     private final String algorithm;
     private volatile @Nullable HostException failure;
+    private volatile Supplier<Duration> signingTime = () -> Duration.ZERO;
 
     AgentMethod(AgentSocket agent, AgentSocket.Key key) {
         super("publickey");
@@ -31,6 +34,11 @@ final class AgentMethod extends AbstractAuthMethod {
 
     Optional<HostException> failure() {
         return Optional.ofNullable(failure);
+    }
+
+    /** How long the agent took to sign, or has taken so far. */
+    Duration signingTime() {
+        return signingTime.get();
     }
 
     @Override
@@ -60,11 +68,16 @@ final class AgentMethod extends AbstractAuthMethod {
     }
 
     private byte[] sign(byte[] data) throws UserAuthException {
+        var beganAtNanos = System.nanoTime();
+        signingTime = () -> Duration.ofNanos(System.nanoTime() - beganAtNanos);
         try {
             return agent.sign(key, data, algorithm.startsWith("rsa-sha2-512") ? SIGN_WITH_SHA512 : 0);
         } catch (HostException e) {
             failure = e;
             throw new UserAuthException("the SSH agent failed to sign", e);
+        } finally {
+            var took = signingTime();
+            signingTime = () -> took;
         }
     }
 }

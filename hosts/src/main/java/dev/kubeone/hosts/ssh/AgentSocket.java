@@ -28,7 +28,7 @@ final class AgentSocket {
     private static final int LONGEST_ANSWER = 256 * 1024;
 
     /** Allows time for user confirmation, but prevents a hung agent from blocking the connection indefinitely. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
+    static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
 
     private static final ScheduledExecutorService CLOCK = Executors.newSingleThreadScheduledExecutor(task -> {
         var thread = new Thread(task, "ssh-agents");

@@ -3,11 +3,13 @@ package dev.kubeone.hosts.ssh;
 import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.KeyAccess;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import net.schmizz.sshj.common.KeyType;
 import net.schmizz.sshj.userauth.method.AuthMethod;
 import net.schmizz.sshj.userauth.method.AuthPublickey;
 
@@ -24,6 +26,9 @@ final class Identities {
     private final List<String> names = new ArrayList<>();
 
     private final List<HostException> unusable = new ArrayList<>();
+
+    /** The attempts that the key file takes beyond its first. */
+    private int furtherAttempts;
 
     private Identities() {}
 
@@ -64,7 +69,11 @@ final class Identities {
         if (at.passphrase().startsWith("env:") || at.passphrase().startsWith("file:")) {
             requireAllowed(at, access, at.passphrase());
         }
-        methods.add(new AuthPublickey(KeyFile.read(at, access)));
+        var key = KeyFile.read(at, access);
+        methods.add(new AuthPublickey(key));
+        if (key.getType() == KeyType.RSA || key.getType() == KeyType.RSA_CERT) {
+            furtherAttempts = RsaAlgorithms.ATTEMPTS - 1;
+        }
         names.add("the key " + at.privateKeyFile()
                 + (at.certificateFile().isBlank() ? "" : " and the certificate " + at.certificateFile()));
     }
@@ -93,10 +102,14 @@ final class Identities {
 
     /** The authentication methods in order, split into groups that each fit into one connection. */
     List<List<AuthMethod>> methods() {
-        return IntStream.rangeClosed(0, (methods.size() - 1) / A_CONNECTION)
-                .map(group -> group * A_CONNECTION)
-                .mapToObj(first -> methods.subList(first, Math.min(methods.size(), first + A_CONNECTION)))
+        return IntStream.iterate(-furtherAttempts, first -> first < methods.size(), first -> first + A_CONNECTION)
+                .mapToObj(first -> methods.subList(Math.max(0, first), Math.min(methods.size(), first + A_CONNECTION)))
                 .toList();
+    }
+
+    /** The time spent so far waiting for the agent's signatures. */
+    Duration signingTime() {
+        return ofAgent.stream().map(AgentMethod::signingTime).reduce(Duration.ZERO, Duration::plus);
     }
 
     /** The reason that the key file or the agent was skipped, if any. */

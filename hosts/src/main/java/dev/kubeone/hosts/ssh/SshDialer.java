@@ -5,10 +5,10 @@ import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.HostException.Kind;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.keepalive.KeepAliveRunner;
@@ -42,6 +42,7 @@ final class SshDialer {
         this.hostKeys = hostKeys;
         this.bastions = bastions;
         config.setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
+        config.setKeyAlgorithms(RsaAlgorithms.addTo(config.getKeyAlgorithms()));
     }
 
     SSHClient dial(HostAddress at) {
@@ -62,16 +63,22 @@ final class SshDialer {
     }
 
     private SSHClient dial(HostAddress at, Identities identities, List<AuthMethod> methods) {
-        return handshake(at, client -> {
+        var before = identities.signingTime();
+        return handshake(at, () -> identities.signingTime().minus(before), client -> {
             connect(client, at);
+            // sshj limits each authentication method to the transport's timeout, including the agent's time.
+            var transport = client.getTransport();
+            var usual = transport.getTimeoutMs();
+            transport.setTimeoutMs(usual + (int) AgentSocket.LONGEST_WAIT.toMillis());
             authenticate(client, at, identities, methods);
+            transport.setTimeoutMs(usual);
             return client;
         });
     }
 
     /** Returns the key that the host presents, without verifying it or logging in. */
     HostKey scan(HostAddress at) {
-        return handshake(at, client -> {
+        return handshake(at, () -> Duration.ZERO, client -> {
             var scan = new KeyScan();
             try {
                 connect(client, at, scan);
@@ -84,27 +91,19 @@ final class SshDialer {
         });
     }
 
-    private <T> T handshake(HostAddress at, Function<SSHClient, T> steps) {
+    private <T> T handshake(HostAddress at, Supplier<Duration> excluded, Function<SSHClient, T> steps) {
         var client = new SSHClient(config);
-        // A frozen host can accept the connection and never respond.
-        var letIn = new CompletableFuture<Void>();
-        var unused = letIn.orTimeout(2 * options.connectTimeout().toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionallyAsync(late -> {
-                    giveUp(client);
-                    return null;
-                });
-        try {
+        var limit = HandshakeLimit.start(options.connectTimeout().multipliedBy(2), excluded, () -> giveUp(client));
+        try (limit) {
             return steps.apply(client);
         } catch (RuntimeException e) {
             giveUp(client);
-            throw letIn.isCompletedExceptionally()
+            throw limit.exceeded()
                     ? Failures.unreachable(
                             at,
                             "accepted the connection but did not complete the SSH handshake",
                             new SocketTimeoutException())
                     : e;
-        } finally {
-            letIn.complete(null);
         }
     }
 

@@ -10,13 +10,10 @@ import dev.kubeone.hosts.Secret;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -120,9 +117,10 @@ class IdentityIT extends SshTestBase {
                 .withMessageContaining("KUBEONE_NOT_SET");
     }
 
-    @Test
-    void presentsCertificate() throws Exception {
-        SshServer.keygen(directory, "certified", "-t", "ed25519", "-N", "");
+    @ParameterizedTest
+    @ValueSource(strings = {"-t ed25519", "-t rsa -b 2048", "-t ecdsa -b 256"})
+    void presentsCertificate(String type) throws Exception {
+        SshServer.keygen(directory, "certified", (type + " -N ").split(" ", -1));
         sign("certified", SshServer.USER);
 
         var address = at().key(directory.resolve("certified"));
@@ -130,6 +128,19 @@ class IdentityIT extends SshTestBase {
         var certificate = directory.resolve("certified-cert.pub");
         assertThat(run(address.certificate(certificate).build(), "echo in").stdout())
                 .isEqualTo("in\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rsa-sha2-512", "rsa-sha2-256", "ssh-rsa"})
+    void presentsRsaCertificateWithTheOnlyAcceptedAlgorithm(String algorithm) throws Exception {
+        server.close();
+        server = SshServer.start(
+                directory.resolve("strict"), "PubkeyAcceptedKeyTypes " + algorithm + "-cert-v01@openssh.com");
+        SshServer.keygen(directory, "certified", "-t", "rsa", "-b", "2048", "-N", "");
+        sign("certified", SshServer.USER);
+        var address = at().key(directory.resolve("certified")).certificate(directory.resolve("certified-cert.pub"));
+
+        assertThat(run(address.build(), "echo in").stdout()).isEqualTo("in\n");
     }
 
     @Test
@@ -146,9 +157,9 @@ class IdentityIT extends SshTestBase {
     void letsAnAgentSign(String type) throws Exception {
         SshServer.keygen(directory, "held", (type + " -N ").split(" ", -1));
         server.authorize(directory.resolve("held.pub"));
-        try (var agent = new Agent(directory)) {
+        try (var agent = new SshAgent(directory)) {
             agent.add(directory.resolve("held"));
-            var address = at().noKey().agent(agent.socket.toString()).build();
+            var address = at().noKey().agent(agent.socket()).build();
             assertThat(run(address, "echo in").stdout()).isEqualTo("in\n");
         }
     }
@@ -156,13 +167,13 @@ class IdentityIT extends SshTestBase {
     /** sshd closes the connection after six rejected keys. */
     @Test
     void findsMatchingKeyBeyondMaxAuthTries() throws Exception {
-        try (var agent = new Agent(directory)) {
+        try (var agent = new SshAgent(directory)) {
             for (var name : List.of("k1", "k2", "k3", "k4", "k5", "k6", "k7", "k8", "right")) {
                 SshServer.keygen(directory, name, "-t", "ed25519", "-N", "");
                 agent.add(directory.resolve(name));
             }
             server.authorize(directory.resolve("right.pub"));
-            var address = at().noKey().agent(agent.socket.toString()).build();
+            var address = at().noKey().agent(agent.socket()).build();
             assertThat(run(address, "echo in").stdout()).isEqualTo("in\n");
         }
     }
@@ -181,9 +192,9 @@ class IdentityIT extends SshTestBase {
         SshServer.keygen(directory, "held", "-t", "rsa", "-b", "2048", "-N", "");
         sign("held", SshServer.USER);
         var certificate = Files.move(directory.resolve("held-cert.pub"), directory.resolve("elsewhere.pub"));
-        try (var agent = new Agent(directory)) {
+        try (var agent = new SshAgent(directory)) {
             agent.add(directory.resolve("held"));
-            var address = at().noKey().agent(agent.socket.toString());
+            var address = at().noKey().agent(agent.socket());
             assertRefused(address.build(), Kind.AUTHENTICATION_REJECTED).withMessageContaining("keys of the SSH agent");
             assertThat(run(address.certificate(certificate).build(), "echo in").stdout())
                     .isEqualTo("in\n");
@@ -220,10 +231,9 @@ class IdentityIT extends SshTestBase {
         SshServer.keygen(directory, "locked", "-t", "ed25519", "-N", MARKER);
         SshServer.keygen(directory, "held", "-t", "ed25519", "-N", "");
         server.authorize(directory.resolve("held.pub"));
-        try (var agent = new Agent(directory)) {
-            var address = at().key(directory.resolve("locked"))
-                    .agent(agent.socket.toString())
-                    .build();
+        try (var agent = new SshAgent(directory)) {
+            var address =
+                    at().key(directory.resolve("locked")).agent(agent.socket()).build();
             assertRefused(address, Kind.CREDENTIALS).withMessageContaining("locked");
 
             agent.add(directory.resolve("held"));
@@ -243,8 +253,8 @@ class IdentityIT extends SshTestBase {
 
     @Test
     void reportsAgentWithoutKeys() throws Exception {
-        try (var agent = new Agent(directory)) {
-            assertRefused(at().noKey().agent(agent.socket.toString()).build(), Kind.CREDENTIALS)
+        try (var agent = new SshAgent(directory)) {
+            assertRefused(at().noKey().agent(agent.socket()).build(), Kind.CREDENTIALS)
                     .withMessageContaining("has no usable key");
         }
     }
@@ -262,34 +272,5 @@ class IdentityIT extends SshTestBase {
                 "-V",
                 "+1h",
                 directory.resolve(key + ".pub").toString()));
-    }
-
-    private static final class Agent implements AutoCloseable {
-        private final Path socket;
-        private final Process process;
-
-        private Agent(Path directory) throws Exception {
-            socket = directory.resolve("agent.sock");
-            process = new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString())
-                    .redirectErrorStream(true)
-                    .start();
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(10))
-                    .pollInterval(Duration.ofMillis(10))
-                    .until(() -> Files.exists(socket));
-        }
-
-        private void add(Path key) throws Exception {
-            var builder = new ProcessBuilder("ssh-add", "-q", key.toString()).redirectErrorStream(true);
-            builder.environment().put("SSH_AUTH_SOCK", socket.toString());
-            var add = builder.start();
-            var output = new String(add.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(add.waitFor()).as(output).isZero();
-        }
-
-        @Override
-        public void close() {
-            process.destroy();
-        }
     }
 }

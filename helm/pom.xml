@@ -24,4 +24,51 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <!-- helm-java depends on the native library of the build machine. If there are several, PlatformLibrary selects one. -->
+  <profiles>
+    <profile>
+      <!-- helm-java's own profile expects the architecture "arm64", which no Linux JVM reports. -->
+      <id>linux-aarch64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>linux-arm64</artifactId>
+          <version>${helm-java.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- For an archive that runs on other machines. Each library takes about 30 MB. -->
+      <id>all-platforms</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>linux-amd64</artifactId>
+          <version>${helm-java.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>linux-arm64</artifactId>
+          <version>${helm-java.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>darwin-amd64</artifactId>
+          <version>${helm-java.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>darwin-arm64</artifactId>
+          <version>${helm-java.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -45,9 +45,22 @@ archive() { # FILE
     --mode=u=rwX,go=rX -c "$name" | gzip -n >"$1"
 }
 
+# Each of Helm's native libraries takes about 30 MB.
+remove_other_platforms() {
+  local platform
+  for platform in {linux,darwin}-{amd64,arm64}; do
+    if [[ $platform == "linux-$architecture" ]]; then continue; fi
+    if ! compgen -G "$tree/lib/$platform-*.jar" >/dev/null; then
+      echo "warning: $name.tar.gz has no Helm library for $platform. To publish it, build with -Prelease,all-platforms." >&2
+    fi
+    rm -f "$tree/lib/$platform"-*.jar
+    sed -i "s#:lib/$platform-[^:]*##" "$tree/lib/worker.classpath"
+  done
+}
+
 image() {
   mkdir -p "$work/image/target"
-  cp "$out/$name.tar.gz" "$work/image/target/"
+  archive "$work/image/target/$name.tar.gz"
   cp "$checkout/deploy/Dockerfile.worker" "$work/image/Dockerfile"
   docker build -q --build-arg "VERSION=$VERSION" ${IMAGE_BASE:+--build-arg "BASE=$IMAGE_BASE"} -t "kubeone-worker:$VERSION" "$work/image"
   docker save "kubeone-worker:$VERSION" | gzip -n >"$out/kubeone-worker-$VERSION-image.tar.gz"
@@ -103,6 +116,7 @@ tar -C "$work" -xzf "$checkout/target/$name.tar.gz"
 add_documents
 identify_by_content
 archive "$out/$name.tar.gz"
+remove_other_platforms
 if [[ ${IMAGE_BASE:-} != none ]]; then image; fi
 add_runtime
 archive "$out/$name-linux-$architecture.tar.gz"

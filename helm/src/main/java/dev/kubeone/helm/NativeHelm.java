@@ -18,18 +18,22 @@ public final class NativeHelm {
         static final @Nullable String PROBLEM = problem();
 
         private static @Nullable String problem() {
-            // Prevent the library from downloading native code that is not on the class path.
-            System.setProperty("com.marcnuri.jkube-helm.skipRemoteJar", "true");
+
             try {
                 TerminationSignals.giveBack();
                 Helm.version().call();
                 TerminationSignals.giveBack();
-                UnpackedLibrary.remove();
+
                 return null;
             } catch (RuntimeException | LinkageError e) {
+                // helm-java loads the library in a static initializer.
+                var failure = e instanceof ExceptionInInitializerError && e.getCause() != null ? e.getCause() : e;
                 return "the Helm library cannot run on " + System.getProperty("os.name") + " "
                         + System.getProperty("os.arch") + ": "
-                        + String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+                        + String.valueOf(failure.getMessage())
+                                .lines()
+                                .findFirst()
+                                .orElse("");
             }
         }
     }

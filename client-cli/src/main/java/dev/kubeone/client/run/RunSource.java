@@ -13,6 +13,9 @@ public interface RunSource {
     /** Waits for the given duration, or until the run finishes or the thread is interrupted. */
     void rest(Duration longest);
 
+    /** Whether {@link #rest} has noticed that the run is closed. Sends no request. */
+    boolean closed();
+
     /** Returns the current plan, or empty if there is none yet or no worker responds. */
     Optional<Plan> plan();
 }

@@ -148,6 +148,11 @@ public final class TemporalRun implements RunSource {
     }
 
     @Override
+    public boolean closed() {
+        return end != null && end.isDone();
+    }
+
+    @Override
     public Optional<Plan> plan() {
         try {
             return Optional.ofNullable(stub.query("plan", Plan.class));

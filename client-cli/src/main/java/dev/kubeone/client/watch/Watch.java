@@ -3,6 +3,7 @@ package dev.kubeone.client.watch;
 import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.RunSource;
 import dev.kubeone.model.run.RunStatus;
+import dev.kubeone.model.run.StepState;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -16,10 +17,16 @@ public final class Watch {
     private static final Duration QUICK = Duration.ofMillis(250);
     private static final Duration SLOW = Duration.ofSeconds(1);
 
+    /** Temporal Cloud charges for each query, and a run can wait for days. */
+    private static final Duration IDLE = Duration.ofSeconds(30);
+    /** An idle run is polled after this fraction of the time for which it has not changed. */
+    private static final int IDLE_DIVISOR = 10;
+
     private final RunSource source;
     private final WatchView view;
     private final Clock clock;
     private Duration rest = QUICK;
+    private Duration unchanged = Duration.ZERO;
     private @Nullable RunStatus last;
     private long silentSinceMs;
 
@@ -54,13 +61,39 @@ public final class Watch {
     }
 
     private RunSnapshot next(Predicate<RunStatus> enough) {
+        // The caller may just have sent a decision.
+        unchanged = Duration.ZERO;
         var snapshot = source.snapshot();
         while (!finished(snapshot, enough) && !Thread.currentThread().isInterrupted()) {
             show(snapshot);
             source.rest(rest);
+            unchanged = unchanged.plus(rest);
+            snapshot.status().filter(Watch::idle).ifPresent(this::skipPolls);
             snapshot = source.snapshot();
         }
         return snapshot;
+    }
+
+    /** Whether the run only waits for an operator or for a time, such as a maintenance window. */
+    private static boolean idle(RunStatus status) {
+        return (status.state().waitsForPerson() || status.waitingUntilMs() > 0)
+                && status.steps().stream().noneMatch(step -> step.state() == StepState.RUNNING);
+    }
+
+    /** Keeps the displayed times current without querying the run. */
+    private void skipPolls(RunStatus status) {
+        var polls = Math.min(unchanged.dividedBy(IDLE_DIVISOR).dividedBy(SLOW), IDLE.dividedBy(SLOW));
+        for (var skipped = 1; skipped < polls && !due(status); skipped++) {
+            view.show(status, clock.millis());
+            source.rest(SLOW);
+            unchanged = unchanged.plus(SLOW);
+        }
+    }
+
+    private boolean due(RunStatus status) {
+        return source.closed()
+                || Thread.currentThread().isInterrupted()
+                || (status.waitingUntilMs() > 0 && clock.millis() >= status.waitingUntilMs());
     }
 
     private static boolean finished(RunSnapshot snapshot, Predicate<RunStatus> enough) {
@@ -75,7 +108,9 @@ public final class Watch {
         if (snapshot.status().isPresent()) {
             silentSinceMs = 0;
             var status = snapshot.status().get();
-            rest = status.equals(last) ? slower(rest) : QUICK;
+            var same = status.equals(last);
+            rest = same ? slower(rest) : QUICK;
+            unchanged = same ? unchanged : Duration.ZERO;
             last = status;
             view.show(status, now);
         } else if (!snapshot.endedWithoutStatus()) {

@@ -88,6 +88,11 @@ final class RunFollowerTest {
         public void rest(Duration longest) {}
 
         @Override
+        public boolean closed() {
+            return false;
+        }
+
+        @Override
         public Optional<Plan> plan() {
             return Optional.empty();
         }

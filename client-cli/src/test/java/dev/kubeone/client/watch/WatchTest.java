@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,9 @@ final class WatchTest {
     private final Deque<RunSnapshot> looks = new ArrayDeque<>();
     private final List<String> shown = new ArrayList<>();
     private final List<Duration> rests = new ArrayList<>();
+    private final List<Long> pollsMs = new ArrayList<>();
     private long nowMs = Samples.ZERO;
+    private long closesAtMs = Long.MAX_VALUE;
 
     @Test
     void endsWhenTheRunIsOver() {
@@ -73,6 +76,57 @@ final class WatchTest {
         assertThat(shown).as("nobody is waited for").isEmpty();
     }
 
+    @Test
+    void pollsAParkedRunEveryHalfMinuteButKeepsTheDisplayCurrentAndNoticesItsEnd() {
+        var day = Duration.ofDays(1);
+
+        watchFor(Samples.parked(), day);
+
+        assertThat(pollsMs).hasSizeBetween(2880, 2950);
+        assertThat(pollsMs.stream().filter(atMs -> atMs < 15_000)).hasSizeGreaterThan(14);
+        assertThat(pollsMs.get(pollsMs.size() - 1)).isLessThan(day.toMillis() + 1000);
+        assertThat(shown).hasSizeGreaterThan((int) day.toSeconds());
+    }
+
+    @Test
+    void pollsARunningStepEverySecondHoweverLongItTakes() {
+        watchFor(Samples.running(), Duration.ofHours(1));
+
+        assertThat(pollsMs).hasSizeGreaterThan(3600);
+    }
+
+    @Test
+    void pollsRarelyUntilAMaintenanceWindowOpens() {
+        var opensMs = Duration.ofHours(1).toMillis();
+        var waiting = Samples.running().toBuilder()
+                .steps(List.of())
+                .waitingUntilMs(Samples.ZERO + opensMs)
+                .build();
+
+        watchFor(waiting, Duration.ofHours(2));
+
+        assertThat(pollsMs.stream().filter(atMs -> atMs < opensMs)).hasSizeLessThan(200);
+        assertThat(pollsMs).anyMatch(atMs -> atMs >= opensMs && atMs < opensMs + 1000);
+    }
+
+    @Test
+    void pollsQuicklyAgainAfterTheCallerHasActed() {
+        looks.addAll(Collections.nCopies(202, answered(Samples.parked())));
+        looks(answered(Samples.done()));
+        var watch = watch();
+        watch.until(status -> pollsMs.size() == 200);
+
+        watch.until(status -> false);
+
+        assertThat(pollsMs.get(202) - pollsMs.get(199)).isEqualTo(2000);
+    }
+
+    private void watchFor(RunStatus unchanged, Duration time) {
+        looks.addAll(Collections.nCopies((int) time.toSeconds() * 2, answered(unchanged)));
+        closesAtMs = nowMs + time.toMillis();
+        watch().until(status -> false);
+    }
+
     private void looks(RunSnapshot... all) {
         looks.addAll(List.of(all));
     }
@@ -89,7 +143,13 @@ final class WatchTest {
         var source = new RunSource() {
             @Override
             public RunSnapshot snapshot() {
-                return looks.remove();
+                pollsMs.add(nowMs - Samples.ZERO);
+                return closed() ? answered(Samples.done()) : looks.remove();
+            }
+
+            @Override
+            public boolean closed() {
+                return nowMs >= closesAtMs;
             }
 
             @Override

@@ -2,17 +2,20 @@ package dev.kubeone.client.local;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Starts detached processes that outlive the client and do not receive Ctrl-C from its terminal. */
 final class BackgroundProcess {
-    private static final Path NEW_SESSION = Path.of("/usr/bin/setsid");
+    /** macOS has the system call and Perl, but no setsid binary. */
+    private static final String SETSID_IN_PERL =
+            "setsid() > 0 or die qq(setsid: $!\\n); exec {$ARGV[0]} @ARGV or die qq($ARGV[0]: $!\\n)";
+
+    private static final List<String> NEW_SESSION = newSession(System.getenv().getOrDefault("PATH", "/usr/bin:/bin"));
 
     private BackgroundProcess() {}
 
@@ -37,14 +40,24 @@ final class BackgroundProcess {
         }
     }
 
-    // The child is not a process group leader, so setsid executes the command without forking and the PID is preserved.
+    /**
+     * Returns the command that executes its arguments in a new session, or an empty list if there is none. The child is
+     * not a process group leader, so neither command forks, and the PID is preserved.
+     */
+    static List<String> newSession(String path) {
+        return SearchPath.find(path, "setsid")
+                .map(setsid -> List.of(setsid.toString()))
+                .or(() -> SearchPath.find(path, "perl")
+                        .map(perl -> List.of(perl.toString(), "-MPOSIX", "-e", SETSID_IN_PERL, "--")))
+                .orElse(List.of());
+    }
+
+    /** Whether {@link #start} can detach a process from the terminal. */
+    static boolean detaches() {
+        return !NEW_SESSION.isEmpty();
+    }
+
     private static List<String> inNewSession(List<String> command) {
-        if (!Files.isExecutable(NEW_SESSION)) {
-            return command;
-        }
-        var all = new ArrayList<String>();
-        all.add(NEW_SESSION.toString());
-        all.addAll(command);
-        return all;
+        return Stream.concat(NEW_SESSION.stream(), command.stream()).toList();
     }
 }

@@ -37,7 +37,7 @@ public final class LocalMode {
         folders.make();
         return LocalLock.with(folders.lock(), () -> {
             allowThisUser();
-            var connection = server.open();
+            var connection = server.open(purpose);
             worker.ensure(connection, purpose);
             tend(connection);
             return connection;

@@ -2,7 +2,9 @@ package dev.kubeone.client.local;
 
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.Pause;
+import dev.kubeone.client.server.HostKind;
 import dev.kubeone.client.server.PersonalKey;
+import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
@@ -26,6 +28,9 @@ final class LocalServer {
     static final String NAME = "server";
     private static final String REAL = "server";
     private static final String TEST = "test-server";
+    private static final String IN_MEMORY = "KUBEONE_ALLOW_IN_MEMORY";
+    private static final String INSTALL =
+            "install temporal (https://docs.temporal.io/cli), or set TEMPORAL_ADDRESS to an existing server";
     private static final int USUAL_PORT = 7233;
     private static final int USUAL_UI_PORT = 8233;
     private static final Duration START = Duration.ofSeconds(60);
@@ -44,9 +49,16 @@ final class LocalServer {
     }
 
     /** Connects to the server, starting it if necessary. */
-    Server open() {
+    Server open(Purpose purpose) {
         var record = running().orElseGet(this::start);
         if (record.kind().equals(TEST)) {
+            // Runs that are already on this server can still be watched and decided.
+            if (purpose == Purpose.WORK) {
+                requireInMemoryAllowed(
+                        "use the local Temporal server",
+                        "the running server is the in-memory test server",
+                        "stop it with kubeone-client local stop, which discards its runs, and retry");
+            }
             around.err()
                     .println(
                             "warning: using the in-memory Temporal test server. History is lost when it stops, and"
@@ -59,6 +71,19 @@ final class LocalServer {
         running().ifPresent(ProcessRecord::stop);
     }
 
+    private void requireInMemoryAllowed(String what, String why, String next) {
+        if (HostKind.of(around) == HostKind.REAL
+                && !around.environment(IN_MEMORY).equals("1")) {
+            throw new OperatorException(
+                    FailureKind.RUNTIME,
+                    what,
+                    "",
+                    why,
+                    next + ". To accept a server that loses unfinished runs on real hosts when it stops, set "
+                            + IN_MEMORY + "=1");
+        }
+    }
+
     private ProcessRecord start() {
         var program = new TemporalProgram(around, folders).get();
         var before = ProcessRecord.any(folders.record(NAME));
@@ -68,6 +93,11 @@ final class LocalServer {
                 before.map(ProcessRecord::uiPort).filter(known -> known > 0).orElse(USUAL_UI_PORT));
         var record = program.map(path -> startReal(path, wanted, port, uiPort)).orElseGet(() -> startTest(port));
         record.write(folders.record(NAME));
+        if (!BackgroundProcess.detaches()) {
+            around.err()
+                    .println(
+                            "warning: neither setsid nor perl is on PATH, so Ctrl-C or closing this terminal may stop the local server and worker");
+        }
         return record;
     }
 
@@ -106,14 +136,15 @@ final class LocalServer {
     }
 
     private ProcessRecord startTest(int port) {
+        requireInMemoryAllowed(
+                "start a local Temporal server", "the Temporal CLI was not found and could not be downloaded", INSTALL);
         var launcher = Launcher.worker(around)
-                .orElseThrow(
-                        () -> new OperatorException(
-                                FailureKind.RUNTIME,
-                                "start a local Temporal server",
-                                "",
-                                "the Temporal CLI was not found and could not be downloaded, and the worker binary was not found",
-                                "install temporal (https://docs.temporal.io/cli), or set TEMPORAL_ADDRESS to an existing server"));
+                .orElseThrow(() -> new OperatorException(
+                        FailureKind.RUNTIME,
+                        "start a local Temporal server",
+                        "",
+                        "the Temporal CLI was not found and could not be downloaded, and the worker binary was not found",
+                        INSTALL));
         var command = List.of(launcher.toString(), "--test-server", Integer.toString(port));
         var process = BackgroundProcess.start(command, Map.of(), Set.of(), folders.log(NAME));
         return ProcessRecord.of(process, TEST, port, 0);

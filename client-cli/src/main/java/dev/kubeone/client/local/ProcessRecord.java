@@ -16,21 +16,25 @@ import java.util.concurrent.TimeoutException;
 /**
  * A persistent record of a background process, which lets later commands find it.
  *
- * @param startedAtMs the process start time, used to detect PID reuse
+ * @param startedAtMs the process start time
+ * @param start the {@link ProcessStart}, which detects PID reuse; "" on macOS and in records of earlier releases, for which
+ *     the start time does that
  * @param kind "server", "test-server", "real" or "simulated"
  * @param port the listen port, or 0
  * @param uiPort the Web UI port, or 0
  * @param build a worker's {@link WorkerBuild}, or ""
  */
-record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPort, String build) {
+record ProcessRecord(long pid, long startedAtMs, String start, String kind, int port, int uiPort, String build) {
     private static final Duration GRACE = Duration.ofSeconds(15);
 
     static ProcessRecord of(ProcessHandle process, String kind, int port, int uiPort) {
-        return new ProcessRecord(process.pid(), started(process), kind, port, uiPort, "");
+        return new ProcessRecord(
+                process.pid(), started(process), ProcessStart.of(process.pid()), kind, port, uiPort, "");
     }
 
     static ProcessRecord ofWorker(ProcessHandle process, String kind, WorkerBuild build) {
-        return new ProcessRecord(process.pid(), started(process), kind, 0, 0, build.text());
+        return new ProcessRecord(
+                process.pid(), started(process), ProcessStart.of(process.pid()), kind, 0, 0, build.text());
     }
 
     /** The record, if there is one and its process is alive. */
@@ -49,6 +53,7 @@ record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPo
             return Optional.of(new ProcessRecord(
                     number(properties, "pid"),
                     number(properties, "startedAtMs"),
+                    properties.getProperty("start", ""),
                     properties.getProperty("kind", ""),
                     (int) number(properties, "port"),
                     (int) number(properties, "uiPort"),
@@ -65,6 +70,7 @@ record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPo
         var properties = new Properties();
         properties.setProperty("pid", Long.toString(pid));
         properties.setProperty("startedAtMs", Long.toString(startedAtMs));
+        properties.setProperty("start", start);
         properties.setProperty("kind", kind);
         properties.setProperty("port", Integer.toString(port));
         properties.setProperty("uiPort", Integer.toString(uiPort));
@@ -96,7 +102,11 @@ record ProcessRecord(long pid, long startedAtMs, String kind, int port, int uiPo
     }
 
     private Optional<ProcessHandle> handle() {
-        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> started(process) == startedAtMs);
+        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(this::describes);
+    }
+
+    private boolean describes(ProcessHandle process) {
+        return start.isEmpty() ? started(process) == startedAtMs : start.equals(ProcessStart.of(pid));
     }
 
     private static boolean ended(ProcessHandle process) {

@@ -1,7 +1,6 @@
 package dev.kubeone.client.local;
 
 import dev.kubeone.client.console.ConsoleContext;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,13 +44,7 @@ final class TemporalProgram {
     }
 
     private Optional<Path> onPath(String program) {
-        for (var folder : around.environment("PATH").split(File.pathSeparator)) {
-            var candidate = folder.isEmpty() ? null : Path.of(folder, program);
-            if (candidate != null && candidate.isAbsolute() && Files.isExecutable(candidate)) {
-                return Optional.of(candidate);
-            }
-        }
-        return Optional.empty();
+        return SearchPath.find(around.environment("PATH"), program);
     }
 
     private Optional<Path> bring() {

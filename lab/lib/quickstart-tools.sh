@@ -62,7 +62,7 @@ ensure_java() {
 up_to_date() {
   [[ -e $here/target/kubeone/lib/build ]] &&
     [[ -z $(find "$here" \( -name target -o -name .git -o -path "$here/lab" -o -path "$here/docs" \) -prune -o \
-      \( -path '*/src/*' -o -name pom.xml \) -type f -newer "$here/target/kubeone/lib/.built" -print -quit 2>/dev/null || echo unknown) ]]
+      \( -path '*/src/*' -o -name pom.xml \) -type f -newer "$here/target/kubeone/lib/.built" -print 2>/dev/null || echo unknown) ]]
 }
 
 # Formatting and static analysis are left to ./mvnw verify.

@@ -8,7 +8,7 @@
 #          LAB_HTTP_PORT      port of the file server                  (default 8880)
 #          LAB_REGISTRY_PORT  port of the image registry               (default 5000)
 #          LAB_CLOUD_PORT     port of the Hetzner Cloud emulator       (default 8890)
-# Effect:  none; defines variables and functions.
+# Effect:  none; defines variables and functions. ./quickstart sources it with Bash 3.2 on macOS.
 # shellcheck disable=SC2034 # used by the scripts that source this file
 
 lab=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -33,6 +33,8 @@ die() {
   printf 'lab: %s\n' "$@" >&2
   exit 1
 }
+
+on_linux() { [[ $(uname -s) == Linux ]]; }
 
 # alive NAME: succeeds if the lab's background process NAME is running.
 alive() {

@@ -2,7 +2,8 @@
 # Purpose: install the Temporal binary where the client's local mode expects it, in the version from the client's
 #          go.mod. With "server", build the same version of the server and its PostgreSQL schema tool for tests;
 #          docker-compose.yml runs these as images.
-# Inputs:  $1: empty, "server", or "quick" to try conda-forge before a build; XDG_CACHE_HOME, PATH, GOPROXY; LAB_CACHE (see settings.sh)
+# Inputs:  $1: empty, "server", or "quick" to try conda-forge before a build; XDG_CACHE_HOME, PATH, GOPROXY; LAB_CACHE (see settings.sh);
+#          KUBEONE_TEMPORAL_DOWNLOAD: a mirror of the releases, as for the client
 # Effect:  prints the path of the binary. Tries the cache, PATH, the official release (checksum verified), a build from
 #          the Go module proxy, which takes several minutes, and finally conda-forge, which may have another version.
 set -euo pipefail
@@ -16,21 +17,21 @@ version_of() { # MODULE
   awk -v module="$1" 'NF > 1 && $(NF - 1) == module {print substr($NF, 2)}' "$go_mod"
 }
 
-machine() {
-  case $(uname -m) in
-    x86_64) echo amd64 ;;
-    aarch64) echo arm64 ;;
-    *) uname -m ;;
-  esac
+platform() {
+  uname -s -m | tr 'A-Z ' 'a-z_' | sed 's/x86_64/amd64/; s/aarch64/arm64/'
+}
+
+checksum() { # FILE
+  if command -v sha256sum >/dev/null; then sha256sum "$1"; else shasum -a 256 "$1"; fi
 }
 
 download() { # VERSION: into the work directory
-  local archive expected releases=https://github.com/temporalio/cli/releases/download/v$1
-  archive=temporal_cli_$1_linux_$(machine).tar.gz
+  local archive expected releases=${KUBEONE_TEMPORAL_DOWNLOAD:-https://github.com/temporalio/cli/releases/download}/v$1
+  archive=temporal_cli_$1_$(platform).tar.gz
   curl -fsSL --connect-timeout 5 -o "$work/checksums.txt" "$releases/checksums.txt" || return 1
   curl -fsSL -o "$work/$archive" "$releases/$archive" || return 1
   expected=$(awk -v file="$archive" '$2 == file {print $1}' "$work/checksums.txt")
-  if [[ -z $expected || $(sha256sum "$work/$archive") != "$expected "* ]]; then
+  if [[ -z $expected || $(checksum "$work/$archive") != "$expected "* ]]; then
     say "checksum mismatch for the archive from $releases" >&2
     return 1
   fi
@@ -39,7 +40,7 @@ download() { # VERSION: into the work directory
 
 build() { # NAME PACKAGE: into the work directory
   local go
-  go=$("$lab/lib/machine.sh" go) || return 1
+  if on_linux; then go=$("$lab/lib/machine.sh" go); else go=$(command -v go); fi || return 1
   cp "$go_mod" "$work/go.mod"
   (cd "$work" && CGO_ENABLED=0 GOFLAGS=-buildvcs=false "$go" build -mod=mod -ldflags='-s -w' -o "$1" "$2") >&2
 }
@@ -47,7 +48,7 @@ build() { # NAME PACKAGE: into the work directory
 packaged() { # into the work directory
   command -v micromamba >/dev/null || return 1
   micromamba create -y -q -p "$work/conda" -c conda-forge temporalio-cli >&2 || return 1
-  install -m 755 "$work/conda/bin/temporal" "$work/temporal" || return 1
+  cp "$work/conda/bin/temporal" "$work/temporal" || return 1
   say "the pinned Temporal release is unavailable; using conda-forge's $("$work/temporal" --version)" >&2
 }
 
@@ -55,7 +56,8 @@ packaged() { # into the work directory
 alone_in() {
   mkdir -p "$1"
   exec 9>"$1/temporal.lock"
-  flock 9
+  # The lock only saves duplicate work, because the result is moved into place.
+  if command -v flock >/dev/null; then flock 9; fi
   work=$(mktemp -d "$1/new.XXXXXX")
   trap 'rm -rf "$work"' EXIT
 }

@@ -44,6 +44,16 @@ final class Checkout {
         return source.resolve("target/kubeone/bin");
     }
 
+    /** Unpacks the plain archive into a new directory, and returns that. */
+    static Path unpackArchive(Path directory) throws IOException {
+        var version = Files.readString(ROOT.resolve("target/kubeone/lib/build")).split(" ")[0];
+        var archive = ROOT.resolve("target/kubeone-" + version + ".tar.gz");
+        Files.createDirectories(directory);
+        Program.run(Map.of(), "tar", "-xzf", archive.toString(), "--strip-components=1", "-C", directory.toString())
+                .mustSucceed();
+        return directory;
+    }
+
     /** Returns the directory for test output: logs, manifests and the server's database. */
     static Path outputs() {
         try {

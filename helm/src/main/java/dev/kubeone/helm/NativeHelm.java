@@ -18,12 +18,10 @@ public final class NativeHelm {
         static final @Nullable String PROBLEM = problem();
 
         private static @Nullable String problem() {
-
             try {
                 TerminationSignals.giveBack();
                 Helm.version().call();
                 TerminationSignals.giveBack();
-
                 return null;
             } catch (RuntimeException | LinkageError e) {
                 // helm-java loads the library in a static initializer.

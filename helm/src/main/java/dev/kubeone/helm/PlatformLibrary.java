@@ -46,8 +46,10 @@ public final class PlatformLibrary implements NativeLibrary {
         return binaries.stream()
                 .filter(name -> name.contains("-" + system + "-") && name.contains("-" + architecture + "."))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("this package contains only " + binaries
-                        + "; for Linux or macOS on amd64 or arm64, build it on this machine or with -Pall-platforms"));
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                "this package contains only " + binaries
+                                        + "; for Linux or macOS on amd64 or arm64, build the product on this machine or with -Pall-platforms"));
     }
 
     @Override

@@ -6,12 +6,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.kubeone.testing.HttpClients;
 import org.junit.jupiter.api.Test;
 
 final class ArchitectureTest {
     private static final JavaClasses CLIENT = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("dev.kubeone.client");
+
+    /** Every request must use the proxy and CAs of {@code Http}. */
+    @Test
+    void onlyKnownClassesCreateHttpClients() {
+        var creators = CLIENT.stream()
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .filter(call -> HttpClients.areCreatedBy(call.getTargetOwner().getName(), call.getName()))
+                .map(call -> call.getOriginOwner().getName().replaceAll(".*[.]|[$].*", ""));
+
+        assertThat(creators).containsOnly("ImageMirror");
+    }
 
     @Test
     void packagesNeedEachOtherInOneDirection() {

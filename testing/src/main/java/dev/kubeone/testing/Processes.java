@@ -2,6 +2,9 @@ package dev.kubeone.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,6 +48,27 @@ public final class Processes {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
+        }
+    }
+
+    /**
+     * Waits until a server accepts connections on loopback.
+     *
+     * @throws AssertionError with the log, after killing the server, if it exits or takes longer than a minute
+     */
+    public static void awaitPort(Process server, int port, Path log) throws IOException, InterruptedException {
+        var deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (true) {
+            try {
+                new Socket(InetAddress.getLoopbackAddress(), port).close();
+                return;
+            } catch (ConnectException notYet) {
+                if (!server.isAlive() || System.nanoTime() > deadline) {
+                    kill(server);
+                    throw new AssertionError("the server did not start: " + Files.readString(log), notYet);
+                }
+                server.waitFor(20, TimeUnit.MILLISECONDS);
+            }
         }
     }
 

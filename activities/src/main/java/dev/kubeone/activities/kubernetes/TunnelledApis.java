@@ -5,7 +5,6 @@ import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.hosts.Secret;
-import dev.kubeone.hosts.Tunnel;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -15,8 +14,10 @@ import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.workflows.http.Http;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,18 +110,22 @@ public final class TunnelledApis implements ClusterApis {
 
     private ApiConnection open(HostConfig host, Secret kubeconfig) {
         var tunnel = hosts.session(HostAddresses.of(host)).openTunnel("127.0.0.1", API_SERVER_PORT);
-        return new ApiConnection(
-                new KubernetesClientBuilder()
-                        .withConfig(config(kubeconfig, tunnel))
-                        .withHttpClientFactory(new NamedServerClients())
-                        .build(),
-                tunnel);
+        return new ApiConnection(client(kubeconfig, tunnel.localPort()), tunnel);
     }
 
-    private static Config config(Secret kubeconfig, Tunnel tunnel) {
+    /** Returns a client for the API server behind a loopback port. */
+    static KubernetesClient client(Secret kubeconfig, int port) {
+        Http.allowProxyPasswords();
+        return new KubernetesClientBuilder()
+                .withConfig(config(kubeconfig, port))
+                .withHttpClientFactory(new NamedServerClients())
+                .build();
+    }
+
+    private static Config config(Secret kubeconfig, int port) {
         var config = Config.fromKubeconfig(kubeconfig.reveal());
         return new ConfigBuilder(config)
-                .withMasterUrl("https://127.0.0.1:" + tunnel.localPort() + "/")
+                .withMasterUrl("https://127.0.0.1:" + port + "/")
                 .withNoProxy("127.0.0.1")
                 .withConnectionTimeout(5_000)
                 .withRequestTimeout(20_000)

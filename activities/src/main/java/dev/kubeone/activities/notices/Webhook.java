@@ -4,14 +4,11 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.plan.Finding;
+import dev.kubeone.workflows.http.Http;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -31,8 +28,7 @@ public final class Webhook implements Notices {
     private static final Duration LONGEST = Duration.ofSeconds(10);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private final HttpClient client =
-            HttpClient.newBuilder().connectTimeout(LONGEST).build();
+    private final Http http = Http.ofProcess();
     private final URI url;
     private final Secret secret;
 
@@ -62,22 +58,12 @@ public final class Webhook implements Notices {
     private void post(Object notice) throws IOException {
         var body = JSON.writeValueAsBytes(notice);
         var request = HttpRequest.newBuilder(url)
-                .timeout(LONGEST)
                 .header("Content-Type", "application/json")
                 .header(SIGNATURE, "sha256=" + HexFormat.of().formatHex(signed(body)))
-                .POST(BodyPublishers.ofByteArray(body))
-                .build();
-        try {
-            var status = client.send(request, BodyHandlers.discarding()).statusCode();
-            if (status / 100 != 2) {
-                throw new IOException("it responded with status " + status);
-            }
-        } catch (ConnectException e) {
-            // The library's message is often empty.
-            throw new IOException("connection refused, or unknown host", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw (IOException) new InterruptedIOException("interrupted").initCause(e);
+                .POST(BodyPublishers.ofByteArray(body));
+        var status = http.status(request, LONGEST);
+        if (status / 100 != 2) {
+            throw new IOException("it responded with status " + status);
         }
     }
 

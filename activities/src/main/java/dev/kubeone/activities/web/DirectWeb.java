@@ -3,14 +3,10 @@ package dev.kubeone.activities.web;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ServiceUrl;
 import dev.kubeone.steps.step.WebProbe;
+import dev.kubeone.workflows.http.Http;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,11 +15,7 @@ import java.util.function.Supplier;
 public final class DirectWeb implements WebProbe {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
-    private final HttpClient client = HttpClient.newBuilder()
-            .connectTimeout(LIMIT)
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .version(HttpClient.Version.HTTP_1_1)
-            .build();
+    private final Http http = Http.ofProcess();
 
     @Override
     public int status(URI url, Optional<ServiceUrl> service, Supplier<ClusterApi> api) throws IOException {
@@ -32,21 +24,6 @@ public final class DirectWeb implements WebProbe {
                 return cluster.services().status(service.get());
             }
         }
-        return status(url);
-    }
-
-    private int status(URI url) throws IOException {
-        var request = HttpRequest.newBuilder(url).timeout(LIMIT).GET().build();
-        try {
-            return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the worker is shutting down");
-        } catch (HttpTimeoutException e) {
-            throw new IOException("no response within " + LIMIT.toSeconds() + " s", e);
-        } catch (ConnectException e) {
-            // The library's message is often empty.
-            throw new IOException("connection refused, or unknown host", e);
-        }
+        return http.status(HttpRequest.newBuilder(url), LIMIT);
     }
 }

@@ -1,8 +1,11 @@
 package dev.kubeone.client.images;
 
+import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.images.ImageCopy;
+import dev.kubeone.workflows.http.Http;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -31,14 +34,30 @@ public final class ImageMirror {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
+    private static final int PROXY_AUTHENTICATION = 407;
 
-    private final Registry sources = Registry.builder().defaults().build();
+    private final Registry sources;
     private final Registry target;
-    private final HttpClient http = HttpClient.Builder.builder().build();
+    private final HttpClient http;
     private final AuthProvider logins = new AuthStoreAuthenticationProvider();
 
     /** @param insecure whether the target registry uses plain HTTP */
     public ImageMirror(boolean insecure) {
+        try {
+            // The library builds its own clients, from the JVM's defaults.
+            Http.ofProcess().makeDefault();
+        } catch (IOException e) {
+            throw new OperatorException(
+                    new Failure(
+                            FailureKind.USAGE,
+                            "copy images",
+                            "",
+                            String.valueOf(e.getMessage()),
+                            "correct the setting"),
+                    e);
+        }
+        http = HttpClient.Builder.builder().build();
+        sources = Registry.builder().defaults().build();
         target = Registry.builder().defaults().withInsecure(insecure).build();
     }
 
@@ -136,11 +155,18 @@ public final class ImageMirror {
                     "the registry denied access (HTTP " + status + ")",
                     "log in: docker login " + image.substring(0, image.indexOf('/')));
         }
+        if (status == PROXY_AUTHENTICATION) {
+            return failure(
+                    FailureKind.CREDENTIALS,
+                    image,
+                    "the proxy requires a password (HTTP 407), which this command cannot send",
+                    "use a proxy without authentication, or copy the images that --dry-run lists with another tool");
+        }
         var cause = refused.getCause() == null ? refused : refused.getCause();
         return failure(
                 FailureKind.RUNTIME,
                 image,
-                Objects.requireNonNullElse(cause.getMessage(), cause.toString()),
+                Http.untrusted(cause).orElseGet(() -> Objects.requireNonNullElse(cause.getMessage(), cause.toString())),
                 "run the command again to resume the copy");
     }
 

@@ -1,12 +1,10 @@
 package dev.kubeone.client.local;
 
 import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.workflows.http.Http;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,21 +15,24 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
 /** Downloads a pinned version of the Temporal CLI and verifies its published checksum. */
 final class TemporalDownload {
     private static final String RELEASES = "https://github.com/temporalio/cli/releases/download";
-    private static final Duration CONNECT = Duration.ofSeconds(5);
+    private static final int LARGEST_MEGABYTES = 500;
     private static final Duration WHOLE = Duration.ofMinutes(10);
 
     private final ConsoleContext around;
     private final Path program;
+    private final Http http;
 
     TemporalDownload(ConsoleContext around, Path program) {
         this.around = around;
         this.program = program;
+        this.http = Http.of(around.environment());
     }
 
     /** Returns the binary, or prints an error and returns empty if the download fails. */
@@ -51,9 +52,6 @@ final class TemporalDownload {
         } catch (IOException cause) {
             around.err().println("Could not download the Temporal server: " + cause);
             return Optional.empty();
-        } catch (InterruptedException woken) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
         }
     }
 
@@ -65,13 +63,8 @@ final class TemporalDownload {
         Files.move(beside, program, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static byte[] get(String url) throws IOException, InterruptedException {
-        var client = HttpClient.newBuilder()
-                .connectTimeout(CONNECT)
-                .followRedirects(HttpClient.Redirect.NORMAL)
-                .build();
-        var request = HttpRequest.newBuilder(URI.create(url)).timeout(WHOLE).build();
-        var answer = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+    private byte[] get(String url) throws IOException {
+        var answer = http.get(URI.create(url), Map.of(), WHOLE, LARGEST_MEGABYTES);
         if (answer.statusCode() != 200) {
             throw new IOException(url + " returned HTTP " + answer.statusCode());
         }

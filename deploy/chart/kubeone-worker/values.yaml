@@ -29,6 +29,9 @@ snapshots:
   # A PersistentVolumeClaim that every replica can mount for writing.
   existingClaim: ""
 
+# An existing ServiceAccount, for example one that is bound to a cloud role for the bucket. Defaults to the namespace's.
+serviceAccountName: ""
+
 # Added to the container and the pod as they are.
 env: []
 envFrom: []

@@ -17,7 +17,10 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:
-      # The worker does not use the API of the cluster that it runs in.
+      {{- with .Values.serviceAccountName }}
+      serviceAccountName: {{ . | quote }}
+      {{- end }}
+      # The worker does not use the API of the cluster that it runs in. Cloud identities get a token of their own.
       automountServiceAccountToken: false
       # A Service named temporal or kubeone would otherwise add TEMPORAL_* or KUBEONE_* variables.
       enableServiceLinks: false

@@ -34,7 +34,13 @@ class WorkerChartTest {
         assertThat(render(VALUES))
                 .contains("image: \"registry.example.org/worker:" + version + "\"", "value: \"s3://backups/prod\"")
                 .contains("\"ci namespaces=\\\"kubeone:view\\\" ssh-ed25519 AAAA\\nbob ssh-ed25519 BBBB\\n\"")
-                .doesNotContain("persistentVolumeClaim");
+                .doesNotContain("persistentVolumeClaim", "serviceAccountName");
+    }
+
+    @Test
+    void runsUnderTheGivenServiceAccount() throws IOException {
+        assertThat(render(VALUES + "serviceAccountName: backups\n"))
+                .contains("\n      serviceAccountName: \"backups\"\n");
     }
 
     @ParameterizedTest

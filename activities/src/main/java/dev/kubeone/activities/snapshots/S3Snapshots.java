@@ -7,6 +7,7 @@ import static dev.kubeone.activities.snapshots.SnapshotFiles.safe;
 import dev.kubeone.steps.snapshots.Snapshot;
 import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.workflows.stores.S3Clients;
+import dev.kubeone.workflows.stores.S3Credentials;
 import dev.kubeone.workflows.stores.S3Failures;
 import dev.kubeone.workflows.stores.S3Options;
 import java.io.ByteArrayOutputStream;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -38,7 +38,7 @@ public final class S3Snapshots implements SnapshotStore {
     private @Nullable S3Client client;
 
     public S3Snapshots(S3Options options) {
-        this(options, DefaultCredentialsProvider.builder().build());
+        this(options, new S3Credentials());
     }
 
     S3Snapshots(S3Options options, AwsCredentialsProvider credentials) {

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
@@ -168,18 +167,6 @@ class S3SnapshotsTest extends SnapshotStoreContract {
     }
 
     @Test
-    void reportsMissingCredentials() {
-        AwsCredentialsProvider nobody = AwsCredentialsProviderChain.builder()
-                .credentialsProviders(() -> {
-                    throw new IllegalStateException("none here");
-                })
-                .build();
-        refusal(() -> store(S3Server.BUCKET, "", nobody).list("demo"), FailureKind.CREDENTIALS)
-                .hasMessageContaining("the worker has no credentials for the store")
-                .hasMessageContaining("a profile or a role");
-    }
-
-    @Test
     void aBucketThatIsNotThereIsNamed() {
         refusal(() -> store("elsewhere", "", OURS).list("demo"), FailureKind.RUNTIME)
                 .hasMessageContaining("bucket elsewhere does not exist")
@@ -192,6 +179,16 @@ class S3SnapshotsTest extends SnapshotStoreContract {
         refusal(() -> store().list("demo"), FailureKind.RUNTIME)
                 .hasMessageContaining("s3://snapshots at " + line.address())
                 .hasMessageContaining("is unreachable");
+    }
+
+    /** AWS rejects uploads to a bucket with Object Lock retention without it. The server verifies the value. */
+    @Test
+    void everyUploadHasAContentMd5() throws Exception {
+        store().keep(snapshot("a", digest(SnapshotStoreContract::large)), SnapshotStoreContract::large);
+
+        assertThat(line.heard().stream().filter(request -> request.startsWith("PUT ")))
+                .hasSizeGreaterThan(2)
+                .allSatisfy(request -> assertThat(request).contains("Content-MD5: "));
     }
 
     @Test

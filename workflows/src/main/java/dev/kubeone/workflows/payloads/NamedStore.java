@@ -1,5 +1,6 @@
 package dev.kubeone.workflows.payloads;
 
+import dev.kubeone.workflows.stores.S3Credentials;
 import dev.kubeone.workflows.stores.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.util.Base64;
 import java.util.Map;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 
 /** Configures the payload store of clients and workers from the environment. */
 public final class NamedStore {
@@ -34,10 +34,7 @@ public final class NamedStore {
         return place.folder()
                 .<PayloadStore>map(PayloadDirectory::new)
                 .orElseGet(() -> new EncryptedPayloads(
-                        new S3Payloads(
-                                place.s3().orElseThrow(),
-                                DefaultCredentialsProvider.builder().build(),
-                                VARIABLE),
+                        new S3Payloads(place.s3().orElseThrow(), new S3Credentials(), VARIABLE),
                         key(environment.getOrDefault(KEY, ""))));
     }
 

@@ -6,7 +6,6 @@ import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.regions.providers.AwsRegionProvider;
@@ -17,8 +16,6 @@ import software.amazon.awssdk.services.s3.S3Configuration;
 
 /** Creates clients that work with any S3-compatible store and have bounded timeouts. */
 public final class S3Clients {
-    private static final Duration CONNECT = Duration.ofSeconds(10);
-    private static final Duration SILENCE = Duration.ofSeconds(60);
     /** Uploading one part at 1 Mbit/s takes slightly more than two minutes. */
     private static final Duration ATTEMPT = Duration.ofMinutes(4);
 
@@ -28,20 +25,18 @@ public final class S3Clients {
     private S3Clients() {}
 
     public static S3Client open(S3Options options, AwsCredentialsProvider credentials) {
+        AwsHttp.install();
         var builder = S3Client.builder()
                 .credentialsProvider(credentials)
                 .forcePathStyle(options.pathStyle())
-                .httpClientBuilder(UrlConnectionHttpClient.builder()
-                        .connectionTimeout(CONNECT)
-                        .socketTimeout(SILENCE))
                 .overrideConfiguration(configuration -> configuration
+                        .addExecutionInterceptor(new ContentMd5())
                         .apiCallAttemptTimeout(ATTEMPT)
                         .apiCallTimeout(CALL)
                         .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                                 .maxAttempts(ATTEMPTS)
                                 .build()))
-                // Uploads are read back and verified by SHA-256, so checksum trailers, which older stores do not
-                // support, are unnecessary.
+                // Older stores do not support checksum trailers. Uploads have Content-MD5 instead.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(

@@ -3,6 +3,7 @@ package dev.kubeone.workflows.stores;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.workflows.http.Http;
 import java.io.IOException;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -65,12 +66,14 @@ public final class S3Failures {
     /** Translates a request that could not be sent or received no response. */
     public OperatorException unreached(String what, SdkClientException e) {
         var why = String.valueOf(e.getMessage());
-        if (why.contains("Unable to load credentials")) {
+        if (e instanceof S3Credentials.UnavailableException) {
             return failure(
-                    FailureKind.CREDENTIALS,
+                    // An outage of STS must not park the run.
+                    isTransient(e) ? FailureKind.RUNTIME : FailureKind.CREDENTIALS,
                     what,
-                    "the worker has no credentials for the store",
-                    "configure AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile or a role on the worker and restart it;"
+                    "the worker has no credentials for the store: "
+                            + shown(why.replaceFirst(" \\((Service|SDK Attempt Count): .*", "")),
+                    "correct that source, or configure AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile or a role on the worker and restart it;"
                             + " then retry",
                     e);
         }
@@ -83,7 +86,15 @@ public final class S3Failures {
                             + " restart the worker; then retry",
                     e);
         }
-        return broken(what, e, why);
+        return broken(what, e, Http.untrusted(e).orElse(why));
+    }
+
+    private static boolean isTransient(SdkClientException e) {
+        return e.getCause() instanceof AwsServiceException refused
+                ? refused.statusCode() >= 500 || refused.isThrottlingException()
+                : e.getCause() instanceof SdkClientException unsent
+                        && unsent.getCause() instanceof IOException
+                        && Http.untrusted(unsent).isEmpty();
     }
 
     public OperatorException broken(String what, IOException e) {

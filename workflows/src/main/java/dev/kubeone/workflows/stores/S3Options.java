@@ -4,8 +4,8 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * The location and settings of an S3-compatible store. Credentials are resolved at the time of use by the AWS SDK's
- * default chain (environment, profile, web identity, instance).
+ * The location and settings of an S3-compatible store. Credentials are resolved at the time of use by
+ * {@link S3Credentials}.
  *
  * @param prefix the key prefix without leading or trailing slashes, or ""
  * @param endpoint the store's URL; empty for AWS, where the region determines it

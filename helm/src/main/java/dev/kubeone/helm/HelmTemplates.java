@@ -2,6 +2,7 @@ package dev.kubeone.helm;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.marcnuri.helm.DryRun;
 import com.marcnuri.helm.Helm;
 import dev.kubeone.catalog.templates.BadTemplateException;
 import dev.kubeone.catalog.templates.GoLiterals;
@@ -13,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * Renders templates with the Helm engine. Each file is evaluated by a template in a temporary chart, so {@code $}
- * refers to the data and files can define named templates.
+ * Renders templates with the Helm engine. Each file is evaluated by one line in the notes of a temporary chart, so
+ * {@code $} refers to the data and files can define named templates.
  */
 public final class HelmTemplates implements TemplateEngine {
     private static final JsonMapper JSON = new JsonMapper();
@@ -45,27 +48,40 @@ public final class HelmTemplates implements TemplateEngine {
                     "{{ define \"kubeone.data\" }}{{ $_ := set . \"data\" " + GoLiterals.of(data) + " }}{{ end }}");
             for (var n = 0; n < paths.size(); n++) {
                 chart.write("file" + n, texts.get(n));
-                chart.write("templates/" + n + ".yaml", call(n));
             }
-            return texts(output(chart.path(), files), paths);
+            chart.write(
+                    "templates/NOTES.txt",
+                    IntStream.range(0, paths.size())
+                            .mapToObj(HelmTemplates::call)
+                            .collect(Collectors.joining("\n")));
+            return texts(output(chart.path(), chart.write("kubeconfig", ""), files), paths);
         } catch (IOException e) {
             throw new UncheckedIOException("could not prepare the templates", e);
         }
     }
 
-    /** Wraps the output in one line of JSON to prevent Helm from splitting and sorting the documents. */
+    /** Wraps the output in one line of JSON, to separate it from the other files and from Helm's report. */
     private static String call(int n) {
         return "{{ $own := dict }}{{ include \"kubeone.data\" $own }}" + "{{ dict \"n\" " + n
                 + " \"text\" (tpl (.Files.Get \"file" + n + "\") $own.data) | toJson }}";
     }
 
-    private static String output(Path chart, Map<String, String> files) {
+    private static String output(Path chart, Path kubeconfig, Map<String, String> files) {
         var missing = NativeHelm.whyNot();
         if (missing.isPresent()) {
             throw new BadTemplateException("", missing.get());
         }
         try {
-            return new Helm(chart).template().call();
+            // The template command would fail if the user's kubeconfig is broken, and let lookup read its cluster.
+            return new Helm(chart)
+                    .install()
+                    .withName("chart")
+                    .clientOnly()
+                    .dryRun()
+                    .withDryRunOption(DryRun.CLIENT)
+                    .withKubeConfig(kubeconfig)
+                    .call()
+                    .getOutput();
         } catch (IllegalStateException e) {
             throw TemplateFault.of(String.valueOf(e.getMessage()), files);
         } finally {

@@ -9,26 +9,25 @@ import java.util.stream.IntStream;
 /** Parses Helm template errors. The innermost location in the message is in the user's file. */
 final class TemplateFault {
     /**
-     * "chart/templates/3.yaml:1:15: …" is in the wrapper chart. "gotpl:7:15: …" and "at (gotpl:7:15): …" are in the
+     * "chart/templates/NOTES.txt:3:15: …" is in the wrapper chart. "gotpl:7:15: …" and "at (gotpl:7:15): …" are in the
      * user's file.
      */
     private static final Pattern PLACE =
-            Pattern.compile("(?:chart/templates/(\\d+)\\.yaml|gotpl):(\\d+)(?::\\d+)?\\)?: ");
+            Pattern.compile("(?:chart/templates/(NOTES)\\.txt|gotpl):(\\d+)(?::\\d+)?\\)?: ");
 
     private static final Pattern EXECUTING = Pattern.compile("^executing \"[^\"]*\" at (<.*?>): ");
 
     private TemplateFault() {}
 
-    /** @param files the file contents by path, in the order of their template numbers */
+    /** @param files the file contents by path, in the order of their lines in the wrapper */
     static BadTemplateException of(String message, Map<String, String> files) {
-        var text = message.replace("Use --debug flag to render out invalid YAML", "")
-                .strip();
+        var text = message.strip();
         var places = PLACE.matcher(text).results().toList();
         var ours = places.stream().filter(place -> place.group(1) != null).findFirst();
         if (ours.isEmpty()) {
             return new BadTemplateException("", firstLine(text));
         }
-        var file = List.copyOf(files.entrySet()).get(Integer.parseInt(ours.get().group(1)));
+        var file = List.copyOf(files.entrySet()).get(Integer.parseInt(ours.get().group(2)) - 1);
         var innermost = places.get(places.size() - 1);
         var why = EXECUTING.matcher(firstLine(text.substring(innermost.end()))).replaceFirst("$1: ");
         var line = innermost.group(1) == null ? innermost.group(2) : lineOf(why, file.getValue());

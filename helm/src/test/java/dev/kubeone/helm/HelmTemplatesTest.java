@@ -54,6 +54,13 @@ class HelmTemplatesTest {
         assertFault(() -> render("\n{{ if }}"), "line 2: missing value for if");
     }
 
+    @Test
+    void anErrorNamesItsFileAmongOthers() {
+        var files = Map.of("0.yaml", "{{ 0 }}\n\n", "a.yaml", "{{ fail \"stop\" }}", "z.yaml", "{{ 1 }}");
+
+        assertFault(() -> new HelmTemplates().render(files, DATA), "line 1: stop");
+    }
+
     private static void assertFault(ThrowingCallable call, String message) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(

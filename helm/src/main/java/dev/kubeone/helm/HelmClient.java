@@ -4,17 +4,14 @@ import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.HelmCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.UUID;
+import java.util.function.Consumer;
 
 /** Runs Helm operations against one cluster. */
 public final class HelmClient {
-    private static final String DATA = "data:";
+    private static final String TEMPORARY = "kubeone-helm";
 
     private final String kubeconfig;
 
@@ -29,67 +26,65 @@ public final class HelmClient {
      * @throws HelmFailedException if the release is not deployed
      */
     public void install(HelmRelease release) {
-        var chart = release.chart();
-        prepared(release, (reference, repositories, values) -> {
-            var command = Helm.install(reference)
-                    .withRepositoryConfig(repositories)
+        prepared(release, files -> {
+            var command = Helm.install(files.chart())
                     .createNamespace()
                     .withName(release.name())
                     .withNamespace(release.namespace())
-                    .withVersion(chart.version())
                     .withTimeout((int) release.timeout().toSeconds())
+                    .withKubeConfig(files.kubeconfig())
                     .withKubeConfigContents(kubeconfig);
-            values.forEach(command::withValuesFile);
+            files.values().forEach(command::withValuesFile);
             when(release.waits(), command::waitReady);
-            when(chart.insecure(), command::insecureSkipTlsVerify);
-            when(chart.insecure(), command::plainHttp);
+            if (release.chart() instanceof HelmChart.InRegistry chart) {
+                command.withVersion(chart.version());
+                when(chart.insecure(), command::insecureSkipTlsVerify);
+            }
             call(command);
         });
     }
 
     /** Upgrades an existing release, discarding its previous values. */
     public void upgrade(HelmRelease release) {
-        var chart = release.chart();
-        prepared(release, (reference, repositories, values) -> {
-            var command = Helm.upgrade(reference)
-                    .withRepositoryConfig(repositories)
+        prepared(release, files -> {
+            var command = Helm.upgrade(files.chart())
                     .resetValues()
                     .withName(release.name())
                     .withNamespace(release.namespace())
-                    .withVersion(chart.version())
                     .withTimeout((int) release.timeout().toSeconds())
+                    .withKubeConfig(files.kubeconfig())
                     .withKubeConfigContents(kubeconfig);
-            values.forEach(command::withValuesFile);
+            files.values().forEach(command::withValuesFile);
             when(release.waits(), command::waitReady);
-            when(chart.insecure(), command::insecureSkipTlsVerify);
-            when(chart.insecure(), command::plainHttp);
+            if (release.chart() instanceof HelmChart.InRegistry chart) {
+                command.withVersion(chart.version());
+                when(chart.insecure(), command::insecureSkipTlsVerify);
+            }
             call(command);
         });
     }
 
-    private interface Deployment {
-        void run(String reference, Path repositories, List<Path> values);
-    }
+    private record Inputs(String chart, Path kubeconfig, List<Path> values) {}
 
-    private static void prepared(HelmRelease release, Deployment deployment) {
-        try (var folder = new TemporaryDirectory("kubeone-helm")) {
-            var repositories = folder.write("repositories.yaml", "apiVersion: v1\nrepositories: []\n");
-            var files = new ArrayList<Path>();
+    private static void prepared(HelmRelease release, Consumer<Inputs> deployment) {
+        try (var folder = new TemporaryDirectory(TEMPORARY)) {
+            var values = new ArrayList<Path>();
             for (var text : release.values()) {
-                files.add(folder.write("values-" + files.size() + ".yaml", text));
+                values.add(folder.write("values-" + values.size() + ".yaml", text));
             }
-            var chart = release.chart();
-            var reference = chart.name().startsWith(DATA)
-                    ? folder.write("chart.tgz", packed(chart.name())).toString()
-                    : reference(chart, repositories);
-            deployment.run(reference, repositories, files);
+            var chart = release.chart() instanceof HelmChart.InRegistry pulled
+                    ? pulled.reference()
+                    : folder.write("chart.tgz", ((HelmChart.Archive) release.chart()).content())
+                            .toString();
+            deployment.accept(new Inputs(chart, emptyKubeconfig(folder), values));
         } catch (IOException e) {
             throw new UncheckedIOException("could not prepare the Helm release", e);
         }
     }
 
-    private static byte[] packed(String address) {
-        return Base64.getDecoder().decode(address.substring(address.indexOf(',') + 1));
+    /** The library loads a kubeconfig file before it applies ours, and fails if the user's own is broken. */
+    private static Path emptyKubeconfig(TemporaryDirectory folder) throws IOException {
+        return folder.write("kubeconfig", "");
     }
 
     private static void when(boolean wanted, Runnable option) {
@@ -98,51 +93,21 @@ public final class HelmClient {
         }
     }
 
-    /** Logs in if necessary and returns the chart reference to pass to Helm. */
-    private static String reference(HelmChart chart, Path repositories) {
-        if (chart.repository().isEmpty()) {
-            if (chart.name().startsWith("oci://") && !chart.username().isEmpty()) {
-                signIn(chart);
-            }
-            return chart.name();
-        }
-        // Helm caches repository indexes under this name, for all clusters of a worker.
-        var name = "kubeone-"
-                + UUID.nameUUIDFromBytes((chart.repository() + chart.username()).getBytes(StandardCharsets.UTF_8));
-        var add = Helm.repo()
-                .add()
-                .withRepositoryConfig(repositories)
-                .withName(name)
-                .withUrl(URI.create(chart.repository()));
-        if (!chart.username().isEmpty()) {
-            add.withUsername(chart.username()).withPassword(chart.password());
-        }
-        if (chart.insecure()) {
-            add.insecureSkipTlsVerify();
-        }
-        call(add);
-        return name + "/" + chart.name();
-    }
-
-    private static void signIn(HelmChart chart) {
-        var login = Helm.registry()
-                .login()
-                .withHost(URI.create(chart.name()).getAuthority())
-                .withUsername(chart.username())
-                .withPassword(chart.password());
-        if (chart.insecure()) {
-            login.insecureSkipTlsVerify().plainHttp();
-        }
-        call(login);
-    }
-
     /**
      * Uninstalls a release and deletes its history. Succeeds if the release does not exist.
      *
      * @throws HelmFailedException if the release could not be uninstalled
      */
     public void uninstall(String namespace, String name) {
-        call(Helm.uninstall(name).withNamespace(namespace).ignoreNotFound().withKubeConfigContents(kubeconfig));
+        try (var folder = new TemporaryDirectory(TEMPORARY)) {
+            call(Helm.uninstall(name)
+                    .withNamespace(namespace)
+                    .ignoreNotFound()
+                    .withKubeConfig(emptyKubeconfig(folder))
+                    .withKubeConfigContents(kubeconfig));
+        } catch (IOException e) {
+            throw new UncheckedIOException("could not prepare the Helm release", e);
+        }
     }
 
     private static void call(HelmCommand<?> command) {

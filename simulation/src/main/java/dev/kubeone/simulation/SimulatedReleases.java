@@ -1,5 +1,6 @@
 package dev.kubeone.simulation;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.steps.kubernetes.Pruned;
 import dev.kubeone.steps.kubernetes.Releases;
 import java.util.Optional;
@@ -7,6 +8,11 @@ import java.util.Set;
 
 /** The Helm releases of a simulated cluster, stored as digests of their inputs. */
 record SimulatedReleases(ClusterStore store) implements Releases {
+    @Override
+    public Optional<JsonNode> unmanagedValues(String namespace, String name) {
+        return Optional.empty();
+    }
+
     @Override
     public Optional<String> heldBy(String namespace, String name) {
         return Optional.empty();

@@ -24,6 +24,7 @@ import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.testing.HttpClients;
 import java.time.Clock;
 import java.util.Random;
 import java.util.TreeSet;
@@ -36,6 +37,26 @@ class ArchitectureTest {
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("dev.kubeone");
+
+    /** Every request must use the proxy and CAs of {@code Http}. */
+    @Test
+    void onlyKnownClassesCreateHttpClients() {
+        var creators = PRODUCT.stream()
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .filter(call -> HttpClients.areCreatedBy(call.getTargetOwner().getName(), call.getName()))
+                .map(call -> call.getOriginOwner().getName().replaceAll(".*[.]|[$].*", ""));
+
+        assertThat(creators)
+                .containsOnly(
+                        "Http",
+                        // These pass its settings to a library.
+                        "AwsHttp",
+                        "S3Clients",
+                        "Telemetry",
+                        // These connect to a loopback tunnel, and read the class path.
+                        "TunnelledApis",
+                        "ComponentDirectory");
+    }
 
     @Test
     void modelKnowsOnlyJackson() {

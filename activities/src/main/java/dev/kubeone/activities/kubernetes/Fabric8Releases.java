@@ -1,10 +1,13 @@
 package dev.kubeone.activities.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.activities.charts.Charts;
 import dev.kubeone.helm.HelmClient;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.kubernetes.Pruned;
 import dev.kubeone.steps.kubernetes.Releases;
+import dev.kubeone.workflows.http.Http;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
@@ -13,6 +16,7 @@ import java.util.Set;
 /** Implements {@link Releases} with the Fabric8 client and Helm. */
 record Fabric8Releases(ApiCalls api) implements Releases {
     private static final Finished UNCHANGED = new Finished(new Result(false, Pruned.NOTHING));
+    private static final Charts CHARTS = new Charts(Http.ofProcess());
 
     @Override
     public Optional<String> heldBy(String namespace, String name) {
@@ -22,6 +26,20 @@ record Fabric8Releases(ApiCalls api) implements Releases {
                         .newest()
                         .filter(newest -> newest.isUnfinished() && !newest.isOurs())
                         .map(Fabric8Releases::holder));
+    }
+
+    @Override
+    public Optional<JsonNode> unmanagedValues(String namespace, String name) {
+        return api.call(
+                "read Helm release " + namespace + "/" + name,
+                client -> new ReleaseRecords(client, namespace, name)
+                        .revisions().stream()
+                                .filter(Revision::isDeployed)
+                                .reduce((older, newer) -> newer)
+                                // KubeOne has the same field manager, but records no digest.
+                                .filter(deployed -> !deployed.isOurs()
+                                        || ReleaseRecords.state(deployed).isEmpty())
+                                .map(Revision::values));
     }
 
     private static String holder(Revision revision) {
@@ -35,16 +53,20 @@ record Fabric8Releases(ApiCalls api) implements Releases {
     public Operation apply(Release release, String digest, Transfers transfers, Caller caller) {
         var key = release.namespace() + "/" + release.name();
         var what = "deploy Helm release " + key;
+        var state =
+                api.call(what, client -> ReleaseRecords.of(client, key).newest().map(ReleaseRecords::state));
+        if (state.equals(Optional.of(digest))) {
+            return UNCHANGED;
+        }
+        var chart = CHARTS.of(release);
         var deployment = api.call(what, client -> {
             var records = ReleaseRecords.of(client, key);
-            var newest = records.newest();
-            if (newest.map(ReleaseRecords::state).equals(Optional.of(digest))) {
-                return Optional.<ReleaseDeployment>empty();
-            }
-            newest.filter(Revision::isUnfinished).ifPresent(unfinished -> takeOver(records, unfinished, what, caller));
-            return Optional.of(ReleaseDeployment.prepare(client, release, digest, transfers));
+            records.newest()
+                    .filter(Revision::isUnfinished)
+                    .ifPresent(unfinished -> takeOver(records, unfinished, what, caller));
+            return ReleaseDeployment.prepare(client, release, chart, digest, transfers);
         });
-        return deployment.isEmpty() ? UNCHANGED : new HelmOperation(api, what, key, caller, deployment.get());
+        return new HelmOperation(api, what, key, caller, deployment);
     }
 
     /** Only one run at a time works on a cluster, so an unfinished revision of ours has been abandoned. */

@@ -16,6 +16,7 @@ final class ReleaseDeployment implements HelmOperation.Work {
     private static final String RECREATED = "before-hook-creation";
 
     private final Release release;
+    private final HelmChart chart;
     private final String digest;
     private final Transfers transfers;
     private final List<Revision> earlier;
@@ -24,12 +25,14 @@ final class ReleaseDeployment implements HelmOperation.Work {
 
     private ReleaseDeployment(
             Release release,
+            HelmChart chart,
             String digest,
             Transfers transfers,
             List<Revision> earlier,
             boolean installs,
             Adoption adoption) {
         this.release = release;
+        this.chart = chart;
         this.digest = digest;
         this.transfers = transfers;
         this.earlier = earlier;
@@ -38,7 +41,8 @@ final class ReleaseDeployment implements HelmOperation.Work {
     }
 
     /** Prepares the cluster for the Helm operation. No revision may be unfinished. */
-    static ReleaseDeployment prepare(KubernetesClient client, Release release, String digest, Transfers transfers) {
+    static ReleaseDeployment prepare(
+            KubernetesClient client, Release release, HelmChart chart, String digest, Transfers transfers) {
         var records = new ReleaseRecords(client, release.namespace(), release.name());
         var earlier = records.revisions();
         var installs = needsInstall(earlier);
@@ -53,7 +57,7 @@ final class ReleaseDeployment implements HelmOperation.Work {
             new ReleasePruning(client, transfers.deleteData())
                     .protect(release.namespace() + "/" + release.name(), records.current(), transfers.wantedByAddons());
         }
-        return new ReleaseDeployment(release, digest, transfers, earlier, installs, adoption);
+        return new ReleaseDeployment(release, chart, digest, transfers, earlier, installs, adoption);
     }
 
     /**
@@ -107,13 +111,6 @@ final class ReleaseDeployment implements HelmOperation.Work {
 
     @Override
     public void call(HelmClient helm) {
-        var chart = new HelmChart(
-                release.chart(),
-                release.repository(),
-                release.version(),
-                release.insecure(),
-                release.username().reveal(),
-                release.password().reveal());
         var wanted = new HelmRelease(
                 release.namespace(), release.name(), chart, release.values(), release.waits(), release.timeout());
         if (installs) {

@@ -121,6 +121,11 @@ final class Revision {
                 .findFirst();
     }
 
+    /** The values that the client supplied, without the chart's defaults. */
+    JsonNode values() {
+        return record().path("config");
+    }
+
     String description() {
         return record().at("/info/description").asText();
     }

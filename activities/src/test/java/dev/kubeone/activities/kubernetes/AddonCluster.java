@@ -23,6 +23,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.addons.UserDataPruned;
 import dev.kubeone.steps.addons.objects.Components;
+import dev.kubeone.steps.helm.LostHelmValues;
 import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterApis;
@@ -57,13 +58,21 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
     private static final Set<String> FEATURES = Set.of("user-addons", "helm-releases", "unwanted-components");
     private static final Components COMPONENTS = new Components(new HelmTemplates());
 
-    private final LoopbackApiServer server;
+    private final Runnable stop;
     private final KubernetesClient client;
     private final StepServices services;
 
     AddonCluster(Path folder) throws IOException {
-        server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder);
-        client = server.client();
+        this(new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder));
+    }
+
+    private AddonCluster(LoopbackApiServer server) {
+        this(server.client(), server::close);
+    }
+
+    AddonCluster(KubernetesClient client, Runnable stop) {
+        this.client = client;
+        this.stop = stop;
         // These steps use no hosts, snapshots or URLs.
         services = new StepServices(null, this, null, Secrets.WITHOUT_KEY, null, COMPONENTS);
     }
@@ -154,7 +163,9 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
                         .flatMap(feature -> feature.onCluster().stream())
                         .flatMap(step -> step.all(view).stream())
                         .toList(),
-                new UserDataPruned().warnings(view));
+                Stream.of(new UserDataPruned(), new LostHelmValues())
+                        .flatMap(guard -> guard.warnings(view).stream())
+                        .toList());
     }
 
     /** Plans, runs the plan and checks that the next one is empty. Returns the messages of the steps. */
@@ -273,6 +284,6 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
     @Override
     public void close() {
         client.close();
-        server.close();
+        stop.run();
     }
 }

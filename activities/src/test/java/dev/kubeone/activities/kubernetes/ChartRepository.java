@@ -40,7 +40,7 @@ final class ChartRepository implements AutoCloseable {
         });
     }
 
-    private static byte[] packed(String chart, String version) {
+    static byte[] packed(String chart, String version) {
         var files = new TreeMap<>(Map.of(
                 chart + "/Chart.yaml",
                 "apiVersion: v2\nname: " + chart + "\nversion: " + version + "\n",

@@ -403,4 +403,34 @@ class HelmReleasesIT {
             assertThat(missing.kind().retryable()).isFalse();
         }
     }
+
+    @Test
+    void thePlanNamesTheValuesThatAnAdoptedReleaseWouldLose() {
+        var object = configMap("adopted", "a");
+        cluster.apply(NOTHING.release(
+                "adopted",
+                "values: [{inline: {size: 2, ingress: {host: marker, class: a}, probe: {path: b}}}]",
+                object));
+        var wanted = NOTHING.release(
+                "adopted", "values: [{inline: {size: 3}}, {inline: {ingress: {class: a}, probe: false}}]", object);
+        assertThat(cluster.plan(wanted).warnings())
+                .as("values that were removed from the manifest")
+                .isEmpty();
+
+        // KubeOne and the helm binary record no digest.
+        cluster.client()
+                .resource(newest("adopted"))
+                .edit(secret -> new SecretBuilder(secret)
+                        .editMetadata()
+                        .removeFromLabels("kubeone.io/release-digest")
+                        .endMetadata()
+                        .build());
+
+        assertThat(cluster.plan(wanted).warnings())
+                .containsExactly(
+                        "the upgrade of Helm release adopted/adopted removes values that the manifest lacks: ingress.host;"
+                                + " to keep them, add them to its values from: helm get values -n adopted adopted");
+        cluster.apply(wanted);
+        assertThat(cluster.plan(wanted).warnings()).isEmpty();
+    }
 }

@@ -30,6 +30,8 @@ import java.util.TreeMap;
  * @param providerResources volumes and load balancers; observed for a reset, and absent from older histories
  * @param endpoint {@code controlPlaneEndpoint} in kubeadm's configuration; "" if it is not set, and in older histories
  * @param adoptedImages the images of the workloads that KubeOne deployed; absent from older histories
+ * @param lostValues by release, the keys of values that another tool deployed and the manifest lacks; absent from older
+ *     histories
  */
 @RecordBuilder
 public record ApiFacts(
@@ -50,7 +52,8 @@ public record ApiFacts(
         List<String> helmOwned,
         List<ProviderResource> providerResources,
         String endpoint,
-        List<String> adoptedImages) {
+        List<String> adoptedImages,
+        Map<String, List<String>> lostValues) {
     public static final ApiFacts NONE = new ApiFacts(
             false,
             "",
@@ -69,7 +72,8 @@ public record ApiFacts(
             List.of(),
             List.of(),
             "",
-            List.of());
+            List.of(),
+            Map.of());
 
     public ApiFacts {
         nodes = List.copyOf(nodes);
@@ -85,6 +89,7 @@ public record ApiFacts(
         providerResources = providerResources == null ? List.of() : List.copyOf(providerResources);
         // Absent from older histories.
         adoptedImages = adoptedImages == null ? List.of() : List.copyOf(adoptedImages);
+        lostValues = lostValues == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(lostValues));
         endpoint = endpoint == null ? "" : endpoint;
         safety = safety == null ? SafetyFacts.NONE : safety;
         addonDrift = addonDrift == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(addonDrift));

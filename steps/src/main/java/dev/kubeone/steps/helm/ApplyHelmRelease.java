@@ -16,17 +16,16 @@ import dev.kubeone.steps.kubernetes.Releases.Transfers;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.secrets.ResolvedReferences;
 import dev.kubeone.steps.secrets.Secrets;
-import dev.kubeone.steps.secrets.SecretsInValues;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.InputCodec;
 import dev.kubeone.steps.step.InputFamily;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +81,13 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 .toList();
     }
 
+    /** The positions of the manifest's releases that a run would install or upgrade. */
+    IntStream outdated(ClusterView view, IntPredicate among) {
+        return IntStream.range(0, view.manifest().helmReleases().size())
+                .filter(among)
+                .filter(n -> needed(view, n).isPresent());
+    }
+
     private Optional<PlannedStep> needed(ClusterView view, int n) {
         var inputs = inputs(view, n);
         var key = inputs.namespace() + "/" + inputs.release();
@@ -121,16 +127,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     private static Inputs inputs(ClusterView view, int n) {
         var release = view.manifest().helmReleases().get(n);
         var files = view.files();
-        var values = new ArrayList<String>();
-        for (var v = 0; v < release.values().size(); v++) {
-            var file = files.reference(NamedFile.helmValues(n, v));
-            if (!file.isEmpty()) {
-                values.add(file);
-            }
-            if (!release.values().get(v).inline().isEmpty()) {
-                values.add(SecretsInValues.json(release.values().get(v).inline()));
-            }
-        }
+        var values = ReleaseValues.of(release, n, files).planned();
         return new Inputs(
                 release.namespace(),
                 release.releaseName(),

@@ -1,12 +1,16 @@
 package dev.kubeone.steps.helm;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.catalog.objects.Documents;
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.model.manifest.HelmRelease;
+import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.secret.FreeValue.Place;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.secrets.SecretsInValues;
 import dev.kubeone.steps.step.InputFamily;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -23,6 +27,29 @@ record ReleaseValues(List<String> planned, NamedFiles files) {
                         .mapToObj(n -> texts.get(String.valueOf(n)))
                         .toList(),
                 files);
+    }
+
+    /** @param n the release's position in the manifest */
+    static ReleaseValues of(HelmRelease release, int n, NamedFiles files) {
+        var values = new ArrayList<String>();
+        for (var v = 0; v < release.values().size(); v++) {
+            var file = files.reference(NamedFile.helmValues(n, v));
+            if (!file.isEmpty()) {
+                values.add(file);
+            }
+            if (!release.values().get(v).inline().isEmpty()) {
+                values.add(SecretsInValues.json(release.values().get(v).inline()));
+            }
+        }
+        return new ReleaseValues(values, files);
+    }
+
+    /** The documents with unresolved references. */
+    List<JsonNode> trees() {
+        return planned.stream()
+                .flatMap(text -> Documents.parse(files.resolve(text)).stream())
+                .map(Documents.Document::tree)
+                .toList();
     }
 
     /** Whether the chart may receive anything other than the planned text. */

@@ -7,6 +7,7 @@ import dev.kubeone.steps.cloud.AwsNodeNames;
 import dev.kubeone.steps.endpoint.SameEndpoint;
 import dev.kubeone.steps.etcd.data.EtcdVoters;
 import dev.kubeone.steps.helm.ChartsCanBeFetched;
+import dev.kubeone.steps.helm.LostHelmValues;
 import dev.kubeone.steps.nodes.MovedNodes;
 import dev.kubeone.steps.nodes.NodeIdentity;
 import dev.kubeone.steps.nodes.NotInAnotherCluster;
@@ -92,6 +93,7 @@ public final class Guards {
                         new ReferencesResolve(),
                         new AddonsExist(),
                         new ChartsCanBeFetched(),
+                        new LostHelmValues(),
                         new UserDataPruned());
             case INSTALL ->
                 Stream.of(

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.hosts.Redactor;
 import dev.kubeone.hosts.Secret;
 import java.time.Duration;
@@ -12,6 +13,9 @@ public interface Releases {
 
     /** Describes the unfinished operation of another Helm client on the release, if there is one. */
     Optional<String> heldBy(String namespace, String name);
+
+    /** The values of the deployed revision, if another Helm client wrote it. They may contain secrets. */
+    Optional<JsonNode> unmanagedValues(String namespace, String name);
 
     /**
      * Starts to install or upgrade a release, taking over a revision that one of our runs left unfinished. A failed release

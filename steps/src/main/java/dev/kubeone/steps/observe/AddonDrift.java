@@ -11,6 +11,7 @@ import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.addons.objects.DefaultClasses;
 import dev.kubeone.steps.dns.RestoreAddons;
 import dev.kubeone.steps.helm.UninstallHelmReleases;
+import dev.kubeone.steps.helm.UnmanagedValues;
 import dev.kubeone.steps.kubeadm.KubeProxyDocument;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.secrets.CloudCredentials;
@@ -76,6 +77,8 @@ public final class AddonDrift {
         return facts.withObjectDrift(drift).toBuilder()
                 .leftovers(comparison.leftovers())
                 .helmOwned(comparison.helmOwned())
+                .lostValues(UnmanagedValues.lost(
+                        api.releases(), request.manifest(), request.files().named()))
                 .build();
     }
 

@@ -13,7 +13,7 @@ final class Advice {
     private static final int REFUSED = 21;
     private static final int MOST_REFUSALS = 6;
     private static final Pattern BLOCKER = Pattern.compile("(?m)^  x .*\\n +→ (.*)");
-    private static final Pattern COMMAND = Pattern.compile("kubeone-client ([a-z -]+?)(?: -m FILE| first|[,;]|$)");
+    private static final Pattern COMMAND = Pattern.compile("kubeone-client ([a-z -]+?)(?: -m \\S+| first|[,;]|$)");
 
     /** The flag that overrides a guard is not a remedy. */
     private static final Pattern FLAG = Pattern.compile("(?:pass|add|with) (--(?!force)[a-z-]+)");

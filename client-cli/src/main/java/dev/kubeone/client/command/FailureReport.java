@@ -52,7 +52,7 @@ final class FailureReport implements IExecutionExceptionHandler {
     }
 
     private int report(String sentence, FailureKind kind) {
-        root.around().err().println("error: " + sentence);
+        root.around().err().println("error: " + root.hints().complete(sentence));
         return kind.exitCode();
     }
 }

@@ -30,6 +30,8 @@ final class OutputOption {
     }
 
     Screen screen(RootCommand root) {
-        return new Screen(root.around(), root.ink(), format).naming(root.verbose());
+        return new Screen(root.around(), root.ink(), format)
+                .naming(root.verbose())
+                .with(root.hints());
     }
 }

@@ -5,6 +5,11 @@ import dev.kubeone.client.console.Colors;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.ServerAccess;
 import dev.kubeone.client.server.ServerFlags;
+import dev.kubeone.client.text.CommandHints;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -96,7 +101,7 @@ public final class RootCommand implements Runnable {
     @Option(
             names = {"-v", "--verbose"},
             scope = ScopeType.INHERIT,
-            description = "List all hosts, and the steps that are up to date.")
+            description = "List all hosts, bookkeeping steps, and the steps that are up to date.")
     private boolean verbose;
 
     @Option(
@@ -150,6 +155,23 @@ public final class RootCommand implements Runnable {
 
     Colors ink() {
         return Colors.of(around, noColor);
+    }
+
+    /** Returns hints that repeat how the parsed command selected its manifest. */
+    CommandHints hints() {
+        var parsed = spec.commandLine().getParseResult();
+        var commands = parsed == null ? List.<CommandLine>of() : parsed.asCommandLineList();
+        var command =
+                commands.isEmpty() ? spec : commands.get(commands.size() - 1).getCommandSpec();
+        var options = Stream.of("-m", "-t", "-c")
+                .filter(flag -> command.findOption(flag) != null)
+                .map(flag -> Map.entry(flag, command.findOption(flag).getValue() instanceof String value ? value : ""))
+                .toList();
+        return options.isEmpty()
+                        || !options.get(0).getKey().equals("-m")
+                        || options.get(0).getValue().isEmpty()
+                ? CommandHints.NONE
+                : CommandHints.of(options);
     }
 
     boolean debug() {

@@ -5,6 +5,7 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.TerminalSize;
 import dev.kubeone.client.output.DataWriter;
 import dev.kubeone.client.output.OutputFormat;
+import dev.kubeone.client.text.CommandHints;
 import dev.kubeone.client.watch.LiveView;
 import dev.kubeone.client.watch.PlainView;
 import dev.kubeone.client.watch.WatchView;
@@ -17,19 +18,25 @@ import java.util.List;
  *
  * @param all whether to list every host, regardless of their number
  * @param timings whether to print the timing table when a run finishes
+ * @param hints completes the commands in messages
  */
-public record Screen(ConsoleContext around, Colors ink, OutputFormat format, boolean all, boolean timings) {
+public record Screen(
+        ConsoleContext around, Colors ink, OutputFormat format, boolean all, boolean timings, CommandHints hints) {
     public Screen(ConsoleContext around, Colors ink, OutputFormat format) {
-        this(around, ink, format, false, false);
+        this(around, ink, format, false, false, CommandHints.NONE);
     }
 
     /** Returns a copy that lists every host if {@code everyHost} is true. */
     public Screen naming(boolean everyHost) {
-        return new Screen(around, ink, format, all || everyHost, timings);
+        return new Screen(around, ink, format, all || everyHost, timings, hints);
     }
 
     public Screen withTimings(boolean enabled) {
-        return new Screen(around, ink, format, all, enabled);
+        return new Screen(around, ink, format, all, enabled, hints);
+    }
+
+    public Screen with(CommandHints others) {
+        return new Screen(around, ink, format, all, timings, others);
     }
 
     public boolean document() {
@@ -42,7 +49,7 @@ public record Screen(ConsoleContext around, Colors ink, OutputFormat format, boo
     }
 
     public void say(String line) {
-        talk().println(line);
+        talk().println(hints.complete(line));
     }
 
     public void say(List<String> lines) {

@@ -17,7 +17,9 @@ public final class FindingText {
         var lines = new ArrayList<>(List.of("", ink.attention("Drift that this plan does not fix")));
         for (var finding : findings) {
             var since = finding.sinceMs() == 0 ? "" : ink.faint(" (since " + UtcTime.text(finding.sinceMs()) + ")");
-            lines.add("  ? " + finding.host() + ": " + finding.what() + since);
+            var values = new ValueChanges(finding.what(), finding.differences());
+            lines.add("  ? " + finding.host() + ": " + values.summary() + since);
+            lines.addAll(values.lines(ink));
             lines.add(ink.faint("    → " + (finding.kind().fixable() ? "a fix would " : "") + finding.next() + "  ["
                     + finding.kind() + "]"));
         }

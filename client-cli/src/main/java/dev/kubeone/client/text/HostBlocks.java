@@ -14,8 +14,7 @@ import java.util.Map;
 final class HostBlocks {
     private HostBlocks() {}
 
-    /** @param continued whether an earlier block contains the preceding entries of these hosts */
-    record Block<T>(List<String> hosts, List<T> entries, boolean continued) {}
+    record Block<T>(List<String> hosts, List<T> entries) {}
 
     static <T> List<Block<T>> of(Map<String, List<T>> byHost) {
         return from(0, List.copyOf(byHost.keySet()), byHost);
@@ -28,7 +27,7 @@ final class HostBlocks {
             while (groupsAt(end, group, byHost).equals(List.of(group))) {
                 end++;
             }
-            blocks.add(new Block<>(group, entries(group.get(0), byHost).subList(start, end), start > 0));
+            blocks.add(new Block<>(group, entries(group.get(0), byHost).subList(start, end)));
             blocks.addAll(from(end, group, byHost));
         }
         return blocks;

@@ -6,12 +6,12 @@ import dev.kubeone.model.plan.Lane;
 import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.RunKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Formats a plan: the steps of each host with their reasons, the steps that are up to date, warnings and blockers. */
@@ -21,6 +21,9 @@ public final class PlanText {
 
     /** The maximum number of up-to-date steps that are listed by name for a host. */
     private static final int KEPT_NAMED = 3;
+
+    /** Steps that only record the progress of a run on the hosts. */
+    private static final Set<String> BOOKKEEPING = Set.of("RecordCompletion", "RecordEndpoint", "RecordRotation");
 
     private final Plan plan;
     private final Colors ink;
@@ -40,7 +43,7 @@ public final class PlanText {
                         Plan.Kept::host, Collectors.mapping(Plan.Kept::title, Collectors.toList())));
     }
 
-    /** @param all whether to print a separate block for every host and list every up-to-date step */
+    /** @param all whether to print a separate block for every host, and list bookkeeping steps and every up-to-date step */
     public static List<String> lines(Plan plan, Colors ink, boolean all) {
         return new PlanText(plan, ink, all, false).lines();
     }
@@ -52,11 +55,9 @@ public final class PlanText {
 
     private List<String> lines() {
         var lines = new ArrayList<String>();
-        lines.add(ink.strong("Plan for " + plan.cluster() + ": " + verb() + "Kubernetes " + plan.kubernetesVersion()));
+        lines.add(ink.strong("Plan for " + plan.cluster() + ": " + action()));
         blocks().forEach(block -> {
-            lines.addAll(List.of(
-                    "",
-                    ink.strong(HostNames.text(block.hosts())) + (block.continued() ? ink.faint(" (continued)") : "")));
+            lines.addAll(List.of("", ink.strong(HostNames.text(block.hosts()))));
             lines.addAll(render(block.entries()));
         });
         if (resets() && plan.steps().findAny().isPresent()) {
@@ -71,11 +72,9 @@ public final class PlanText {
         return List.copyOf(lines);
     }
 
-    /** An install plan for an existing cluster only applies the manifest, so its heading omits "install". */
-    private String verb() {
-        var running = plan.kind() == RunKind.INSTALL
-                && plan.steps().noneMatch(step -> step.name().equals("KubeadmInit"));
-        return running ? "" : plan.kind().verb() + " ";
+    /** Plans of older workers name no action. */
+    private String action() {
+        return plan.action().isEmpty() ? plan.kind().verb() + " Kubernetes " + plan.kubernetesVersion() : plan.action();
     }
 
     /** One step, or a note about a host if the title is empty. */
@@ -117,8 +116,10 @@ public final class PlanText {
         if (steps.isEmpty() && plan.kind().repairsDrift()) {
             return List.of(); // A reconcile plan shows only the hosts that need changes.
         }
-        var entries = new ArrayList<>(steps.stream().map(this::step).toList());
-        if (kept.containsKey(host)) {
+        var entries = new ArrayList<>(
+                steps.stream().filter(this::shown).map(this::step).toList());
+        // The counts differ by host, and would split the blocks that hosts share.
+        if (kept.containsKey(host) && (all || steps.isEmpty())) {
             entries.add(Entry.note(kept(kept.get(host))));
         } else if (steps.isEmpty()
                 && plan.blockers().isEmpty()
@@ -126,6 +127,10 @@ public final class PlanText {
             entries.add(Entry.note("nothing to do"));
         }
         return entries;
+    }
+
+    private boolean shown(PlannedStep step) {
+        return all || !BOOKKEEPING.contains(step.name());
     }
 
     private List<String> render(List<Entry> entries) {
@@ -151,9 +156,11 @@ public final class PlanText {
 
     private Entry step(PlannedStep step) {
         var mark = step.mayInterrupt() ? ink.attention("!") : ink.good("+");
-        var fields = differences && ObjectsText.applies(step) ? ObjectsText.differences(step, ink) : List.<String>of();
+        var objects = ObjectsText.applies(step);
+        var values = new ValueChanges(step.reason(), objects ? List.of() : step.differences());
+        var fields = differences && objects ? ObjectsText.differences(step, ink) : values.lines(ink);
         var interrupts = step.mayInterrupt() ? " (may interrupt services on the host)" : "";
-        var reason = ObjectsText.applies(step) ? ObjectsText.reason(step) : step.reason();
+        var reason = objects ? ObjectsText.reason(step) : values.summary();
         return new Entry(mark, step.title(), reason + interrupts + after(step), fields);
     }
 
@@ -231,7 +238,9 @@ public final class PlanText {
                 .filter(host -> !host.equals(PlannedStep.CLUSTER))
                 .distinct()
                 .count();
-        return Count.of(steps, "step") + " on " + Count.of(hosts, "host") + ", "
+        var hidden = plan.steps().filter(step -> !shown(step)).count();
+        return Count.of(steps, "step") + (hidden == 0 ? "" : " (" + hidden + " shown only with -v)") + " on "
+                + Count.of(hosts, "host") + ", "
                 + plan.kept().size() + " up to date"
                 + (plan.blockers().isEmpty()
                         ? ""

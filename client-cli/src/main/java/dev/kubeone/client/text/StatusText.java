@@ -42,7 +42,10 @@ public final class StatusText {
 
     /** "prod: install 1.34.4". */
     public static String headline(RunStatus status) {
-        return status.cluster() + ": " + status.kind().verb() + " " + status.kubernetesVersion();
+        return status.cluster() + ": "
+                + (status.action().isEmpty()
+                        ? status.kind().verb() + " " + status.kubernetesVersion()
+                        : status.action());
     }
 
     /** Describes what the run is waiting for, the time elapsed and the deadline. */

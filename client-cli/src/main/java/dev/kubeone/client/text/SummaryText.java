@@ -48,7 +48,7 @@ public final class SummaryText {
     private static String sentence(RunStatus status, Colors ink) {
         var took = Durations.text(Math.max(0, status.endedAtMs() - status.startedAtMs()));
         var simulated = status.simulated() ? " (simulated hosts)" : "";
-        return ink.strong(StatusText.headline(status)) + " " + StatusText.state(status, ink) + " after " + took
+        return ink.strong(StatusText.headline(status)) + ", " + StatusText.state(status, ink) + " after " + took
                 + simulated;
     }
 
@@ -60,13 +60,16 @@ public final class SummaryText {
                 .toList();
     }
 
-    /** Returns the line that suggests the next command, if any. */
+    /** Returns the lines that suggest the next commands, if any. */
     public static List<String> next(RunStatus status) {
         var usable = status.state() == RunState.DONE
                 || status.state() == RunState.NOTHING_TO_DO
                 || status.state() == RunState.DONE_IN_PART;
+        if (usable && !status.next().isEmpty()) {
+            return status.next().stream().map(command -> "next:  " + command).toList();
+        }
         if (usable && status.kind().isOneOff()) {
-            return List.of("next:  kubeone-client plan -m FILE   shows how the cluster differs from the manifest");
+            return List.of("next:  kubeone-client plan -m FILE   # shows how the cluster differs from the manifest");
         }
         return usable && !status.kind().removesCluster()
                 ? List.of("next:  kubeone-client kubeconfig " + status.cluster() + " -o kubeconfig && "

@@ -29,7 +29,7 @@ final class Failures {
                 at,
                 where(at) + " " + what + ": " + reason(cause) + ".",
                 "Check that the host is running, that sshd is listening on port " + at.port()
-                        + " and that no firewall blocks it. The connection will be retried.",
+                        + " and that no firewall blocks it.",
                 cause);
     }
 

@@ -152,7 +152,7 @@ final class SshDialer {
                         at,
                         Failures.where(at) + " closed the connection during authentication: " + Failures.reason(e)
                                 + ".",
-                        "PAM may be denying the user (/etc/nologin, access.conf). Check the sshd log on the host. The connection will be retried.",
+                        "PAM may be denying the user (/etc/nologin, access.conf). Check the sshd log on the host.",
                         e);
             }
             var auth = client.getUserAuth();

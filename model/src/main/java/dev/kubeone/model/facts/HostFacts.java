@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,8 +79,17 @@ public record HostFacts(
     /** Describes the {@link #silence}. A host that accepts connections is not called unreachable. */
     public String whyUnobserved() {
         var unconnected = silence().kind() == FailureKind.HOST_UNREACHABLE;
-        return (unconnected ? "the host is unreachable: " : "could not check the host: ")
-                + silence().why();
+        return unconnected
+                ? "the host is unreachable: " + whySilent().replaceFirst(" is unreachable", "")
+                : "could not check the host: " + whySilent();
+    }
+
+    /** The cause of {@link #silence}, for a line that already names the host. "cp-1 (op@10.0.0.1:22)" becomes the login alone. */
+    public String whySilent() {
+        return silence()
+                .why()
+                .replaceFirst("^" + Pattern.quote(host) + " \\((.*?)\\)", "$1")
+                .replaceFirst("[.]$", "");
     }
 
     /**

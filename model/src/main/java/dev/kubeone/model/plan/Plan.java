@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * @param hash digest of the preceding fields except the findings; plans with the same hash make the same changes
  * @param rollout how workers are batched; absent from older histories
  * @param quarantined workers that are excluded from the start of the run, with the reason; absent from older histories
+ * @param action what the run does, as a verb phrase; absent from older histories, and not part of the hash
+ * @param next commands to run after a successful run, each with an explanation; like {@code action}
  */
 @RecordBuilder
 public record Plan(
@@ -34,8 +36,12 @@ public record Plan(
         List<Finding> findings,
         String hash,
         Rollout rollout,
-        Map<String, Failure> quarantined) {
+        Map<String, Failure> quarantined,
+        String action,
+        List<String> next) {
     public Plan {
+        action = action == null ? "" : action;
+        next = next == null ? List.of() : List.copyOf(next);
         rollout = rollout == null ? Rollout.NONE : rollout;
         quarantined = quarantined == null ? Map.of() : Map.copyOf(quarantined);
         hosts = List.copyOf(hosts);

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param simulated whether the hosts are simulated
  * @param awaitedPart the title of the plan part that awaits a separate approval, or ""
  * @param continued whether the run continued as new; query the latest workflow run for the current status
+ * @param action see {@link dev.kubeone.model.plan.Plan#action}; "" until there is a plan
+ * @param next see {@link dev.kubeone.model.plan.Plan#next}
  */
 @RecordBuilder
 public record RunStatus(
@@ -42,10 +44,14 @@ public record RunStatus(
         @Nullable Failure failure,
         boolean simulated,
         String awaitedPart,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean continued) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean continued,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String action,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> next) {
     public RunStatus {
         // Absent from runs of older versions.
         awaitedPart = awaitedPart == null ? "" : awaitedPart;
+        action = action == null ? "" : action;
+        next = next == null ? List.of() : List.copyOf(next);
         planChange = List.copyOf(planChange);
         steps = List.copyOf(steps);
         decisions = List.copyOf(decisions);

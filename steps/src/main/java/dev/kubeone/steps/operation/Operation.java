@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation;
 
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.plan.ClusterView;
@@ -16,6 +17,18 @@ public interface Operation {
     Sequence sequence();
 
     Completion completion(ClusterView view);
+
+    /** Names the run in its plan and its summary, as a verb phrase. */
+    default String action(RunKind kind, ClusterView view, List<PlannedStep> steps) {
+        return kind.isOneOff() || kind.removesCluster()
+                ? kind.verb() + " the cluster"
+                : PlanAction.of(kind, view.version(), steps);
+    }
+
+    /** Returns the commands to suggest after a successful run, or none for the client's default. {@code FILE} is the manifest. */
+    default List<String> next(ClusterView view) {
+        return List.of();
+    }
 
     /** Returns warnings that change while the cluster runs. They do not affect the plan's hash. */
     default List<String> notes(ClusterView view) {

@@ -46,8 +46,15 @@ public final class Planner {
                 .flatMap(texts -> texts)
                 .filter(text -> !found.contains(text))
                 .toList();
+        var kind = operation.planKind(requested, view);
+        var steps = outline.stages().stream()
+                .flatMap(stage -> stage.lanes().stream())
+                .flatMap(lane -> lane.steps().stream())
+                .toList();
         var unsigned = PlanBuilder.builder()
-                .kind(operation.planKind(requested, view))
+                .kind(kind)
+                .action(operation.action(kind, view, steps))
+                .next(operation.next(view))
                 .cluster(view.manifest().name())
                 .kubernetesVersion(view.version())
                 .hosts(view.manifest().hosts().stream()

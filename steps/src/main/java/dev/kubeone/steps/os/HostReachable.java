@@ -1,6 +1,6 @@
 package dev.kubeone.steps.os;
 
-import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -12,11 +12,16 @@ public final class HostReachable implements Guard {
     public List<Blocker> blockers(ClusterView view) {
         return view.hosts().stream()
                 .filter(host -> !host.facts().reachable())
-                .map(host -> blocker(host.name(), host.facts().silence()))
+                .map(host -> blocker(host.name(), host.facts()))
                 .toList();
     }
 
-    private Blocker blocker(String host, Failure failure) {
-        return new Blocker(name(), host, failure.why(), failure.next(), failure.kind());
+    private Blocker blocker(String host, HostFacts facts) {
+        return new Blocker(
+                name(),
+                host,
+                facts.whySilent(),
+                facts.silence().next(),
+                facts.silence().kind());
     }
 }

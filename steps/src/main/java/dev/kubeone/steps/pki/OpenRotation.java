@@ -42,6 +42,12 @@ public record OpenRotation(Credential credential, RotationState state) {
         if (state.rollsBack()) {
             return "finish the rollback: " + command + " --rollback";
         }
-        return "continue it" + (state == RotationState.DROPPING ? "" : ", or add --rollback") + ": " + command;
+        var phase = switch (state) {
+            case TRUSTING -> "trust";
+            case TRUSTED, SWITCHING -> "switch";
+            default -> "drop";
+        };
+        return "continue it: " + command + " --to " + phase
+                + (state == RotationState.DROPPING ? "" : "; to undo it, pass --rollback instead of --to");
     }
 }

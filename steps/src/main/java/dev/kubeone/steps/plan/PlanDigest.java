@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 
 /** Computes the digest of a plan. Plans with the same actions have the same digest. */
 public final class PlanDigest {
@@ -24,7 +25,7 @@ public final class PlanDigest {
     public static String of(Plan plan) {
         try {
             ObjectNode content = CANONICAL.valueToTree(plan);
-            content.remove("findings"); // findings do not affect the actions
+            content.remove(List.of("findings", "action", "next")); // these do not affect the steps
             if (plan.quarantined().isEmpty()) {
                 content.remove("quarantined"); // matches plans of older versions
             }

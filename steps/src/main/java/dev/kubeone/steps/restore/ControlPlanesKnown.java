@@ -20,8 +20,7 @@ public final class ControlPlanesKnown implements Guard {
                 .filter(host -> !host.facts().reachable())
                 .map(host -> blocker(
                         host.name(),
-                        "the host is unreachable and could continue to serve the old data: "
-                                + host.facts().silence().why(),
+                        host.facts().whyUnobserved() + "; it could continue to serve the old data",
                         "start it; if it is permanently lost, power it off and remove it from the manifest"));
         var restored = RestorePoint.inPlace(view).stream()
                 .filter(host -> host.facts().cluster().staticPods().contains("etcd"))

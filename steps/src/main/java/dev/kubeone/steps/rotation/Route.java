@@ -9,6 +9,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The phases that one run executes.
@@ -94,6 +95,29 @@ public record Route(Credential credential, Optional<RotationState> from, List<Le
             case SWITCHING, SWITCHED, REVERTING -> List.of(Leg.REVERT, Leg.DISCARD);
             case DROPPING -> List.of();
         };
+    }
+
+    /** "rotate the CAs, phase 1 of 3 (trust)" */
+    public String action() {
+        var subject = credential == Credential.CA ? "the CAs" : "the " + credential.title();
+        if (legs.contains(Leg.DISCARD)) {
+            return "roll back the rotation of " + subject;
+        }
+        if (legs.isEmpty()) {
+            return "rotate " + subject;
+        }
+        var first = legs.get(0).ordinal() + 1;
+        return "rotate " + subject + ", "
+                + (legs.size() == 1 ? "phase " + first : "phases " + first + " to " + (first + legs.size() - 1))
+                + " of 3 (" + legs.stream().map(Leg::word).collect(Collectors.joining(", ")) + ")";
+    }
+
+    /** The phase that is due after this run; empty if the run ends the rotation or does nothing. */
+    public Optional<Leg> following() {
+        return legs.stream()
+                .reduce((earlier, later) -> later)
+                .filter(last -> !last.finishes())
+                .map(last -> last == Leg.TRUST ? Leg.SWITCH : Leg.DROP);
     }
 
     /** Whether an earlier run began the leg, so that hosts may be past it and its preconditions were checked. */

@@ -108,8 +108,7 @@ public final class LeavingHosts {
         var facts = host.facts();
         if (!facts.reachable()) {
             return Problem.of(
-                    " and is kept because " + host.config().publicAddress() + " is unreachable: "
-                            + facts.silence().why(),
+                    " and is kept because " + facts.whyUnobserved(),
                     facts.silence().next().replaceFirst("[.]$", "") + "; if it is permanently lost, "
                             + (host.controlPlane()
                                     ? "power it off and run the command again"

@@ -295,6 +295,8 @@ final class RunRecord {
                 .waitingSinceMs(waiting.sinceMs())
                 .waitingUntilMs(waiting.untilMs())
                 .planHash(plan == null ? "" : plan.hash())
+                .action(plan == null ? "" : plan.action())
+                .next(plan == null ? List.of() : plan.next())
                 .planChange(planChange)
                 .steps(steps.statuses())
                 .decisions(decisions.all())

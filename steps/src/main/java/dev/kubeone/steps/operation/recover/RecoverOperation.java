@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.recover;
 
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.data.ControlPlaneIntact;
 import dev.kubeone.steps.etcd.data.ExpectedData;
@@ -55,6 +56,17 @@ public final class RecoverOperation implements Operation, Sequence {
                 new QuorumLost(),
                 new SurvivorKnown(),
                 new ControlPlaneIntact(host -> host.name().equals(survivor)));
+    }
+
+    @Override
+    public String action(RunKind kind, ClusterView view, List<PlannedStep> steps) {
+        return "recover etcd"
+                + survivor(view).map(chosen -> " from " + chosen.host()).orElse("");
+    }
+
+    @Override
+    public List<String> next(ClusterView view) {
+        return List.of("kubeone-client apply -m FILE   # joins the other control planes");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.renew;
 
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.index.Guards;
@@ -45,6 +46,16 @@ public final class RenewOperation implements Operation, Sequence {
     @Override
     public Quarantine quarantine(ClusterView view) {
         return Quarantine.ofUnreachable(view);
+    }
+
+    @Override
+    public String action(RunKind kind, ClusterView view, List<PlannedStep> steps) {
+        return "renew the certificates";
+    }
+
+    @Override
+    public List<String> next(ClusterView view) {
+        return List.of("kubeone-client certificates list -m FILE");
     }
 
     @Override

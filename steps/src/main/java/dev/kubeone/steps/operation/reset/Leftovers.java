@@ -20,8 +20,7 @@ final class Leftovers {
     static List<Difference> of(ClusterView view, HostView host) {
         var facts = host.facts();
         if (!facts.reachable()) {
-            return because("the host is unreachable, so its state is unknown: "
-                    + facts.silence().why());
+            return because(facts.whyUnobserved() + "; its state is unknown");
         }
         var cluster = facts.cluster();
         if (cluster.any()) {

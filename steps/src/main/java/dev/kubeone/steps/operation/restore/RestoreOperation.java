@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.restore;
 
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.data.Replacement;
 import dev.kubeone.steps.operation.Completion;
@@ -49,6 +50,15 @@ public final class RestoreOperation implements Operation, Sequence {
                         nodes.notes().stream())
                 .flatMap(notes -> notes)
                 .toList();
+    }
+
+    @Override
+    public String action(RunKind kind, ClusterView view, List<PlannedStep> steps) {
+        return "restore backup "
+                + RestorePoint.of(view)
+                        .map(point -> point.backup().name())
+                        .orElseGet(
+                                () -> view.options(RunKind.RestoreOptions.class).backup());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.operation.rotate;
 
 import dev.kubeone.model.pki.Credential;
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.index.Guards;
@@ -84,11 +85,13 @@ public final class RotateOperation implements Operation {
             return route.from().stream().map(state -> new OpenRotation(route.credential(), state).sentence());
         }
         var last = route.legs().get(route.legs().size() - 1);
-        return last.finishes()
-                ? Stream.of()
-                : Stream.of("this run stops after the " + last.word() + " phase, and the old "
-                        + route.credential().title() + " stays valid; to continue, run kubeone-client rotate "
-                        + route.credential().word() + " again");
+        return route.following().stream()
+                .map(next -> "this run stops after the " + last.word() + " phase, and the old "
+                        + route.credential().title() + " stays valid; to continue, run " + command(route, next));
+    }
+
+    private static String command(Route route, Leg leg) {
+        return "kubeone-client rotate " + route.credential().word() + " --to " + leg.word() + " -m FILE";
     }
 
     /** A worker that misses a phase of the other rotations could lose its access. */
@@ -97,6 +100,26 @@ public final class RotateOperation implements Operation {
         return Route.of(view).credential() == Credential.ENCRYPTION_KEY
                 ? Quarantine.ofUnreachable(view)
                 : Quarantine.none(view);
+    }
+
+    @Override
+    public String action(RunKind kind, ClusterView view, List<PlannedStep> steps) {
+        return Route.of(view).action();
+    }
+
+    @Override
+    public List<String> next(ClusterView view) {
+        var route = Route.of(view);
+        var ca = route.credential() == Credential.CA;
+        var following = route.following();
+        if (following.isEmpty()) {
+            return ca ? List.of("kubeone-client certificates list -m FILE") : List.of();
+        }
+        var kubeconfig = "kubeone-client kubeconfig " + view.manifest().name() + " -o kubeconfig   # "
+                + (following.get() == Leg.SWITCH ? "trusts both CAs" : "has a certificate from the new CA");
+        var rotate =
+                command(route, following.get()) + (following.get() == Leg.DROP ? "   # cannot be rolled back" : "");
+        return ca ? List.of(kubeconfig, rotate) : List.of(rotate);
     }
 
     @Override

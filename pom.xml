@@ -21,6 +21,7 @@
     <module>catalog</module>
     <module>helm</module>
     <module>model</module>
+    <module>manifests</module>
     <module>sealing</module>
     <module>hosts</module>
     <module>workflows</module>
@@ -164,6 +165,11 @@
       <dependency>
         <groupId>dev.kubeone</groupId>
         <artifactId>model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kubeone</groupId>
+        <artifactId>manifests</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -16,6 +16,10 @@
     </dependency>
     <dependency>
       <groupId>dev.kubeone</groupId>
+      <artifactId>manifests</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kubeone</groupId>
       <artifactId>catalog</artifactId>
     </dependency>
     <dependency>

@@ -2,8 +2,8 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.model.images.ClusterImage;
-import dev.kubeone.model.images.ClusterImages;
+import dev.kubeone.manifests.images.ClusterImage;
+import dev.kubeone.manifests.images.ClusterImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package dev.kubeone.lab;
 
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.PlannedStep;
@@ -11,7 +12,6 @@ import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
-import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.workflows.connection.WorkerSetup;
 import dev.kubeone.workflows.contract.Names;
 import java.lang.reflect.Method;
@@ -109,7 +109,7 @@ public final class OperationParts implements Function<Path, Map<String, String>>
         var hosts = cluster.facts().hosts().stream()
                 .map(host -> host.host().equals("cp-2") && !recorded.isEmpty()
                         ? host.toBuilder()
-                                .files(Map.of("/var/lib/kubeone/completed/audit", ManagedFiles.digest(recorded)))
+                                .files(Map.of("/var/lib/kubeone/completed/audit", Sha256.hex(recorded)))
                                 .build()
                         : host)
                 .toList();

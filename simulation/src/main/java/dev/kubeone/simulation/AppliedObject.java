@@ -1,7 +1,7 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.catalog.objects.KubeObject;
-import dev.kubeone.steps.step.ManagedFiles;
+import dev.kubeone.model.digest.Sha256;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,7 +19,7 @@ record AppliedObject(KubeObject object) {
     }
 
     String digest() {
-        return ManagedFiles.digest(object.json());
+        return Sha256.hex(object.json());
     }
 
     /** A pod network is recognized by the CNI configuration that it writes to nodes. */

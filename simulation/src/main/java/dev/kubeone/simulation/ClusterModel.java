@@ -1,6 +1,7 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ApiFactsNodeFactsBuilder;
@@ -76,7 +77,7 @@ final class ClusterModel {
     }
 
     static String digest(Secret token) {
-        return SimulatedCa.sha256(token.reveal().getBytes(StandardCharsets.UTF_8));
+        return Sha256.hex(token.reveal().getBytes(StandardCharsets.UTF_8));
     }
 
     ApiFacts facts() {

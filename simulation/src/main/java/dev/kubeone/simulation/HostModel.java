@@ -1,6 +1,7 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.simulation.SimulatedHost.Identity;
 import dev.kubeone.steps.balancer.BalancerFiles;
 import dev.kubeone.steps.kubeadm.KubeletSettings;
@@ -8,7 +9,6 @@ import dev.kubeone.steps.os.HostFiles;
 import dev.kubeone.steps.pki.TrustedCertificates;
 import dev.kubeone.steps.runtime.ContainerdConfig;
 import dev.kubeone.steps.runtime.InstallContainerd;
-import dev.kubeone.steps.step.ManagedFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -292,7 +292,7 @@ final class HostModel {
     void recordCompletion(LedgerEntry entry) {
         files.put(
                 entry.environment().getOrDefault("FILE", ""),
-                ManagedFiles.digest(entry.environment().getOrDefault("MARKER", "")));
+                Sha256.hex(entry.environment().getOrDefault("MARKER", "")));
     }
 
     /** Empty content removes the file. */
@@ -300,7 +300,7 @@ final class HostModel {
         if (content.isEmpty()) {
             files.remove(path);
         } else {
-            files.put(path, ManagedFiles.digest(content));
+            files.put(path, Sha256.hex(content));
         }
     }
 

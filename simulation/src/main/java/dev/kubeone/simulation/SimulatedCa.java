@@ -1,12 +1,10 @@
 package dev.kubeone.simulation;
 
+import dev.kubeone.model.digest.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.Base64;
-import java.util.HexFormat;
 
 /** The CA certificate that all simulated clusters share. It has no private key. */
 final class SimulatedCa {
@@ -22,19 +20,11 @@ final class SimulatedCa {
 
     /** Digest of the file, as observers report it. */
     static String fileDigest() {
-        return sha256(pem().getBytes(StandardCharsets.US_ASCII));
+        return Sha256.hex(pem().getBytes(StandardCharsets.US_ASCII));
     }
 
     /** The certificate encoded for a kubeconfig. */
     static String base64() {
         return Base64.getEncoder().encodeToString(pem().getBytes(StandardCharsets.US_ASCII));
-    }
-
-    static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("SHA-256 is unavailable", e);
-        }
     }
 }

@@ -2,6 +2,7 @@ package dev.kubeone.simulation;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.kubeone.model.digest.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -48,7 +49,7 @@ final class SimulatedKeys {
         try {
             var curve = AlgorithmParameters.getInstance("EC");
             curve.init(new ECGenParameterSpec("secp256r1"));
-            var secret = new BigInteger(SimulatedCa.sha256(SEED.getBytes(US_ASCII)), 16);
+            var secret = new BigInteger(Sha256.hex(SEED.getBytes(US_ASCII)), 16);
             var key = KeyFactory.getInstance("EC")
                     .generatePrivate(new ECPrivateKeySpec(secret, curve.getParameterSpec(ECParameterSpec.class)));
             var body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(key.getEncoded());

@@ -1,6 +1,7 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.catalog.objects.KubeObject;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ApiFactsNodeFactsBuilder;
 import dev.kubeone.model.plan.Difference;
@@ -11,7 +12,6 @@ import dev.kubeone.steps.kubernetes.machines.Machine.MachineNode;
 import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import dev.kubeone.steps.kubernetes.machines.MachineProvisioner;
 import dev.kubeone.steps.kubernetes.machines.Machines;
-import dev.kubeone.steps.step.ManagedFiles;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,14 +122,14 @@ record SimulatedMachines(ClusterStore store) implements Machines {
         var changed = new ArrayList<String>();
         change(record -> {
             var before = record.pools().get(deployment.name());
-            var digest = ManagedFiles.digest(deployment.json());
+            var digest = Sha256.hex(deployment.json());
             if (before != null && before.spec().digest().equals(digest)) {
                 return record;
             }
             changed.add(digest);
             var generation = before == null ? 1 : before.spec().generation() + 1;
-            var template = ManagedFiles.digest(
-                    deployment.tree().path("spec").path("template").toString());
+            var template =
+                    Sha256.hex(deployment.tree().path("spec").path("template").toString());
             var spec = spec(deployment, generation, digest);
             return record.with(
                     before == null
@@ -160,7 +160,7 @@ record SimulatedMachines(ClusterStore store) implements Machines {
     @Override
     public List<Difference> differences(KubeObject deployment) {
         var pool = now().pools().get(deployment.name());
-        var digest = ManagedFiles.digest(deployment.json());
+        var digest = Sha256.hex(deployment.json());
         if (pool == null) {
             return List.of(Difference.missing(deployment.title()));
         }

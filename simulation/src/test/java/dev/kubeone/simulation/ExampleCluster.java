@@ -1,5 +1,6 @@
 package dev.kubeone.simulation;
 
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.manifest.CloudProvider;
@@ -148,7 +149,7 @@ public final class ExampleCluster {
                 gzip.write(tar("pod-network.yaml", (POD_NETWORK + more).getBytes(StandardCharsets.UTF_8)));
             }
             return FileBundle.ofAddons(
-                    SimulatedCa.sha256(bytes.toByteArray()), Base64.getEncoder().encodeToString(bytes.toByteArray()));
+                    Sha256.hex(bytes.toByteArray()), Base64.getEncoder().encodeToString(bytes.toByteArray()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

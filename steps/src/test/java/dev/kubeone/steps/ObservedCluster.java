@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -11,7 +12,6 @@ import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.facts.SafetyFacts;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.DriftKind;

@@ -70,8 +70,17 @@ class ArchitectureTest {
                         "dev.kubeone.catalog..",
                         "java..",
                         "com.fasterxml.jackson..",
-                        "org.jspecify..",
-                        "org.yaml.snakeyaml.."));
+                        "org.jspecify.."));
+    }
+
+    @Test
+    void workflowsReadNoManifest() {
+        holds(noClasses()
+                .that()
+                .resideInAPackage("dev.kubeone.workflows..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("dev.kubeone.manifests.."));
     }
 
     @Test

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.kubeone.activities.kubernetes.Archives;
 import dev.kubeone.activities.kubernetes.RealReleases;
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.HelmRelease;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.plan.RunKind;

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
  */
 class OsFamilyNamesTest {
     private static final Path CHECKOUT = Path.of("..");
-    private static final List<String> MODULES =
-            List.of("catalog", "model", "hosts", "workflows", "steps", "activities", "worker", "client-cli");
+    private static final List<String> MODULES = List.of(
+            "catalog", "model", "manifests", "hosts", "workflows", "steps", "activities", "worker", "client-cli");
     /** Family-specific binaries and directories, in addition to the package managers in the catalog. */
     private static final List<String> TOOLS =
             List.of("dpkg", "rpm", "yum", "zypper", "versionlock", "update-ca-certificates", "update-ca-trust");

@@ -54,13 +54,13 @@ class RehearseIT {
     private static Rehearsal rehearse(Site site, KubeOneCluster manifest) {
         var request = new RehearsalRequest(RunKind.UPGRADE, request(manifest, false), "", 0, List.of(), Map.of());
         return site.client()
-                .newWorkflowStub(RehearseWorkflow.class, options(Names.rehearsalWorkflow(manifest.name(), "test")))
+                .newWorkflowStub(RehearseWorkflow.class, options("rehearsal/" + manifest.name() + "/test"))
                 .rehearse(request);
     }
 
     private static Plan plan(Site site, KubeOneCluster manifest) {
-        var upgrade = site.client()
-                .newWorkflowStub(UpgradeWorkflow.class, options(Names.planWorkflow(manifest.name(), "test")));
+        var upgrade =
+                site.client().newWorkflowStub(UpgradeWorkflow.class, options("plan/" + manifest.name() + "/test"));
         upgrade.upgrade(request(manifest, true));
         return WorkflowStub.fromTyped(upgrade).query("plan", Plan.class);
     }

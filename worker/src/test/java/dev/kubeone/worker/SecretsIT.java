@@ -2,12 +2,12 @@ package dev.kubeone.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProviderBuilder;
 import dev.kubeone.model.manifest.ContainerdRegistry;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.FeaturesBuilder;
-import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.sealing.Sealer;
@@ -215,7 +215,7 @@ class SecretsIT {
 
     private static String workerKey(Site site) {
         var options = WorkflowOptions.newBuilder()
-                .setWorkflowId(Names.workerKeyWorkflow("test"))
+                .setWorkflowId("worker-key/test")
                 .setTaskQueue(Names.SIMULATED_TASK_QUEUE)
                 .build();
         return site.client()

@@ -249,7 +249,7 @@ final class Site implements AutoCloseable {
     /** Plans an install without locking the cluster. */
     RunStatus plan(KubeOneCluster manifest) {
         var options = WorkflowOptions.newBuilder(options(manifest))
-                .setWorkflowId(Names.planWorkflow(manifest.name(), "1"))
+                .setWorkflowId("plan/" + manifest.name() + "/1")
                 .build();
         return client().newWorkflowStub(InstallWorkflow.class, options)
                 .install(

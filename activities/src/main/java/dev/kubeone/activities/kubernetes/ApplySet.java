@@ -2,14 +2,13 @@ package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.components.ComponentCatalog;
+import dev.kubeone.model.digest.Sha256;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
@@ -195,12 +194,8 @@ final class ApplySet {
 
     /** Derives the ID from the parent's name, namespace, kind and group, as the specification defines. */
     private String id() {
-        try {
-            var text = parent + "." + Fabric8ClusterApi.SYSTEM + ".ConfigMap.";
-            var digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return "applyset-" + Base64.getUrlEncoder().withoutPadding().encodeToString(digest) + "-v1";
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        var text = parent + "." + Fabric8ClusterApi.SYSTEM + ".ConfigMap.";
+        var digest = Sha256.create().digest(text.getBytes(StandardCharsets.UTF_8));
+        return "applyset-" + Base64.getUrlEncoder().withoutPadding().encodeToString(digest) + "-v1";
     }
 }

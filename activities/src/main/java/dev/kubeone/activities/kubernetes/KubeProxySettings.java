@@ -2,7 +2,7 @@ package dev.kubeone.activities.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.kubeone.model.beside.PackedText;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.plan.Difference;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -57,7 +57,7 @@ final class KubeProxySettings {
                     .edit(is -> new ConfigMapBuilder(is).addToData(KEY, merged).build());
             text = merged;
         }
-        restartWith(PackedText.digest(text));
+        restartWith(Sha256.hex(text));
         return changed;
     }
 

@@ -1,5 +1,6 @@
 package dev.kubeone.activities.snapshots;
 
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.snapshots.Snapshot;
@@ -7,8 +8,6 @@ import dev.kubeone.steps.snapshots.SnapshotStore.Content;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Verifies snapshot contents against their recorded digests. */
@@ -29,18 +28,10 @@ final class Digests {
     }
 
     private static String of(Content content) throws IOException {
-        var digest = sha256();
+        var digest = Sha256.create();
         try (var sink = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
             content.writeTo(sink);
         }
         return HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
     }
 }

@@ -7,7 +7,7 @@ import dev.kubeone.activities.kubernetes.AddonCluster.Wanted;
 import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
-import dev.kubeone.model.manifest.reading.ManifestReader;
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.steps.machines.WantedMachines;
 import dev.kubeone.testing.NeedsLab;
 import java.io.IOException;

@@ -8,11 +8,10 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.model.access.ClientCertificateAnswer;
 import dev.kubeone.model.access.ClientCertificateRequest;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.workflows.contract.ClientCertificateWorkflow;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 
@@ -22,8 +21,6 @@ import java.util.Base64;
  * @param limitedByCa whether the lifetime was shortened because the CA expires first
  */
 public record GeneratedKubeconfig(String text, long expiresAtMs, boolean limitedByCa) {
-    private static final WorkerRequest REQUEST = new WorkerRequest(
-            ClientCertificateWorkflow.class, "client-certificate", "sign a client certificate", Duration.ofMinutes(2));
     private static final int KEY_BITS = 2048;
 
     /** Has a worker sign a new key with the cluster's CA. Requires the admin role. */
@@ -35,7 +32,9 @@ public record GeneratedKubeconfig(String text, long expiresAtMs, boolean limited
                 identity.user(),
                 identity.groups(),
                 identity.lifetime().toSeconds());
-        var answer = REQUEST.send(server, manifest.name(), request, ClientCertificateAnswer.class);
+        var answer = WorkerRequest.start(
+                        server, WorkflowTypes.CLIENT_CERTIFICATE, "sign a client certificate", manifest.name(), request)
+                .result(ClientCertificateAnswer.class);
         return new GeneratedKubeconfig(
                 text(manifest, identity.user(), answer, keys), answer.expiresAtMs(), answer.limitedByCa());
     }

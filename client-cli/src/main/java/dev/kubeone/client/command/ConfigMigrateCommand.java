@@ -1,7 +1,7 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.dialogue.MigrateDialogue;
-import dev.kubeone.model.manifest.migration.ManifestVersion;
+import dev.kubeone.manifests.migration.ManifestVersion;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -2,8 +2,8 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.client.scaffold.ExampleManifest;
+import dev.kubeone.manifests.reference.ManifestExample;
 import dev.kubeone.model.manifest.CloudProvider;
-import dev.kubeone.model.manifest.reference.ManifestExample;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

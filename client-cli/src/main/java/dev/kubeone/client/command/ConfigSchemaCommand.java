@@ -1,6 +1,6 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.model.manifest.reference.ManifestSchema;
+import dev.kubeone.manifests.reference.ManifestSchema;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;

@@ -3,7 +3,7 @@ package dev.kubeone.client.command;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.manifest.ManifestSource;
-import dev.kubeone.model.terraform.TerraformFile;
+import dev.kubeone.manifests.terraform.TerraformFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

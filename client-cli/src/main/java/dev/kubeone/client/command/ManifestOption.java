@@ -7,8 +7,8 @@ import dev.kubeone.client.manifest.ManifestSource;
 import dev.kubeone.client.run.WorkerKeys;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.terraform.TerraformSource;
-import dev.kubeone.model.credentials.CredentialsFile;
-import dev.kubeone.model.terraform.TerraformFile;
+import dev.kubeone.manifests.credentials.CredentialsFile;
+import dev.kubeone.manifests.terraform.TerraformFile;
 import java.util.Map;
 import picocli.CommandLine.Option;
 

@@ -8,18 +8,22 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.pki.CertificateList;
 import dev.kubeone.model.pki.CertificatesRequest;
-import dev.kubeone.workflows.contract.CertificatesWorkflow;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import java.time.Duration;
 import java.util.List;
 
 /** Shows the certificates of a cluster. */
 public record CertificatesDialogue(Screen screen, Server server) {
-    private static final WorkerRequest LIST = new WorkerRequest(
-            CertificatesWorkflow.class, "certificates", "list the certificates", Duration.ofMinutes(5));
 
     /** Returns the exit code. */
     public int list(KubeOneCluster manifest) {
-        var list = LIST.send(server, manifest.name(), new CertificatesRequest(manifest), CertificateList.class);
+        var list = WorkerRequest.start(
+                        server,
+                        WorkflowTypes.CERTIFICATES,
+                        "list the certificates",
+                        manifest.name(),
+                        new CertificatesRequest(manifest))
+                .result(CertificateList.class);
         var table = new Table("HOST", "FILE", "EXPIRES", "LEFT", "SUBJECT", "ISSUER", "NAMES");
         for (var entry : list.certificates()) {
             var left = Duration.ofMillis(entry.expiresAtMs() - screen.nowMs());

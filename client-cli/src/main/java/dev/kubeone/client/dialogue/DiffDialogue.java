@@ -2,10 +2,10 @@ package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.console.Colors;
 import dev.kubeone.client.manifest.ManifestFile;
+import dev.kubeone.manifests.comparing.Effect;
+import dev.kubeone.manifests.comparing.ManifestDifference;
+import dev.kubeone.manifests.comparing.ManifestDifferences;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.manifest.comparing.Effect;
-import dev.kubeone.model.manifest.comparing.ManifestDifference;
-import dev.kubeone.model.manifest.comparing.ManifestDifferences;
 import dev.kubeone.model.plan.Count;
 import java.util.ArrayList;
 import java.util.List;

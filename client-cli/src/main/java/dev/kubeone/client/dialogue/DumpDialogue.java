@@ -2,7 +2,7 @@ package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.output.OutputFormat;
-import dev.kubeone.model.manifest.writing.ManifestWriter;
+import dev.kubeone.manifests.writing.ManifestWriter;
 
 /** Prints the effective manifest. */
 public final class DumpDialogue {

@@ -1,8 +1,8 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.model.images.ClusterImage;
-import dev.kubeone.model.images.ClusterImage.Part;
-import dev.kubeone.model.images.ClusterImages;
+import dev.kubeone.manifests.images.ClusterImage;
+import dev.kubeone.manifests.images.ClusterImage.Part;
+import dev.kubeone.manifests.images.ClusterImages;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -17,11 +17,10 @@ import dev.kubeone.model.imports.ImportRequest;
 import dev.kubeone.model.imports.Imported;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.sealing.RecipientKey;
-import dev.kubeone.workflows.contract.ImportWorkflow;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -29,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Completes a manifest from a running cluster. The settings travel encrypted with a key that exists only in this process. */
 public record ImportDialogue(ConsoleContext around, Server server) {
-    private static final WorkerRequest READ =
-            new WorkerRequest(ImportWorkflow.class, "import", "read the cluster's settings", Duration.ofMinutes(5));
 
     /**
      * Prints the manifest, and returns the exit code.
@@ -42,7 +39,13 @@ public record ImportDialogue(ConsoleContext around, Server server) {
         var request = new ImportRequest(sent, manifest.seeded(), directory.replaceFirst("/+$", ""), key.publicKeyset());
         var imported = Imported.of(key.opener()
                 .open(
-                        READ.send(server, sent.name(), request, ImportAnswer.class)
+                        WorkerRequest.start(
+                                        server,
+                                        WorkflowTypes.IMPORT,
+                                        "read the cluster's settings",
+                                        sent.name(),
+                                        request)
+                                .result(ImportAnswer.class)
                                 .sealed(),
                         sent.name()));
         if (imported.managed() && manifest.isFresh()) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.output.DataWriter;
 import dev.kubeone.client.output.OutputFormat;
-import dev.kubeone.model.machines.MachineDeployments;
+import dev.kubeone.manifests.machines.MachineDeployments;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -2,13 +2,13 @@ package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.manifest.ManifestText;
+import dev.kubeone.manifests.migration.ManifestVersion;
+import dev.kubeone.manifests.migration.Migrated;
+import dev.kubeone.manifests.migration.Migration;
+import dev.kubeone.manifests.migration.MigrationRefusedException;
+import dev.kubeone.manifests.reading.ManifestReader;
+import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.manifest.migration.ManifestVersion;
-import dev.kubeone.model.manifest.migration.Migrated;
-import dev.kubeone.model.manifest.migration.Migration;
-import dev.kubeone.model.manifest.migration.MigrationRefusedException;
-import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.Problem;
 import dev.kubeone.model.plan.Count;
 
 /**

@@ -1,9 +1,9 @@
 package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.images.ImageMirror;
+import dev.kubeone.manifests.images.ImageCopy;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.model.images.ImageCopy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;

@@ -1,8 +1,8 @@
 package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.manifest.ManifestFile;
-import dev.kubeone.client.run.Rehearsals;
 import dev.kubeone.client.run.Runs;
+import dev.kubeone.client.run.WorkerRequest;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.RehearsalText;
 import dev.kubeone.model.failure.FailureKind;
@@ -11,6 +11,7 @@ import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.rehearsal.Rehearsal;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import java.util.List;
 
 /** Requests a rehearsal and prints the result. */
@@ -49,7 +50,13 @@ public final class RehearseDialogue {
                 wish.held(),
                 usual.medians());
         screen.around().err().println("Rehearsing. The real hosts will not be changed.");
-        var rehearsal = new Rehearsals(server).rehearse(request);
+        var rehearsal = WorkerRequest.start(
+                        server,
+                        WorkflowTypes.REHEARSE,
+                        "rehearse",
+                        request.run().manifest().name(),
+                        request)
+                .result(Rehearsal.class);
         screen.answer(rehearsal, RehearsalText.lines(rehearsal, !usual.isEmpty(), screen.ink()));
         return code(rehearsal);
     }

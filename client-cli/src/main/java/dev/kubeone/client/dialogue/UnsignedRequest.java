@@ -2,8 +2,8 @@ package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.client.text.Words;
+import dev.kubeone.manifests.writing.ManifestWriter;
 import dev.kubeone.model.manifest.HostConfig;
-import dev.kubeone.model.manifest.writing.ManifestWriter;
 import dev.kubeone.model.messages.RunRequest;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.manifest.ManifestSource;
+import dev.kubeone.manifests.gaps.Gaps;
+import dev.kubeone.manifests.reading.Problem;
+import dev.kubeone.manifests.reading.ReadResult;
+import dev.kubeone.manifests.terraform.TerraformFile;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.MissingPodNetwork;
 import dev.kubeone.model.manifest.ReleaseSupport;
-import dev.kubeone.model.manifest.gaps.Gaps;
-import dev.kubeone.model.manifest.reading.Problem;
-import dev.kubeone.model.manifest.reading.ReadResult;
 import dev.kubeone.model.plan.Count;
-import dev.kubeone.model.terraform.TerraformFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.kubeone.client.images;
 
+import dev.kubeone.manifests.images.ImageCopy;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.model.images.ImageCopy;
 import dev.kubeone.workflows.http.Http;
 import java.io.IOException;
 import java.net.URI;

@@ -1,6 +1,7 @@
 package dev.kubeone.client.local;
 
 import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.workflows.http.Http;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -10,10 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -72,20 +70,12 @@ final class TemporalDownload {
     }
 
     private static void requireChecksum(String sums, String archive, byte[] content) throws IOException {
-        var actual = sha256(content);
+        var actual = Sha256.hex(content);
         var matches = sums.lines()
                 .map(line -> line.strip().split("\\s+\\*?"))
                 .anyMatch(parts -> parts.length == 2 && parts[1].equals(archive) && parts[0].equals(actual));
         if (!matches) {
             throw new IOException(archive + " does not match the published checksum; its SHA-256 is " + actual);
-        }
-    }
-
-    private static String sha256(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException cause) {
-            throw new IllegalStateException("SHA-256 is unavailable", cause);
         }
     }
 

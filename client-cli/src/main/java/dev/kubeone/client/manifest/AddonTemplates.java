@@ -1,17 +1,17 @@
 package dev.kubeone.client.manifest;
 
-import dev.kubeone.model.credentials.CredentialCatalog;
-import dev.kubeone.model.credentials.CredentialsFile;
-import dev.kubeone.model.gotemplate.CheckedTemplate;
-import dev.kubeone.model.gotemplate.Go;
+import dev.kubeone.manifests.credentials.CredentialCatalog;
+import dev.kubeone.manifests.credentials.CredentialsFile;
+import dev.kubeone.manifests.gotemplate.CheckedTemplate;
+import dev.kubeone.manifests.gotemplate.Go;
+import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.templates.CloudData;
+import dev.kubeone.manifests.templates.TemplateData;
+import dev.kubeone.manifests.templates.TemplateInputs;
+import dev.kubeone.manifests.templates.UserAddon;
 import dev.kubeone.model.manifest.CertificateAuthority;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.schema.Findings;
 import dev.kubeone.model.secret.FreeValue;
-import dev.kubeone.model.templates.CloudData;
-import dev.kubeone.model.templates.TemplateData;
-import dev.kubeone.model.templates.TemplateInputs;
-import dev.kubeone.model.templates.UserAddon;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

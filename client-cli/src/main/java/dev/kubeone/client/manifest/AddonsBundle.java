@@ -3,14 +3,13 @@ package dev.kubeone.client.manifest;
 import dev.kubeone.catalog.objects.BadManifestException;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.messages.FileBundle;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -142,19 +141,11 @@ final class AddonsBundle {
     }
 
     private static String digest(Map<String, byte[]> files) {
-        var sha256 = sha256();
+        var sha256 = Sha256.create();
         files.forEach((name, content) -> {
             sha256.update((name + '\0' + content.length + '\0').getBytes(StandardCharsets.UTF_8));
             sha256.update(content);
         });
         return HexFormat.of().formatHex(sha256.digest());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException cause) {
-            throw new IllegalStateException("SHA-256 is unavailable", cause);
-        }
     }
 }

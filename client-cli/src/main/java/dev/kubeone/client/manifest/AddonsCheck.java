@@ -1,14 +1,14 @@
 package dev.kubeone.client.manifest;
 
-import dev.kubeone.model.gotemplate.CheckedTemplate;
-import dev.kubeone.model.gotemplate.TemplateFinding;
+import dev.kubeone.manifests.gotemplate.CheckedTemplate;
+import dev.kubeone.manifests.gotemplate.TemplateFinding;
+import dev.kubeone.manifests.reading.Problem;
+import dev.kubeone.manifests.reading.ReadResult;
+import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.templates.AddonNames;
+import dev.kubeone.manifests.templates.UserAddon;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.ManifestPaths;
-import dev.kubeone.model.manifest.reading.Problem;
-import dev.kubeone.model.manifest.reading.ReadResult;
-import dev.kubeone.model.schema.Findings;
-import dev.kubeone.model.templates.AddonNames;
-import dev.kubeone.model.templates.UserAddon;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

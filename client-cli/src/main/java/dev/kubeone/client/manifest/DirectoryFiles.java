@@ -1,14 +1,14 @@
 package dev.kubeone.client.manifest;
 
+import dev.kubeone.manifests.files.FileKind;
+import dev.kubeone.manifests.files.FilesCheck;
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.beside.RelativeFiles;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.ManifestPaths;
-import dev.kubeone.model.manifest.beside.FileKind;
-import dev.kubeone.model.manifest.beside.FilesCheck;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.secret.WorkerSecrets;

@@ -2,10 +2,10 @@ package dev.kubeone.client.manifest;
 
 import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.components.ComponentCatalog;
+import dev.kubeone.manifests.templates.AddonNames;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.Addons.Addon;
-import dev.kubeone.model.templates.AddonNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

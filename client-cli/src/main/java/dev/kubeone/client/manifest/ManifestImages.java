@@ -1,10 +1,10 @@
 package dev.kubeone.client.manifest;
 
 import dev.kubeone.catalog.objects.Images;
-import dev.kubeone.model.images.ClusterImage;
-import dev.kubeone.model.images.ClusterImage.Part;
-import dev.kubeone.model.images.ClusterImages;
-import dev.kubeone.model.images.ImageCopy;
+import dev.kubeone.manifests.images.ClusterImage;
+import dev.kubeone.manifests.images.ClusterImage.Part;
+import dev.kubeone.manifests.images.ClusterImages;
+import dev.kubeone.manifests.images.ImageCopy;
 import dev.kubeone.model.manifest.RegistryConfiguration;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.kubeone.client.manifest;
 
-import dev.kubeone.model.manifest.reading.Problem;
+import dev.kubeone.manifests.reading.Problem;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,14 +1,14 @@
 package dev.kubeone.client.manifest;
 
 import dev.kubeone.client.console.BoundedFile;
+import dev.kubeone.manifests.reading.ManifestReader;
+import dev.kubeone.manifests.reading.ReadResult;
+import dev.kubeone.manifests.terraform.TerraformFile;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.ManifestPaths;
-import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.ReadResult;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.model.terraform.TerraformFile;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.kubeone.client.manifest;
 
+import dev.kubeone.manifests.reading.ManifestReader;
+import dev.kubeone.manifests.reading.SingleNode;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.ManifestPaths;
-import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.SingleNode;
 import dev.kubeone.model.messages.FileBundle;
 import java.nio.file.Path;
 

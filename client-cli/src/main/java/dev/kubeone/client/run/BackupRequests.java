@@ -8,7 +8,7 @@ import dev.kubeone.model.backup.BackupRequest.Action;
 import dev.kubeone.workflows.backup.Mailbox;
 import dev.kubeone.workflows.backup.Receiver;
 import dev.kubeone.workflows.backup.Sender;
-import dev.kubeone.workflows.contract.BackupWorkflow;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.client.WorkflowException;
 import io.temporal.client.WorkflowStub;
 import java.io.IOException;
@@ -20,9 +20,6 @@ import java.util.function.Consumer;
 
 /** Sends requests about backups to a worker. */
 public final class BackupRequests {
-
-    private static final Duration SHORT = Duration.ofMinutes(2);
-    private static final Duration LONG = Duration.ofHours(6);
 
     /** How long a member may take to write a snapshot, after other members have failed. */
     private static final Duration SNAPSHOT = Duration.ofMinutes(15);
@@ -44,45 +41,41 @@ public final class BackupRequests {
     }
 
     public BackupAnswer send(BackupRequest request) {
-        return call(request).send(server, request.cluster(), request, BackupAnswer.class);
+        return start(request).result(BackupAnswer.class);
     }
 
     public BackupAnswer download(BackupRequest request, Download download) throws IOException {
-        var workflow = call(request).start(server, request.cluster(), request);
-        var mailbox = mailbox(workflow);
+        var workflow = start(request);
+        var mailbox = mailbox(workflow.stub());
         try {
             download.from(
                     request.action() == Action.SNAPSHOT ? new Receiver(mailbox, SNAPSHOT) : new Receiver(mailbox));
         } catch (Mailbox.ClosedException closed) {
-            return result(request, workflow);
+            return workflow.result(BackupAnswer.class);
         } catch (IOException | RuntimeException failed) {
-            abort(workflow, failed);
+            abort(workflow.stub(), failed);
             throw failed;
         }
-        return result(request, workflow);
+        return workflow.result(BackupAnswer.class);
     }
 
     public BackupAnswer upload(BackupRequest request, Consumer<OutputStream> source) {
-        var workflow = call(request).start(server, request.cluster(), request);
+        var workflow = start(request);
         try {
-            var sender = new Sender(mailbox(workflow));
+            var sender = new Sender(mailbox(workflow.stub()));
             source.accept(sender);
             sender.finish();
         } catch (Mailbox.ClosedException closed) {
-            return result(request, workflow);
+            return workflow.result(BackupAnswer.class);
         } catch (RuntimeException failed) {
-            abort(workflow, failed);
+            abort(workflow.stub(), failed);
             throw failed;
         }
-        return result(request, workflow);
+        return workflow.result(BackupAnswer.class);
     }
 
     private Mailbox mailbox(WorkflowStub workflow) {
         return new Mailbox(server.client(), workflow.getExecution(), "the worker", Pause::of);
-    }
-
-    private static BackupAnswer result(BackupRequest request, WorkflowStub workflow) {
-        return call(request).result(workflow, request.cluster(), BackupAnswer.class);
     }
 
     /** Without this, the worker would wait two minutes for the next message. */
@@ -94,9 +87,8 @@ public final class BackupRequests {
         }
     }
 
-    private static WorkerRequest call(BackupRequest request) {
-        var action = request.action();
-        var limit = action.transfer() || request.manifest() != null ? LONG : SHORT;
-        return new WorkerRequest(BackupWorkflow.class, "backup", action.what(), limit);
+    private WorkerRequest start(BackupRequest request) {
+        return WorkerRequest.start(
+                server, WorkflowTypes.BACKUP, request.action().what(), request.cluster(), request);
     }
 }

@@ -11,13 +11,10 @@ import dev.kubeone.model.etcd.EtcdStatusRequest;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.workflows.contract.EtcdDefragmentAllWorkflow;
-import dev.kubeone.workflows.contract.EtcdDefragmentWorkflow;
-import dev.kubeone.workflows.contract.EtcdDisarmWorkflow;
-import dev.kubeone.workflows.contract.EtcdStatusWorkflow;
-import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.trust.WorkflowDescriptor;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.client.WorkflowException;
 import io.temporal.client.WorkflowStub;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,21 +22,17 @@ import java.util.function.Consumer;
 
 /** Sends the requests of the {@code etcd} commands. Each method throws an {@link OperatorException} on failure. */
 public record EtcdRequests(Server server, KubeOneCluster manifest) {
-    private static final WorkerRequest STATUS =
-            new WorkerRequest(EtcdStatusWorkflow.class, "etcd-status", "check etcd", Duration.ofMinutes(2));
-    private static final WorkerRequest DEFRAGMENT = new WorkerRequest(
-            EtcdDefragmentWorkflow.class, "etcd-defragment", "defragment etcd", Duration.ofMinutes(30));
-    private static final WorkerRequest DISARM =
-            new WorkerRequest(EtcdDisarmWorkflow.class, "etcd-disarm", "disarm etcd alarms", Duration.ofMinutes(3));
+    private static final String DEFRAGMENT = "defragment etcd";
 
     public EtcdStatus status() {
-        return STATUS.send(server, manifest.name(), new EtcdStatusRequest(manifest), EtcdStatus.class);
+        return start(WorkflowTypes.ETCD_STATUS, "check etcd", new EtcdStatusRequest(manifest))
+                .result(EtcdStatus.class);
     }
 
     /** Refused while another member is being defragmented, or while a run could restart one. */
     public Defragmented defragment(String member, boolean compact, boolean force) {
-        var stub = start(DEFRAGMENT, new DefragmentRequest(manifest, member, compact, force));
-        return DEFRAGMENT.result(stub, manifest.name(), Defragmented.class);
+        return start(WorkflowTypes.ETCD_DEFRAGMENT, DEFRAGMENT, new DefragmentRequest(manifest, member, compact, force))
+                .result(Defragmented.class);
     }
 
     /**
@@ -48,12 +41,9 @@ public record EtcdRequests(Server server, KubeOneCluster manifest) {
      * @param finished receives each member as soon as it is done
      */
     public Defragmentation defragmentAll(boolean compact, boolean force, Consumer<Defragmented> finished) {
-        var all = new WorkerRequest(
-                EtcdDefragmentAllWorkflow.class,
-                DEFRAGMENT.prefix(),
-                DEFRAGMENT.what(),
-                DEFRAGMENT.limit().multipliedBy(manifest.controlPlane().hosts().size()));
-        var stub = start(all, new DefragmentRequest(manifest, "", compact, force));
+        var all = start(
+                WorkflowTypes.ETCD_DEFRAGMENT_ALL, DEFRAGMENT, new DefragmentRequest(manifest, "", compact, force));
+        var stub = all.stub();
         var shown = new LinkedHashSet<Defragmented>();
         // One long poll: a busy server rejects short ones. A failure is reported with the result below.
         var closed = stub.getResultAsync(Defragmentation.class).handle((any, failure) -> true);
@@ -61,13 +51,13 @@ public record EtcdRequests(Server server, KubeOneCluster manifest) {
             over = closed.copy().completeOnTimeout(false, 2, TimeUnit.SECONDS).join();
             doneSoFar(stub).stream().filter(shown::add).forEach(finished);
         }
-        var result = all.result(stub, manifest.name(), Defragmentation.class);
+        var result = all.result(Defragmentation.class);
         result.done().stream().filter(shown::add).forEach(finished);
         return result;
     }
 
-    private WorkflowStub start(WorkerRequest kind, DefragmentRequest request) {
-        return kind.startExclusively(server, manifest.name(), Names.defragmentWorkflow(manifest.name()), request);
+    private <I> WorkerRequest start(WorkflowDescriptor<I> type, String what, I input) {
+        return WorkerRequest.start(server, type, what, manifest.name(), input);
     }
 
     private static List<Defragmented> doneSoFar(WorkflowStub stub) {
@@ -81,6 +71,7 @@ public record EtcdRequests(Server server, KubeOneCluster manifest) {
     }
 
     public Disarmed disarm(String member, boolean force) {
-        return DISARM.send(server, manifest.name(), new DisarmRequest(manifest, member, force), Disarmed.class);
+        return start(WorkflowTypes.ETCD_DISARM, "disarm etcd alarms", new DisarmRequest(manifest, member, force))
+                .result(Disarmed.class);
     }
 }

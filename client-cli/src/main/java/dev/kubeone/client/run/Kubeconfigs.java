@@ -1,29 +1,18 @@
 package dev.kubeone.client.run;
 
 import dev.kubeone.client.server.Server;
-import dev.kubeone.model.failure.Failure;
-import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.sealing.RecipientKey;
-import dev.kubeone.workflows.contract.KubeconfigWorkflow;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryRequest;
-import io.temporal.client.WorkflowFailedException;
-import io.temporal.client.WorkflowOptions;
-import io.temporal.client.WorkflowStub;
-import java.time.Duration;
-import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Fetches admin kubeconfigs, encrypted with a key that exists only in this process. */
 public final class Kubeconfigs {
-    private static final Duration LONGEST = Duration.ofMinutes(2);
 
     private final Server server;
 
@@ -59,34 +48,10 @@ public final class Kubeconfigs {
     /** Returns the kubeconfig. The plaintext is available only in this process. */
     public byte[] fetch(KubeOneCluster manifest) {
         var key = RecipientKey.generate();
-        var workflow = server.client().newWorkflowStub(KubeconfigWorkflow.class, options(manifest.name()));
-        var untyped = WorkflowStub.fromTyped(workflow);
-        untyped.start(new KubeconfigRequest(manifest, key.publicKeyset()));
-        try {
-            var answer = untyped.getResult(LONGEST.toSeconds(), TimeUnit.SECONDS, KubeconfigAnswer.class);
-            return key.opener().open(answer.sealed(), manifest.name());
-        } catch (WorkflowFailedException cause) {
-            throw TemporalFailures.explain("fetch the kubeconfig", manifest.name(), cause);
-        } catch (TimeoutException cause) {
-            throw new OperatorException(
-                    new Failure(
-                            FailureKind.HOST_UNREACHABLE,
-                            "fetch the kubeconfig",
-                            manifest.name(),
-                            "no worker responded within " + LONGEST.toSeconds() + " s",
-                            "check that a worker is running: kubeone-client local status"),
-                    cause);
-        }
-    }
-
-    // The workflow times out with the client, so that an abandoned request is not executed later.
-    private WorkflowOptions options(String cluster) {
-        return WorkflowOptions.newBuilder()
-                .setWorkflowId(
-                        Names.kubeconfigWorkflow(cluster, UUID.randomUUID().toString()))
-                .setTaskQueue(server.taskQueue())
-                .setWorkflowExecutionTimeout(LONGEST)
-                .setStaticSummary("Fetch the kubeconfig of " + cluster)
-                .build();
+        var request = new KubeconfigRequest(manifest, key.publicKeyset());
+        var answer = WorkerRequest.start(
+                        server, WorkflowTypes.KUBECONFIG, "fetch the kubeconfig", manifest.name(), request)
+                .result(KubeconfigAnswer.class);
+        return key.opener().open(answer.sealed(), manifest.name());
     }
 }

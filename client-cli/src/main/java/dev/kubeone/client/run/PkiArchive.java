@@ -6,17 +6,14 @@ import dev.kubeone.model.access.PkiArchiveAnswer;
 import dev.kubeone.model.access.PkiArchiveRequest;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.sealing.RecipientKey;
-import dev.kubeone.workflows.contract.PkiArchiveWorkflow;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /**
  * Fetches a cluster's CAs and keys as a tar.gz archive with the layout of KubeOne's backup. The archive is encrypted in
  * transit with a key that exists only in this process. Requires the admin role.
  */
 public final class PkiArchive {
-    private static final WorkerRequest REQUEST =
-            new WorkerRequest(PkiArchiveWorkflow.class, "pki-archive", "fetch the CAs and keys", Duration.ofMinutes(2));
 
     private final Server server;
 
@@ -32,7 +29,9 @@ public final class PkiArchive {
     public void write(KubeOneCluster manifest, Path file) {
         var key = RecipientKey.generate();
         var request = new PkiArchiveRequest(manifest, key.publicKeyset());
-        var answer = REQUEST.send(server, manifest.name(), request, PkiArchiveAnswer.class);
+        var answer = WorkerRequest.start(
+                        server, WorkflowTypes.PKI_ARCHIVE, "fetch the CAs and keys", manifest.name(), request)
+                .result(PkiArchiveAnswer.class);
         var archive = key.opener().open(answer.sealed(), manifest.name());
         PrivateFile.write(file, archive, "the backup archive", "specify a writable path with --backup");
     }

@@ -13,6 +13,7 @@ import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunAttributes;
 import dev.kubeone.workflows.contract.RunSummary;
 import dev.kubeone.workflows.lock.DefragmentLock;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowOptions;
@@ -23,7 +24,6 @@ import io.temporal.serviceclient.OperatorServiceStubsOptions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 
 /** Starts and looks up runs. */
 public final class Runs {
@@ -40,9 +40,7 @@ public final class Runs {
      */
     public RunReference start(RunKind kind, RunRequest request) {
         var cluster = request.manifest().name();
-        var id = request.planOnly()
-                ? Names.planWorkflow(cluster, UUID.randomUUID().toString())
-                : Names.clusterWorkflow(cluster);
+        var id = WorkflowTypes.of(kind).newId(cluster, request);
         if (!request.planOnly()) {
             requireNoDefragmentation(kind, cluster);
         }

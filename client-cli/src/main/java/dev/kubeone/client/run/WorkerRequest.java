@@ -4,33 +4,36 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.workflows.trust.WorkflowDescriptor;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowFailedException;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import java.time.Duration;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A short workflow that does not lock the cluster, and whose result the client waits for.
+ * A started workflow that is not a run, and whose result the client waits for as long as the workflow can take.
  *
- * @param workflow the workflow's interface
- * @param prefix the first part of the workflow ID
  * @param what the action, as a verb phrase such as "fetch the CAs and keys"
- * @param limit how long to wait; the workflow times out with the client, so that it is not executed later
+ * @param cluster "" if it concerns none
  */
-public record WorkerRequest(Class<?> workflow, String prefix, String what, Duration limit) {
-    /** @throws OperatorException if the workflow fails or no worker responds in time */
-    public <R> R send(Server server, String cluster, Object request, Class<R> result) {
-        return result(start(server, cluster, request), cluster, result);
-    }
-
-    /** Starts the request, unless a workflow with this ID is open. */
-    WorkflowStub startExclusively(Server server, String cluster, String id, Object request) {
+public record WorkerRequest(WorkflowStub stub, String what, String cluster, Duration limit) {
+    /** @throws OperatorException if the workflow's lock is taken */
+    public static <I> WorkerRequest start(
+            Server server, WorkflowDescriptor<I> type, String what, String cluster, I input) {
+        var limit = type.timeout().apply(input);
+        var options = WorkflowOptions.newBuilder()
+                .setWorkflowId(type.newId(cluster, input))
+                .setTaskQueue(server.taskQueue())
+                .setWorkflowExecutionTimeout(limit)
+                .setStaticSummary(cluster.isEmpty() ? what : cluster + ": " + what)
+                .build();
+        var stub = server.client().newUntypedWorkflowStub(type.type(), options);
         try {
-            return start(server, cluster, id, request);
+            stub.start(type.input() == Void.class ? new Object[0] : new Object[] {input});
         } catch (WorkflowExecutionAlreadyStarted cause) {
             throw new OperatorException(
                     new Failure(
@@ -41,39 +44,31 @@ public record WorkerRequest(Class<?> workflow, String prefix, String what, Durat
                             "retry when it has finished"),
                     cause);
         }
+        return new WorkerRequest(stub, what, cluster, limit);
     }
 
-    /** Starts the request without waiting for its {@link #result}. */
-    WorkflowStub start(Server server, String cluster, Object request) {
-        return start(server, cluster, prefix + "/" + cluster + "/" + UUID.randomUUID(), request);
+    /** @throws OperatorException if the workflow fails or no worker responds in time */
+    public <R> R result(Class<R> type) {
+        return result(type, limit).orElseThrow(this::unanswered);
     }
 
-    private WorkflowStub start(Server server, String cluster, String id, Object request) {
-        var options = WorkflowOptions.newBuilder()
-                .setWorkflowId(id)
-                .setTaskQueue(server.taskQueue())
-                .setWorkflowExecutionTimeout(limit)
-                .setStaticSummary(cluster + ": " + what)
-                .build();
-        var stub = WorkflowStub.fromTyped(server.client().newWorkflowStub(workflow, options));
-        stub.start(request);
-        return stub;
-    }
-
-    <R> R result(WorkflowStub stub, String cluster, Class<R> result) {
+    /** Returns empty if the workflow is still open after the wait. */
+    <R> Optional<R> result(Class<R> type, Duration wait) {
         try {
-            return stub.getResult(limit.toSeconds(), TimeUnit.SECONDS, result);
+            return Optional.of(stub.getResult(wait.toSeconds(), TimeUnit.SECONDS, type));
         } catch (WorkflowFailedException cause) {
             throw TemporalFailures.explain(what, cluster, cause);
-        } catch (TimeoutException cause) {
-            throw new OperatorException(
-                    new Failure(
-                            FailureKind.HOST_UNREACHABLE,
-                            what,
-                            cluster,
-                            "no worker responded within " + limit.toSeconds() + " s",
-                            "check that a worker of this version is running: kubeone-client local status"),
-                    cause);
+        } catch (TimeoutException stillOpen) {
+            return Optional.empty();
         }
+    }
+
+    OperatorException unanswered() {
+        return new OperatorException(
+                FailureKind.HOST_UNREACHABLE,
+                what,
+                cluster,
+                "no worker responded within " + limit.toSeconds() + " s",
+                "check that a worker of this version is running: kubeone-client local status");
     }
 }

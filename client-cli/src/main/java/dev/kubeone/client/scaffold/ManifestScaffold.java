@@ -1,8 +1,8 @@
 package dev.kubeone.client.scaffold;
 
-import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.Problem;
-import dev.kubeone.model.terraform.TerraformFile;
+import dev.kubeone.manifests.reading.ManifestReader;
+import dev.kubeone.manifests.reading.Problem;
+import dev.kubeone.manifests.terraform.TerraformFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;

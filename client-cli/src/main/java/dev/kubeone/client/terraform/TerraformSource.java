@@ -2,10 +2,10 @@ package dev.kubeone.client.terraform;
 
 import dev.kubeone.client.console.BoundedFile;
 import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.manifests.terraform.TerraformFile;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.model.terraform.TerraformFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;

@@ -2,11 +2,11 @@ package dev.kubeone.client.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.imports.ImportRequest;
 import dev.kubeone.model.imports.Imported;
 import dev.kubeone.model.manifest.HostConfig;
-import dev.kubeone.model.manifest.reading.ManifestReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;

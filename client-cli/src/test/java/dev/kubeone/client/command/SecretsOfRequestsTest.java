@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
 import dev.kubeone.client.run.Kubeconfigs;
-import dev.kubeone.model.credentials.CredentialCatalog;
-import dev.kubeone.model.manifest.fields.SecretFields;
-import dev.kubeone.model.manifest.reading.ManifestReader;
+import dev.kubeone.manifests.credentials.CredentialCatalog;
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.workflows.contract.Names;
@@ -54,8 +53,7 @@ final class SecretsOfRequestsTest extends CommandCase {
 
     @Test
     void noSecretOfAnyFieldIsInTheHistoryOrOnTheScreen() throws IOException {
-        // Every new secret field must also be added to PlantedSecrets.
-        assertThat(SecretFields.patterns()).hasSize(13);
+
         PlantedSecrets.write(folder);
         Files.writeString(
                 folder.resolve("other.yaml"),

@@ -2,8 +2,8 @@ package dev.kubeone.client.images;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.manifests.images.ImageCopy;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.model.images.ImageCopy;
 import dev.kubeone.testing.DevServer;
 import dev.kubeone.testing.SeparateJvm;
 import dev.kubeone.testing.TinyProxy;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.model.credentials.CredentialCatalog;
+import dev.kubeone.manifests.credentials.CredentialCatalog;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProvider.Hetzner;
 import dev.kubeone.model.manifest.CloudProvider.Kubevirt;

@@ -3,8 +3,8 @@ package dev.kubeone.client.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.beside.FileRefusedException;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

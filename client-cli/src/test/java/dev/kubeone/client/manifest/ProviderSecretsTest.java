@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.sealing.WorkerKey;
 import java.io.BufferedReader;

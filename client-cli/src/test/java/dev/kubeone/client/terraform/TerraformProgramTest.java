@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.manifest.HostConfig;
-import dev.kubeone.model.manifest.reading.ManifestReader;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.File;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.manifests.reading.ManifestReader;
+import dev.kubeone.manifests.terraform.TerraformFile;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.terraform.TerraformFile;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

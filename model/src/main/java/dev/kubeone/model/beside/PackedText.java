@@ -1,14 +1,12 @@
 package dev.kubeone.model.beside;
 
+import dev.kubeone.model.digest.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -41,22 +39,12 @@ public final class PackedText {
                 throw new IllegalStateException("the content " + digest + " exceeds " + LARGEST + " bytes");
             }
             String text = new String(plain, StandardCharsets.UTF_8);
-            if (!digest(text).equals(digest)) {
+            if (!Sha256.hex(text).equals(digest)) {
                 throw new IllegalStateException("the content " + digest + " is corrupt");
             }
             return text;
         } catch (IOException cause) {
             throw new IllegalStateException("the content " + digest + " is corrupt", cause);
-        }
-    }
-
-    /** SHA-256 in hex. */
-    public static String digest(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException cause) {
-            throw new IllegalStateException("SHA-256 is not available", cause);
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.kubeone.model.messages;
 
-import dev.kubeone.model.manifest.beside.NamedFile;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
@@ -72,7 +71,7 @@ public record FileBundle(String sha256, String archive, NamedFiles named, Map<St
         var used = new TreeMap<>(credentials);
         used.keySet().removeIf(name -> !name.startsWith(TEMPLATES));
         return (folder ? ofAddons(sha256, archive) : EMPTY)
-                .with(named.only(NamedFile.CERTIFICATES))
+                .with(named.only(NamedFiles.CERTIFICATES))
                 .withCredentials(used);
     }
 

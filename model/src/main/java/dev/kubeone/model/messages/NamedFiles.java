@@ -1,6 +1,7 @@
 package dev.kubeone.model.messages;
 
 import dev.kubeone.model.beside.PackedText;
+import dev.kubeone.model.digest.Sha256;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
@@ -18,6 +19,9 @@ import java.util.TreeMap;
  */
 public record NamedFiles(Map<String, String> fields, Map<String, String> contents) {
     public static final NamedFiles NONE = new NamedFiles(Collections.emptyMap(), Collections.emptyMap());
+
+    /** The field of the CA bundle. */
+    public static final String CERTIFICATES = "certificateAuthority.file";
 
     private static final String REFERENCE = "content:";
     private static final int DIGITS = 64;
@@ -92,6 +96,6 @@ public record NamedFiles(Map<String, String> fields, Map<String, String> content
 
     /** SHA-256 in hex. */
     public static String digest(String text) {
-        return PackedText.digest(text);
+        return Sha256.hex(text);
     }
 }

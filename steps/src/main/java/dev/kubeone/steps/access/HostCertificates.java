@@ -3,6 +3,7 @@ package dev.kubeone.steps.access;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.pki.CertificateList;
@@ -15,13 +16,11 @@ import dev.kubeone.steps.step.Parallel;
 import dev.kubeone.steps.step.ScriptReport;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -91,6 +90,6 @@ public record HostCertificates(Hosts hosts) {
                         .map(Object::toString)
                         .toList(),
                 certificate.getNotAfter().toInstant().toEpochMilli(),
-                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(der)));
+                Sha256.hex(der));
     }
 }

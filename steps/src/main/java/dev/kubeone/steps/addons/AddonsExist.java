@@ -1,9 +1,9 @@
 package dev.kubeone.steps.addons;
 
 import dev.kubeone.catalog.components.ComponentCatalog;
+import dev.kubeone.manifests.templates.AddonNames;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.plan.Blocker;
-import dev.kubeone.model.templates.AddonNames;
 import dev.kubeone.steps.addons.objects.AddonDirectory;
 import dev.kubeone.steps.addons.objects.ObjectSet;
 import dev.kubeone.steps.plan.ClusterView;

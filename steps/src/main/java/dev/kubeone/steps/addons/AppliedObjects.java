@@ -98,7 +98,9 @@ public final class AppliedObjects {
                         prunesLater ? Optional.of(true) : Optional.empty(),
                         pruning.deleteData(),
                         view.objects().code(sets)))
-                .policy(300, 6, true));
+                .timeoutSeconds(300)
+                .attempts(6)
+                .skippable());
     }
 
     /** The built-in storage classes depend on the classes in the user's addons. */

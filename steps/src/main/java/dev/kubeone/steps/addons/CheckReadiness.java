@@ -95,7 +95,9 @@ public final class CheckReadiness implements ClusterStep<CheckReadiness.Inputs> 
                 ? Optional.empty()
                 : Need.of(this, "deployed components must be ready")
                         .inputs(inputs)
-                        .policy((int) LIMIT.toSeconds(), 3, true)
+                        .timeoutSeconds((int) LIMIT.toSeconds())
+                        .attempts(3)
+                        .skippable()
                         .interruptible()
                         .planned();
     }

@@ -51,7 +51,9 @@ public final class RemoveComponents implements ClusterStep<RemoveComponents.Inpu
                         .title(removed.isEmpty() ? "prune objects that were removed from the manifest" : title())
                         .inputs(new Inputs(
                                 removed, PlannedPruning.of(view, single).objects(), pruning.deleteData()))
-                        .policy(300, 6, true)
+                        .timeoutSeconds(300)
+                        .attempts(6)
+                        .skippable()
                         .planned();
     }
 

@@ -49,7 +49,7 @@ public final class InheritSettings implements HostStep<InheritSettings.Inputs>, 
                 .collect(Collectors.joining());
         return Need.of(this, host, reasons(files, encryption))
                 .inputs(new Inputs(version(host), entries, encryption))
-                .policy(120, 4, false)
+                .timeoutSeconds(120)
                 .planned();
     }
 

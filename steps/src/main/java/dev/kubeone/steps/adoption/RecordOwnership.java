@@ -24,7 +24,7 @@ public final class RecordOwnership implements HostStep<RecordOwnership.Inputs>, 
         var name = view.manifest().name();
         return Need.of(this, host, "the host is not marked as a node of " + name)
                 .inputs(new Inputs(name))
-                .policy(120, 4, false)
+                .timeoutSeconds(120)
                 .planned();
     }
 

@@ -1,8 +1,8 @@
 package dev.kubeone.steps.apiserver;
 
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

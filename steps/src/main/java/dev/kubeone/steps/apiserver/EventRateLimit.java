@@ -1,7 +1,7 @@
 package dev.kubeone.steps.apiserver;
 
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.Features;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import java.util.stream.Stream;
 
 /** Limits the rate of events that the API server accepts, using a user-supplied configuration file. */

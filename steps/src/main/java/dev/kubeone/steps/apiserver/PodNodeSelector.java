@@ -1,7 +1,7 @@
 package dev.kubeone.steps.apiserver;
 
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.Features;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import java.util.stream.Stream;
 
 /** Assigns node selectors to pods by namespace, using a user-supplied configuration file. */

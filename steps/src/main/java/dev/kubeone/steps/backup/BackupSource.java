@@ -1,8 +1,8 @@
 package dev.kubeone.steps.backup;
 
+import dev.kubeone.manifests.writing.ManifestWriter;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.writing.ManifestWriter;
 import java.util.List;
 
 /**

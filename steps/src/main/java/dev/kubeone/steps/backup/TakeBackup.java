@@ -31,7 +31,9 @@ public final class TakeBackup implements ClusterStep<TakeBackup.Inputs> {
     public Optional<PlannedStep> planned(ClusterView view, String reason) {
         return Need.of(this, reason)
                 .inputs(new Inputs(BackupSource.of(view.manifest())))
-                .policy(3600, 3, true)
+                .timeoutSeconds(3600)
+                .attempts(3)
+                .skippable()
                 .planned();
     }
 

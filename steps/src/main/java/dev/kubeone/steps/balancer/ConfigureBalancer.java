@@ -61,7 +61,6 @@ public final class ConfigureBalancer implements HostStep<ConfigureBalancer.Input
                 : Need.of(this, host, differences)
                         .title(wanted(view, host) ? title() : "remove the built-in API endpoint")
                         .inputs(inputs)
-                        .policy(600, 4, false)
                         .planned();
     }
 

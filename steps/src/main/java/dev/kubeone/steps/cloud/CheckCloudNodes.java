@@ -55,7 +55,9 @@ public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs
                                 .flatMap(component -> component.ready().stream()
                                         .map(workload -> component.namespace() + "/" + workload))
                                 .toList()))
-                .policy(900, 3, true)
+                .timeoutSeconds(900)
+                .attempts(3)
+                .skippable()
                 .interruptible()
                 .planned();
     }

@@ -41,7 +41,9 @@ public final class PublishCredentials implements ClusterStep<PublishCredentials.
                 .inputs(new Inputs(
                         Optional.ofNullable(references.get(CloudCredentials.CREDENTIALS)),
                         Optional.ofNullable(references.get(CloudCredentials.CLOUD_CONFIG))))
-                .policy(300, 6, true)
+                .timeoutSeconds(300)
+                .attempts(6)
+                .skippable()
                 .planned();
     }
 

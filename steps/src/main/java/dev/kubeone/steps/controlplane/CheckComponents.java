@@ -45,7 +45,9 @@ public final class CheckComponents implements ClusterStep<CheckComponents.Inputs
                         view.hosts().stream().map(HostView::name).toList(),
                         names(view.hosts()),
                         names(view.controlPlanes())))
-                .policy(900, 3, true)
+                .timeoutSeconds(900)
+                .attempts(3)
+                .skippable()
                 .interruptible()
                 .planned();
     }

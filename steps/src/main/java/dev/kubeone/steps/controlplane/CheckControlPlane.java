@@ -98,7 +98,7 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
                 : Optional.of(members.orElse(view.controlPlanes().size()));
         var names = waiting.isEmpty() ? Optional.<String>empty() : Optional.of(String.join(",", waiting));
         return need.inputs(new Inputs(host.nodeName(), all, names))
-                .policy(1200, 4, false)
+                .timeoutSeconds(1200)
                 .planned();
     }
 

@@ -56,7 +56,8 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
                                 ControlPlaneFiles.inputs(view),
                                 Encryption.inputs(view.manifest()),
                                 PodPatches.inputs(view, host)))
-                        .policy(900, 3, false)
+                        .timeoutSeconds(900)
+                        .attempts(3)
                         .mayInterrupt()
                         .planned();
     }

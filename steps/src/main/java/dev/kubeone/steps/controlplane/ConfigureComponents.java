@@ -65,7 +65,8 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
                                 Optional.of(seen.version("kube-apiserver")),
                                 ProgramFlags.of(view.manifest()),
                                 PodPatches.inputs(view, host)))
-                        .policy(1500, 3, false)
+                        .timeoutSeconds(1500)
+                        .attempts(3)
                         .mayInterrupt()
                         .planned();
     }

@@ -40,7 +40,8 @@ public final class ProtectEtcd implements HostStep<ProtectEtcd.Inputs>, ScriptSt
                 ? Optional.empty()
                 : Need.of(this, host, "etcd would found an empty cluster if its data were missing")
                         .inputs(new Inputs())
-                        .policy(900, 3, false)
+                        .timeoutSeconds(900)
+                        .attempts(3)
                         .mayInterrupt()
                         .planned();
     }

@@ -54,7 +54,8 @@ public final class RestoreAddons implements HostStep<RestoreAddons.Inputs>, Scri
                                                 .replace(' ', '/'))
                                         .distinct()
                                         .collect(Collectors.joining(" "))))
-                        .policy(180, 4, true)
+                        .timeoutSeconds(180)
+                        .skippable()
                         .planned();
     }
 

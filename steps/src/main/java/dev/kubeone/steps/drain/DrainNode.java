@@ -95,7 +95,9 @@ public final class DrainNode implements HostStep<DrainNode.Inputs> {
         return Need.of(this, host, reason)
                 .inputs(new Inputs(host.nodeName(), policy, othersSeconds))
                 .mayBeForced()
-                .policy(patience + TIME_TO_END, 6, true)
+                .timeoutSeconds(patience + TIME_TO_END)
+                .attempts(6)
+                .skippable()
                 .interruptible()
                 .planned();
     }

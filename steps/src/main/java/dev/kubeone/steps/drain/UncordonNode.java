@@ -38,7 +38,9 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
     public Optional<PlannedStep> planned(HostView host, String reason) {
         return Need.of(this, host, reason)
                 .inputs(new Inputs(host.nodeName()))
-                .policy(420, 6, true)
+                .timeoutSeconds(420)
+                .attempts(6)
+                .skippable()
                 .planned();
     }
 

@@ -37,7 +37,8 @@ public final class DecryptSecrets implements HostStep<DecryptSecrets.Inputs>, Sc
         }
         return Need.of(this, host, "encryption is no longer enabled in the manifest")
                 .inputs(new Inputs(due.get(due.size() - 1).equals(host)))
-                .policy(900, 3, false)
+                .timeoutSeconds(900)
+                .attempts(3)
                 .mayInterrupt()
                 .planned();
     }

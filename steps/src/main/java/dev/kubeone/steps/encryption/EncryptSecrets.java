@@ -41,7 +41,8 @@ public final class EncryptSecrets implements HostStep<EncryptSecrets.Inputs>, Sc
                         host,
                         last ? "existing secrets are not encrypted" : "the API server writes secrets unencrypted")
                 .inputs(new Inputs(Encryption.inputs(view.manifest()), last))
-                .policy(900, 3, false)
+                .timeoutSeconds(900)
+                .attempts(3)
                 .mayInterrupt()
                 .planned();
     }

@@ -2,9 +2,10 @@ package dev.kubeone.steps.encryption;
 
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.manifests.files.FileKind;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.model.manifest.beside.FileKind;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.plan.ClusterView;
@@ -55,8 +56,7 @@ public final class EncryptionSecrets {
         return Encryption.inputs(view.manifest())
                 .encryptionReference()
                 .flatMap(reference -> view.references().secrets().map(secrets -> asWritten(secrets.resolve(reference))))
-                .flatMap(
-                        wanted -> ManagedFiles.withDigest(host, Encryption.PATH, ManagedFiles.digest(wanted.reveal())));
+                .flatMap(wanted -> ManagedFiles.withDigest(host, Encryption.PATH, Sha256.hex(wanted.reveal())));
     }
 
     /** A configuration that started as a copy of a generated one must not keep the comment that marks those. */

@@ -1,8 +1,8 @@
 package dev.kubeone.steps.encryption;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.steps.render.Yaml;
-import dev.kubeone.steps.step.ManagedFiles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,7 +80,7 @@ public final class Keyring {
                         .valueStream()
                         .map(key -> new Key(
                                 "k8s:enc:" + type + ":v1:" + key.path("name").asText() + ":",
-                                ManagedFiles.digest(key.path("secret").asText().strip())));
+                                Sha256.hex(key.path("secret").asText().strip())));
         };
     }
 

@@ -31,7 +31,8 @@ public final class CheckEndpoint implements RequestedStep<CheckEndpoint.Inputs>,
         var endpoint = view.manifest().apiEndpoint();
         return Need.of(this, host, "every node must reach it before the first one is moved")
                 .inputs(new Inputs(endpoint.host(), endpoint.port()))
-                .policy(180, 3, false)
+                .timeoutSeconds(180)
+                .attempts(3)
                 .interruptible()
                 .planned();
     }

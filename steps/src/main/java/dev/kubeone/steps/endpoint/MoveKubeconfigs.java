@@ -31,7 +31,9 @@ public final class MoveKubeconfigs implements RequestedStep<MoveKubeconfigs.Inpu
                         host.nodeName(),
                         "https://" + wanted,
                         host.controlPlane() ? KubeadmConfig.localServer(host.config()) : ""))
-                .policy(300, 3, true)
+                .timeoutSeconds(300)
+                .attempts(3)
+                .skippable()
                 .mayInterrupt()
                 .planned();
     }

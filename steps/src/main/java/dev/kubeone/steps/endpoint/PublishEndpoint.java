@@ -24,7 +24,9 @@ public final class PublishEndpoint implements RequestedStep<PublishEndpoint.Inpu
     public Optional<PlannedStep> planned(ClusterView view, HostView host) {
         return Need.of(this, host, "kube-proxy and joining nodes read it from ConfigMaps")
                 .inputs(new Inputs("https://" + view.manifest().controlPlaneEndpoint()))
-                .policy(1800, 3, true)
+                .timeoutSeconds(1800)
+                .attempts(3)
+                .skippable()
                 .planned();
     }
 

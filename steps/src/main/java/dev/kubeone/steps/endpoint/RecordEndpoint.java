@@ -33,7 +33,7 @@ public final class RecordEndpoint implements RequestedStep<RecordEndpoint.Inputs
                         : " and these nodes that are not in the manifest are removed: " + String.join(", ", others));
         return Need.of(this, host, "joins and upgrades read it from there")
                 .inputs(new Inputs(new KubeadmConfig(view).upgrade(host), advice))
-                .policy(180, 4, false)
+                .timeoutSeconds(180)
                 .planned();
     }
 

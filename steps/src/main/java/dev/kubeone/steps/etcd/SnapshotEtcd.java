@@ -63,7 +63,7 @@ public final class SnapshotEtcd implements ClusterStep<SnapshotEtcd.Inputs> {
         return api.reachable()
                 ? Need.of(this, reason)
                         .inputs(new Inputs(KEPT, api.version()))
-                        .policy(1800, 4, false)
+                        .timeoutSeconds(1800)
                         .planned()
                 : Optional.empty();
     }

@@ -40,7 +40,9 @@ public final class RemoveFiles implements HostStep<RemoveFiles.Inputs>, ScriptSt
                 ? Optional.empty()
                 : Need.of(this, host, paths.stream().map(Difference::unwanted).toList())
                         .inputs(new Inputs(paths))
-                        .policy(420, 3, true)
+                        .timeoutSeconds(420)
+                        .attempts(3)
+                        .skippable()
                         .mayInterrupt(paths.stream().anyMatch(WriteFiles::restartsService))
                         .planned();
     }

@@ -1,12 +1,12 @@
 package dev.kubeone.steps.files;
 
+import dev.kubeone.manifests.files.NamedFile;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.model.manifest.CustomFile;
 import dev.kubeone.model.manifest.PodSettings;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.step.ManagedFiles;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -36,7 +36,7 @@ public record WantedFile(CustomFile file, String content, String digest, List<St
             return new WantedFile(file, "", code.orElse(""), readers);
         }
         return file.source().isEmpty()
-                ? new WantedFile(file, file.content(), ManagedFiles.digest(file.content()), readers)
+                ? new WantedFile(file, file.content(), Sha256.hex(file.content()), readers)
                 : new WantedFile(
                         file, view.files().reference(field), view.files().digestOf(field), readers);
     }

@@ -50,7 +50,8 @@ public final class WriteFiles implements HostStep<WriteFiles.Inputs>, ScriptStep
                                         .map(wanted -> difference(host, wanted))
                                         .toList())
                         .inputs(inputs(due))
-                        .policy(420, 3, false)
+                        .timeoutSeconds(420)
+                        .attempts(3)
                         .mayInterrupt(host.member()
                                 && due.stream()
                                         .anyMatch(wanted ->

@@ -33,7 +33,8 @@ public final class HardenHost implements HostStep<HardenHost.Inputs>, ScriptStep
         }
         return Need.of(this, host, differences)
                 .inputs(new Inputs(host.controlPlane()))
-                .policy(60, 4, true)
+                .timeoutSeconds(60)
+                .skippable()
                 .planned();
     }
 

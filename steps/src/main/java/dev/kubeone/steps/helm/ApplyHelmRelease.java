@@ -2,8 +2,8 @@ package dev.kubeone.steps.helm;
 
 import dev.kubeone.hosts.Redactor;
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.HelmRelease;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
@@ -105,7 +105,9 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 .about(Subject.component(inputs.release()))
                 .after(inputs.namespace() + "-" + inputs.release())
                 .inputs(inputs)
-                .policy(HelmWait.longestSeconds(Duration.ofSeconds(inputs.timeoutSeconds())), 3, true)
+                .timeoutSeconds(HelmWait.longestSeconds(Duration.ofSeconds(inputs.timeoutSeconds())))
+                .attempts(3)
+                .skippable()
                 .planned();
     }
 

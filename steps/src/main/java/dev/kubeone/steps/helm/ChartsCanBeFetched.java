@@ -1,6 +1,6 @@
 package dev.kubeone.steps.helm;
 
-import dev.kubeone.model.manifest.beside.NamedFile;
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;

@@ -60,7 +60,9 @@ public final class UninstallHelmReleases implements ClusterStep<UninstallHelmRel
                 .toList();
         return Need.of(this, differences)
                 .inputs(new Inputs(removed, pruning.deleteData()))
-                .policy(removed.size() * HelmWait.longestSeconds(TIMEOUT), 3, true)
+                .timeoutSeconds(removed.size() * HelmWait.longestSeconds(TIMEOUT))
+                .attempts(3)
+                .skippable()
                 .planned();
     }
 

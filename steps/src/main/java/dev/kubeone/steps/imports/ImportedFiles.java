@@ -1,12 +1,12 @@
 package dev.kubeone.steps.imports;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Trees;
+import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.model.imports.ImportRequest;
 import dev.kubeone.model.manifest.CustomFile;
 import dev.kubeone.model.manifest.OwnedSettings;
-import dev.kubeone.model.schema.Findings;
-import dev.kubeone.model.schema.Trees;
-import dev.kubeone.model.schema.YamlTree;
 import dev.kubeone.model.secret.SecretHeuristics;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.kubeadm.ComponentArguments;

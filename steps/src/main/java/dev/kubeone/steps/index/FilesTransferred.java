@@ -1,7 +1,7 @@
 package dev.kubeone.steps.index;
 
-import dev.kubeone.model.manifest.beside.FileKind;
-import dev.kubeone.model.manifest.beside.NamedFile;
+import dev.kubeone.manifests.files.FileKind;
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;

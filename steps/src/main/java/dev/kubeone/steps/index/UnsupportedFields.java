@@ -1,7 +1,7 @@
 package dev.kubeone.steps.index;
 
-import dev.kubeone.model.manifest.gaps.Gap;
-import dev.kubeone.model.manifest.gaps.Gaps;
+import dev.kubeone.manifests.gaps.Gap;
+import dev.kubeone.manifests.gaps.Gaps;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;

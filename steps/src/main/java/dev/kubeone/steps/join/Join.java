@@ -83,7 +83,7 @@ public final class Join {
                         host.controlPlane() ? KubeadmConfig.localServer(host.config()) : "",
                         stale,
                         PodPatches.inputs(view, host)))
-                .policy(600, 4, !host.controlPlane())
+                .skippable(!host.controlPlane())
                 .planned();
     }
 

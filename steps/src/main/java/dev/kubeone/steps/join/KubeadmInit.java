@@ -61,7 +61,8 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
                         seed,
                         PodPatches.inputs(view, host)))
                 // Allows four minutes for kubeadm to start the API server and eight for the load balancer to detect it.
-                .policy(900, 3, false)
+                .timeoutSeconds(900)
+                .attempts(3)
                 .interruptible()
                 .planned();
     }

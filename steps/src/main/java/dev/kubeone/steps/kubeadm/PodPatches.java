@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubeadm;
 
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.model.manifest.Kubeadm;
 import dev.kubeone.model.manifest.PodSettings;
@@ -9,7 +10,6 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.render.Yaml;
 import dev.kubeone.steps.step.InputFamily;
-import dev.kubeone.steps.step.ManagedFiles;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -141,8 +141,7 @@ public final class PodPatches {
         return parts.entrySet().stream()
                 .filter(part -> !part.getValue().isEmpty())
                 .map(part -> part.getKey() + "."
-                        + ManagedFiles.digest(Yaml.tree(part.getValue()).toString())
-                                .substring(0, DIGITS))
+                        + Sha256.hex(Yaml.tree(part.getValue()).toString()).substring(0, DIGITS))
                 .collect(Collectors.joining(","));
     }
 

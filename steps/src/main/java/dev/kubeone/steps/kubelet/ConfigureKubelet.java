@@ -62,7 +62,7 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
                                 lacksFlag ? Optional.of(host.nodeName()) : Optional.empty(),
                                 selfSigned ? Optional.of(true) : Optional.empty(),
                                 drainReason(view, host).map(reason -> true)))
-                        .policy(420, 4, false)
+                        .timeoutSeconds(420)
                         .mayInterrupt(host.facts().cluster().kubeletConf())
                         .planned();
     }

@@ -42,7 +42,8 @@ public final class RecordFiles implements HostStep<RecordFiles.Inputs>, ScriptSt
                 : Difference.of("version of the recorded files", recorded, view.version());
         return Need.of(this, host, found)
                 .inputs(new Inputs(view.version()))
-                .policy(120, 4, true)
+                .timeoutSeconds(120)
+                .skippable()
                 .planned();
     }
 

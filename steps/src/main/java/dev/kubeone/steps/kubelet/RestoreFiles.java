@@ -35,7 +35,8 @@ public final class RestoreFiles implements HostStep<RestoreFiles.Inputs>, Script
                         host,
                         record.drifts().stream().map(FileDrift::difference).toList())
                 .inputs(new Inputs(view.version(), host.nodeName()))
-                .policy(600, 3, true)
+                .attempts(3)
+                .skippable()
                 .mayInterrupt(!modesOnly)
                 .planned();
     }

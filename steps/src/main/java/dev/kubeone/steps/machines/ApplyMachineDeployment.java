@@ -69,7 +69,9 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
                                 Manifests.digest(List.of(object)),
                                 List.of(object.key()),
                                 view.references().secrets().flatMap(secrets -> WantedMachines.code(object, secrets))))
-                        .policy((int) CONTROLLERS_READY.toSeconds() + 120, 6, true)
+                        .timeoutSeconds((int) CONTROLLERS_READY.toSeconds() + 120)
+                        .attempts(6)
+                        .skippable()
                         .after(name)
                         .planned();
     }

@@ -47,7 +47,9 @@ public final class PublishMachineCredentials implements ClusterStep<PublishMachi
         return Need.of(this, applied ? drift : List.of(Difference.because("the Secrets do not exist yet")))
                 .about(Subject.component(MachineCredentials.ADDON))
                 .inputs(inputs(view))
-                .policy(300, 6, true)
+                .timeoutSeconds(300)
+                .attempts(6)
+                .skippable()
                 .planned();
     }
 

@@ -36,7 +36,9 @@ public final class ReplaceMachines implements ClusterStep<ReplaceMachines.Inputs
                                 .about(new Subject(Subject.Kind.MACHINES, name))
                                 .title("replace the machines of " + name)
                                 .inputs(new Inputs(name))
-                                .policy(120, 6, true)
+                                .timeoutSeconds(120)
+                                .attempts(6)
+                                .skippable()
                                 .after(name)
                                 .planned(),
                         new RollOutMachines()

@@ -72,7 +72,9 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
                 .about(new Subject(Subject.Kind.MACHINES, name))
                 .title("roll out machines of " + name)
                 .inputs(new Inputs(name))
-                .policy((int) LONGEST.toSeconds() + 60, 6, true)
+                .timeoutSeconds((int) LONGEST.toSeconds() + 60)
+                .attempts(6)
+                .skippable()
                 .interruptible()
                 .after(name)
                 .planned();

@@ -79,7 +79,9 @@ public final class CheckNetworkPolicy implements HostStep<CheckNetworkPolicy.Inp
                                 "kubernetes.default.svc."
                                         + manifest.clusterNetwork().serviceDomainName(),
                                 network.name()))
-                        .policy(720, 2, true)
+                        .timeoutSeconds(720)
+                        .attempts(2)
+                        .skippable()
                         .interruptible()
                         .planned());
     }

@@ -48,7 +48,9 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
                         host.nodeName(),
                         manifest.containerRuntime().containerd().sandboxImage(),
                         "kubernetes.default.svc." + manifest.clusterNetwork().serviceDomainName()))
-                .policy(480, 3, true)
+                .timeoutSeconds(480)
+                .attempts(3)
+                .skippable()
                 .interruptible()
                 .planned();
     }

@@ -78,7 +78,8 @@ public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, Scri
         return Need.of(this, host, why)
                 .inputs(new Inputs(
                         host.nodeName(), alone, view.manifest().clusterNetwork().serviceSubnet()))
-                .policy(300, 4, true)
+                .timeoutSeconds(300)
+                .skippable()
                 .mayInterrupt()
                 .planned();
     }

@@ -29,7 +29,9 @@ public final class RegisterNode implements HostStep<RegisterNode.Inputs>, Script
         return host.nodeMissing(view) && !host.renamed()
                 ? Need.of(this, host, "its Node object " + host.nodeName() + " is missing")
                         .inputs(new Inputs(host.nodeName()))
-                        .policy(180, 3, true)
+                        .timeoutSeconds(180)
+                        .attempts(3)
+                        .skippable()
                         .planned()
                 : Optional.empty();
     }

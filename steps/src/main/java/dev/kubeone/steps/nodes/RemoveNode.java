@@ -30,7 +30,9 @@ public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
                 ? Optional.empty()
                 : Need.of(this, host, "the cluster still has node " + host.nodeName())
                         .inputs(new Inputs(host.nodeName()))
-                        .policy(60, 3, true)
+                        .timeoutSeconds(60)
+                        .attempts(3)
+                        .skippable()
                         .planned();
     }
 
@@ -40,7 +42,8 @@ public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
                 .title("remove node " + node)
                 .after(node)
                 .inputs(new Inputs(node))
-                .policy(60, 10, false)
+                .timeoutSeconds(60)
+                .attempts(10)
                 .planned();
     }
 

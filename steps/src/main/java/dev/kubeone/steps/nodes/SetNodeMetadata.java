@@ -60,7 +60,9 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
                         labels,
                         annotations(host.config()),
                         host.config().taints()))
-                .policy(180, 5, true)
+                .timeoutSeconds(180)
+                .attempts(5)
+                .skippable()
                 .planned();
     }
 

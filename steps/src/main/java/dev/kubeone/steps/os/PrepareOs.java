@@ -73,7 +73,7 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                                 Optional.of(PACKAGES.movedAside(manifest, host)),
                                 Optional.of(HostFiles.networkManager(host))))
                         // Allows time for the host's first boot to finish.
-                        .policy(900, 4, false)
+                        .timeoutSeconds(900)
                         .planned();
     }
 

@@ -57,7 +57,6 @@ public final class ConfigureRepositories implements HostStep<ConfigureRepositori
                                 repositories.kubernetesList(),
                                 repositories.containerdList(),
                                 Optional.of(repositories.present())))
-                        .policy(600, 4, false)
                         .planned();
     }
 

@@ -41,7 +41,7 @@ public final class InstallKubernetes implements HostStep<InstallKubernetes.Input
                 ? Optional.empty()
                 : Need.of(this, host, differences)
                         .inputs(new Inputs(KubernetesPrograms.of(view, host, version, "kubelet kubeadm kubectl")))
-                        .policy(900, 4, false)
+                        .timeoutSeconds(900)
                         .planned();
     }
 

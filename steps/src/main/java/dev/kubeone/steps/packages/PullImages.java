@@ -41,7 +41,8 @@ public final class PullImages implements HostStep<PullImages.Inputs>, ScriptStep
         }
         return Need.of(this, host, "the host is about to become a node")
                 .inputs(new Inputs(images(view, host), onEveryNode(view)))
-                .policy(900, 4, true)
+                .timeoutSeconds(900)
+                .skippable()
                 .planned();
     }
 

@@ -39,7 +39,8 @@ public final class RestorePackages implements HostStep<RestorePackages.Inputs>, 
         return Need.of(this, host, moved)
                 .inputs(new Inputs(
                         KubernetesPrograms.of(view, host, view.version(), String.join(" ", programs)), host.nodeName()))
-                .policy(900, 4, true)
+                .timeoutSeconds(900)
+                .skippable()
                 .mayInterrupt(programs.contains(KUBELET))
                 .planned();
     }

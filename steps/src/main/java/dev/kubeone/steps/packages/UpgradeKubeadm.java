@@ -29,7 +29,7 @@ public final class UpgradeKubeadm implements HostStep<UpgradeKubeadm.Inputs>, Sc
         return NodeVersion.program("kubeadm", host.facts().software().kubeadm(), view.version())
                 .flatMap(differs -> Need.of(this, host, differs)
                         .inputs(new Inputs(KubernetesPrograms.of(view, host, view.version(), "kubeadm")))
-                        .policy(900, 4, false)
+                        .timeoutSeconds(900)
                         .planned());
     }
 

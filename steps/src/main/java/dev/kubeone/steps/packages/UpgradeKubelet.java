@@ -39,7 +39,7 @@ public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, Sc
                                 KubernetesPrograms.of(view, host, view.version(), "kubelet kubectl"),
                                 host.nodeName(),
                                 endsStaticPods(view, host)))
-                        .policy(1200, 4, false)
+                        .timeoutSeconds(1200)
                         .mayInterrupt()
                         .planned();
     }

@@ -63,7 +63,9 @@ public final class ApproveServingCertificate implements HostStep<ApproveServingC
                         view.manifest().cloudProvider().external()
                                 ? Optional.of(CloudAddresses.of(view, host).reserved())
                                 : Optional.empty()))
-                .policy(180, 5, true)
+                .timeoutSeconds(180)
+                .attempts(5)
+                .skippable()
                 .planned();
     }
 

@@ -1,11 +1,11 @@
 package dev.kubeone.steps.pki;
 
+import dev.kubeone.manifests.templates.TemplateData;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
-import dev.kubeone.model.templates.TemplateData;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.render.ConfigMaps;
 import dev.kubeone.steps.step.Applied;
@@ -42,7 +42,9 @@ public final class PublishCertificates implements ClusterStep<PublishCertificate
         return Need.of(this, Applied.differences("the CA bundle", applied, digest, List.of()))
                 .about(Subject.component(NAME))
                 .inputs(new Inputs(digest, certificates.content()))
-                .policy(300, 6, true)
+                .timeoutSeconds(300)
+                .attempts(6)
+                .skippable()
                 .planned();
     }
 

@@ -88,7 +88,8 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
                         new KubeadmConfig(view, kept).upgrade(host),
                         soonSeconds,
                         String.join(" ", names(view.manifest().apiEndpoint()))))
-                .policy(900, 3, false)
+                .timeoutSeconds(900)
+                .attempts(3)
                 .mayInterrupt()
                 .planned();
     }

@@ -50,7 +50,8 @@ public final class RenewExpiredCertificates implements HostStep<RenewExpiredCert
                 ? Optional.empty()
                 : Need.of(this, host, differences)
                         .inputs(new Inputs(new KubeadmConfig(view).upgrade(host), host.nodeName()))
-                        .policy(300, 3, false)
+                        .timeoutSeconds(300)
+                        .attempts(3)
                         .mayInterrupt()
                         .planned();
     }

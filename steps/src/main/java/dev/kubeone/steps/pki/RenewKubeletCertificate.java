@@ -54,7 +54,8 @@ public final class RenewKubeletCertificate implements HostStep<RenewKubeletCerti
                 ? Optional.empty()
                 : Need.of(this, host, why)
                         .inputs(new Inputs(new KubeadmConfig(view).discovery()))
-                        .policy(300, 4, true)
+                        .timeoutSeconds(300)
+                        .skippable()
                         .planned();
     }
 

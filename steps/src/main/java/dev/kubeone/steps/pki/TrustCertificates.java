@@ -29,7 +29,7 @@ public final class TrustCertificates implements HostStep<TrustCertificates.Input
                 : ManagedFiles.withDigest(host, TrustedCertificates.PATH, certificates.digest());
         return reason.flatMap(differs -> Need.of(this, host, differs)
                 .inputs(new Inputs(host.family().name(), certificates.content()))
-                .policy(180, 4, false)
+                .timeoutSeconds(180)
                 .mayInterrupt(host.facts().cluster().kubeletConf())
                 .planned());
     }

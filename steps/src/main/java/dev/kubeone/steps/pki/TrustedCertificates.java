@@ -1,7 +1,7 @@
 package dev.kubeone.steps.pki;
 
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.NamedFiles;
 
 /**

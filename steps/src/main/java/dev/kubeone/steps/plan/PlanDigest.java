@@ -5,11 +5,8 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.plan.Plan;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /** Computes the digest of a plan. Plans with the same actions have the same digest. */
@@ -29,10 +26,8 @@ public final class PlanDigest {
             if (plan.quarantined().isEmpty()) {
                 content.remove("quarantined"); // matches plans of older versions
             }
-            var unsigned = CANONICAL.writeValueAsString(content).getBytes(StandardCharsets.UTF_8);
-            var digest = MessageDigest.getInstance("SHA-256").digest(unsigned);
-            return HexFormat.of().formatHex(digest).substring(0, 12);
-        } catch (JsonProcessingException | NoSuchAlgorithmException e) {
+            return Sha256.hex(CANONICAL.writeValueAsString(content)).substring(0, 12);
+        } catch (JsonProcessingException e) {
             throw new IllegalStateException("could not compute the plan digest", e);
         }
     }

@@ -32,7 +32,8 @@ public final class PrepareSurvivor implements HostStep<PrepareSurvivor.Inputs>, 
     public Optional<PlannedStep> planned(HostView host, MemberData member, Replacement replacement) {
         return Need.of(this, host, "etcd has lost quorum")
                 .inputs(new Inputs(member.name(), replacement.work()))
-                .policy(1800, 3, false)
+                .timeoutSeconds(1800)
+                .attempts(3)
                 .planned();
     }
 

@@ -34,7 +34,7 @@ public final class RemoveEtcdMember implements HostStep<RemoveEtcdMember.Inputs>
                 .title("remove etcd member " + member.displayName())
                 .after(member.id())
                 .inputs(new Inputs(member.id(), member.displayName()))
-                .policy(180, 4, false)
+                .timeoutSeconds(180)
                 .planned();
     }
 

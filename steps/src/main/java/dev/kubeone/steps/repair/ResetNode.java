@@ -31,7 +31,8 @@ public final class ResetNode implements HostStep<ResetNode.Inputs>, ScriptStep {
         var kept = host.facts().cluster().etcdData() ? "; its etcd data is kept in /var/lib/etcd-kept" : "";
         return Need.of(this, host, reason + "; its pods stop and lose their emptyDir volumes" + kept)
                 .inputs(new Inputs(host.nodeName()))
-                .policy(900, 3, false)
+                .timeoutSeconds(900)
+                .attempts(3)
                 .mayInterrupt()
                 .planned();
     }

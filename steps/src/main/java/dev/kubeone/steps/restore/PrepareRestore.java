@@ -80,7 +80,8 @@ public final class PrepareRestore implements HostStep<PrepareRestore.Inputs>, Sc
                                         && point.encryption().writesPlain()),
                         host.member() ? Optional.empty() : Optional.of(new KubeadmConfig(view).init(host)),
                         Optional.of(point.encryption().source())))
-                .policy(1800, 3, false)
+                .timeoutSeconds(1800)
+                .attempts(3)
                 .planned();
     }
 

@@ -47,7 +47,8 @@ public final class RemoveLostNodes implements HostStep<RemoveLostNodes.Inputs>, 
                                 .map(HostView::nodeName)
                                 .toList(),
                         Optional.of(String.join(" ", new RestoredNodes(view, point).deleted()))))
-                .policy(900, 3, false)
+                .timeoutSeconds(900)
+                .attempts(3)
                 .planned();
     }
 

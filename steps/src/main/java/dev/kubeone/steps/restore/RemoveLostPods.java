@@ -37,7 +37,7 @@ public final class RemoveLostPods implements HostStep<RemoveLostPods.Inputs>, Sc
                         replacement.generation(),
                         expected,
                         point.objects().map(SnapshotObjects::kubeProxy)))
-                .policy(900, 4, false)
+                .timeoutSeconds(900)
                 .planned();
     }
 

@@ -33,7 +33,8 @@ public final class UpdateRestoredObjects implements RequestedStep<UpdateRestored
                                         ? ""
                                         : "; deletes the Nodes " + RestoreLoss.listed(removedNodes)))
                 .inputs(new Inputs(endpoint, removedNodes))
-                .policy(900, 4, true)
+                .timeoutSeconds(900)
+                .skippable()
                 .planned();
     }
 

@@ -38,7 +38,7 @@ public final class UploadSnapshot implements HostStep<UploadSnapshot.Inputs> {
     public Optional<PlannedStep> planned(HostView host, Backup backup, Replacement replacement) {
         return Need.of(this, host, "from backup " + backup.name())
                 .inputs(new Inputs(backup.name(), replacement.work()))
-                .policy((int) LIMIT.toSeconds(), 4, false)
+                .timeoutSeconds((int) LIMIT.toSeconds())
                 .interruptible()
                 .planned();
     }

@@ -43,7 +43,8 @@ public final class CheckDependents implements ClusterStep<CheckDependents.Inputs
         return Need.of(this, "the next steps would lock it out")
                 .inputs(new Inputs(
                         step, view.hosts().stream().map(HostView::nodeName).toList(), forced))
-                .policy(600, 3, true)
+                .attempts(3)
+                .skippable()
                 .interruptible()
                 .planned();
     }

@@ -30,7 +30,7 @@ public final class FollowCa implements RequestedStep<FollowCa.Inputs>, ScriptSte
     public Optional<PlannedStep> planned(HostView host) {
         return Need.of(this, host, "the kubelet restarts if they differ from the control planes' CAs")
                 .inputs(new Inputs(host.nodeName()))
-                .policy(420, 4, false)
+                .timeoutSeconds(420)
                 .mayInterrupt()
                 .planned();
     }

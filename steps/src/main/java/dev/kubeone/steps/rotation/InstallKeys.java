@@ -40,7 +40,8 @@ public final class InstallKeys implements RequestedStep<InstallKeys.Inputs>, Scr
         return Need.of(this, host, "restarts " + String.join(", ", components) + " and the kubelet")
                 .title("accept " + keys.text(credential))
                 .inputs(new Inputs(keys.word(), components, new KubeadmConfig(view).upgrade(host)))
-                .policy(900, 3, false)
+                .timeoutSeconds(900)
+                .attempts(3)
                 .mayInterrupt()
                 .planned();
     }

@@ -35,7 +35,7 @@ public final class PrepareRotation implements RequestedStep<PrepareRotation.Inpu
         return Need.of(this, host, "the host does not have the new " + credential.title())
                 .title("prepare the new " + credential.title())
                 .inputs(new Inputs(credential.word(), new KubeadmConfig(view).upgrade(host)))
-                .policy(180, 4, false)
+                .timeoutSeconds(180)
                 .planned();
     }
 

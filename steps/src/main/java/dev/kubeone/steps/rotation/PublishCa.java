@@ -23,7 +23,8 @@ public final class PublishCa implements RequestedStep<PublishCa.Inputs>, ScriptS
     public Optional<PlannedStep> planned(HostView host) {
         return Need.of(this, host, "pods, joining nodes and aggregated API servers read them from ConfigMaps")
                 .inputs(new Inputs())
-                .policy(420, 4, true)
+                .timeoutSeconds(420)
+                .skippable()
                 .planned();
     }
 

@@ -29,7 +29,7 @@ public final class RecordRotation implements RequestedStep<RecordRotation.Inputs
                 .title("record the rotation as " + progress)
                 .inputs(new Inputs(credential.word(), progress))
                 .after(progress)
-                .policy(60, 4, false)
+                .timeoutSeconds(60)
                 .planned();
     }
 

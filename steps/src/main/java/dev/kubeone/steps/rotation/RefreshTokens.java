@@ -27,7 +27,9 @@ public final class RefreshTokens implements RequestedStep<RefreshTokens.Inputs>,
     public Optional<PlannedStep> planned(HostView host) {
         return Need.of(this, host, "restarts the kubelet, but no pod")
                 .inputs(new Inputs())
-                .policy(420, 3, true)
+                .timeoutSeconds(420)
+                .attempts(3)
+                .skippable()
                 .mayInterrupt()
                 .planned();
     }

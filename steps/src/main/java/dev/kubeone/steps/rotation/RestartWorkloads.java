@@ -41,7 +41,9 @@ public final class RestartWorkloads implements ClusterStep<RestartWorkloads.Inpu
                         + " that use the API")
                 .inputs(new Inputs(allNamespaces))
                 .after(allNamespaces ? "all" : "")
-                .policy(24 * 3600, 3, true)
+                .timeoutSeconds(24 * 3600)
+                .attempts(3)
+                .skippable()
                 .interruptible()
                 .mayInterrupt()
                 .planned();

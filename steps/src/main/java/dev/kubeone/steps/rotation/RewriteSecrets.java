@@ -23,7 +23,8 @@ public final class RewriteSecrets implements RequestedStep<RewriteSecrets.Inputs
     public Optional<PlannedStep> planned(HostView host, KeySet keys) {
         return Need.of(this, host, "no Secret may need the other key")
                 .inputs(new Inputs(keys.word()))
-                .policy(3600, 3, false)
+                .timeoutSeconds(3600)
+                .attempts(3)
                 .planned();
     }
 

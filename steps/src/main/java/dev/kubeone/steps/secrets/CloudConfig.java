@@ -1,7 +1,7 @@
 package dev.kubeone.steps.secrets;
 
 import dev.kubeone.hosts.Secret;
-import dev.kubeone.model.credentials.CredentialCatalog;
+import dev.kubeone.manifests.credentials.CredentialCatalog;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.util.Map;

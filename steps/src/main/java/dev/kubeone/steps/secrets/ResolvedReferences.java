@@ -2,12 +2,12 @@ package dev.kubeone.steps.secrets;
 
 import dev.kubeone.hosts.Redactor;
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.manifests.files.FileKind;
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.beside.FileKind;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.secret.FreeValue;
 import dev.kubeone.model.secret.FreeValue.Place;

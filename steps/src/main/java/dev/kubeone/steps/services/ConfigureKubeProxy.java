@@ -31,7 +31,9 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
                 : Need.of(this, differences)
                         .about(Subject.component(NAME))
                         .inputs(new Inputs(KubeProxyDocument.stated(view.manifest())))
-                        .policy(180, 5, true)
+                        .timeoutSeconds(180)
+                        .attempts(5)
+                        .skippable()
                         .planned();
     }
 

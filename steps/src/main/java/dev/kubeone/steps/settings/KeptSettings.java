@@ -1,10 +1,10 @@
 package dev.kubeone.steps.settings;
 
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.LoggingConfig;
 import dev.kubeone.model.manifest.PodSettings;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.steps.apiserver.ApiServerFeatures;
 import dev.kubeone.steps.apiserver.Encryption;

@@ -2,12 +2,11 @@ package dev.kubeone.steps.snapshots;
 
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupBuilder;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,7 @@ public final class BareSnapshots implements BackupStore {
 
     @Override
     public void snapshot(Backup backup, OutputStream sink) {
-        var digest = sha256();
+        var digest = Sha256.create();
         store.read(snapshot(backup), new DigestOutputStream(sink, digest));
         var found = HexFormat.of().formatHex(digest.digest());
         if (!found.equals(backup.sha256())) {
@@ -110,13 +109,5 @@ public final class BareSnapshots implements BackupStore {
                 backup.hash(),
                 backup.revision(),
                 backup.keys());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
     }
 }

@@ -1,11 +1,8 @@
 package dev.kubeone.steps.step;
 
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.plan.HostView;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /** Compares files on a host with their desired content. */
@@ -18,7 +15,7 @@ public final class ManagedFiles {
         if (content.isEmpty()) {
             return seen == null ? Optional.empty() : Optional.of(Difference.unwanted(path));
         }
-        return withDigest(host, path, digest(content));
+        return withDigest(host, path, Sha256.hex(content));
     }
 
     /** Returns the difference, or empty if the file has this SHA-256 digest. */
@@ -28,15 +25,5 @@ public final class ManagedFiles {
             return Optional.of(Difference.missing(path));
         }
         return seen.equals(digest) ? Optional.empty() : Optional.of(Difference.content(path, seen, digest));
-    }
-
-    /** SHA-256 in hex, as observers report it. */
-    public static String digest(String content) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
     }
 }

@@ -81,9 +81,25 @@ public final class Need<I extends Record> {
         return this;
     }
 
-    /** Overrides {@link StepPolicy#DEFAULT}. */
-    public Need<I> policy(int timeoutSeconds, int attempts, boolean skippable) {
-        policy = new StepPolicy(timeoutSeconds, attempts, skippable, false);
+    /** Limits each attempt. This and the next three methods override {@link StepPolicy#DEFAULT}. */
+    public Need<I> timeoutSeconds(int seconds) {
+        policy = new StepPolicy(seconds, policy.attempts(), policy.skippable(), policy.interruptible());
+        return this;
+    }
+
+    /** Sets the number of attempts before the run waits for an operator. */
+    public Need<I> attempts(int number) {
+        policy = new StepPolicy(policy.timeoutSeconds(), number, policy.skippable(), policy.interruptible());
+        return this;
+    }
+
+    /** Lets an operator skip the step while it is parked. */
+    public Need<I> skippable() {
+        return skippable(true);
+    }
+
+    public Need<I> skippable(boolean whether) {
+        policy = new StepPolicy(policy.timeoutSeconds(), policy.attempts(), whether, policy.interruptible());
         return this;
     }
 

@@ -58,7 +58,9 @@ public final class CheckHttp implements ClusterStep<CheckHttp.Inputs> {
                         gates.passes(),
                         gates.intervalSeconds(),
                         gates.timeoutSeconds()))
-                .policy(gates.timeoutSeconds() + 60, 1, true)
+                .timeoutSeconds(gates.timeoutSeconds() + 60)
+                .attempts(1)
+                .skippable()
                 .after(check.name() + "/" + at)
                 .planned();
     }

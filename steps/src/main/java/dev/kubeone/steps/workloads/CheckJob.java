@@ -49,7 +49,9 @@ public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
         return Need.of(this, "required by the manifest")
                 .title("run Job " + job.name())
                 .inputs(new Inputs(job.name(), job.namespace(), job.fromCronJob(), gates.timeoutSeconds()))
-                .policy(gates.timeoutSeconds() + 60, 1, true)
+                .timeoutSeconds(gates.timeoutSeconds() + 60)
+                .attempts(1)
+                .skippable()
                 .after(job.name() + "/" + at)
                 .planned();
     }

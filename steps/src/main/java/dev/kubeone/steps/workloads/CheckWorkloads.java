@@ -52,7 +52,9 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
         var except = view.facts().api().safety().unavailable();
         return Need.of(this, after.isEmpty() ? "workloads can be unavailable on Ready nodes" : "after " + after)
                 .inputs(new Inputs(String.join(",", except), PASSES, LIMIT_SECONDS))
-                .policy(LIMIT_SECONDS + 60, 1, true)
+                .timeoutSeconds(LIMIT_SECONDS + 60)
+                .attempts(1)
+                .skippable()
                 .interruptible()
                 .after(after)
                 .planned();

@@ -2,12 +2,12 @@ package dev.kubeone.steps.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.Features.AdmissionFile;
 import dev.kubeone.model.manifest.Features.EncryptionProviders;
 import dev.kubeone.model.manifest.Features.EventRateLimit;
 import dev.kubeone.model.manifest.FeaturesBuilder;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Lane;

@@ -1,8 +1,8 @@
 package dev.kubeone.steps.apiserver;
 
+import dev.kubeone.manifests.reading.ManifestReader;
+import dev.kubeone.manifests.reading.ReadResult;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.reading.ManifestReader;
-import dev.kubeone.model.manifest.reading.ReadResult;
 
 /** A manifest that uses every setting passed to kubeadm. */
 public final class Featured {

@@ -2,6 +2,7 @@ package dev.kubeone.steps.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.CheckFact;
@@ -9,7 +10,6 @@ import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;

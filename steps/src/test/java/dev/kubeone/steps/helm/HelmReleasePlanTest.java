@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.Leftover;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.RunOptions;

@@ -3,10 +3,10 @@ package dev.kubeone.steps.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.Features.AdmissionFile;
 import dev.kubeone.model.manifest.Features.EventRateLimit;
 import dev.kubeone.model.manifest.FeaturesBuilder;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.Example;

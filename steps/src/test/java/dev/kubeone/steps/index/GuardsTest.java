@@ -2,6 +2,7 @@ package dev.kubeone.steps.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.facts.HostFacts.Machine;
@@ -11,7 +12,6 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProviderBuilder;
 import dev.kubeone.model.manifest.Cni;
-import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;

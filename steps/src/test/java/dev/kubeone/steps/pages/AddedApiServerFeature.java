@@ -1,7 +1,7 @@
 package dev.kubeone.steps.pages;
 
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.manifest.Features;
-import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.apiserver.ControlPlaneFiles;

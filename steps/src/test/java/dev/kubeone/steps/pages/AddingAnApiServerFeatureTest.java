@@ -38,7 +38,7 @@ class AddingAnApiServerFeatureTest {
         assertThat(page().changed())
                 .containsOnlyKeys(
                         "model/src/main/java/dev/kubeone/model/manifest/Features.java",
-                        "model/src/main/java/dev/kubeone/model/manifest/fields/FeatureFields.java",
+                        "manifests/src/main/java/dev/kubeone/manifests/fields/FeatureFields.java",
                         "steps/src/main/java/dev/kubeone/steps/apiserver/ApiServerFeatures.java");
     }
 

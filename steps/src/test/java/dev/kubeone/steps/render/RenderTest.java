@@ -3,6 +3,7 @@ package dev.kubeone.steps.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.manifest.Features.AdmissionFile;
 import dev.kubeone.model.manifest.Features.EventRateLimit;
@@ -10,7 +11,6 @@ import dev.kubeone.model.manifest.Features.PodNodeSelector;
 import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.Proxy;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.Golden;

@@ -2,24 +2,8 @@ package dev.kubeone.workflows.connection;
 
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
-import dev.kubeone.workflows.orchestration.BackupWorkflowImpl;
-import dev.kubeone.workflows.orchestration.CertificatesWorkflowImpl;
-import dev.kubeone.workflows.orchestration.ClientCertificateWorkflowImpl;
-import dev.kubeone.workflows.orchestration.EtcdDefragmentAllWorkflowImpl;
-import dev.kubeone.workflows.orchestration.EtcdDefragmentWorkflowImpl;
-import dev.kubeone.workflows.orchestration.EtcdDisarmWorkflowImpl;
-import dev.kubeone.workflows.orchestration.EtcdStatusWorkflowImpl;
-import dev.kubeone.workflows.orchestration.HealthWorkflowImpl;
-import dev.kubeone.workflows.orchestration.HostKeysWorkflowImpl;
-import dev.kubeone.workflows.orchestration.ImportWorkflowImpl;
-import dev.kubeone.workflows.orchestration.KubeconfigWorkflowImpl;
-import dev.kubeone.workflows.orchestration.MachinesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.NoticeWorkflowImpl;
-import dev.kubeone.workflows.orchestration.PkiArchiveWorkflowImpl;
-import dev.kubeone.workflows.orchestration.RehearseWorkflowImpl;
-import dev.kubeone.workflows.orchestration.ScheduledBackupWorkflowImpl;
-import dev.kubeone.workflows.orchestration.ScheduledReconcileWorkflowImpl;
-import dev.kubeone.workflows.orchestration.WorkerKeyWorkflowImpl;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.interceptors.WorkerInterceptor;
 import io.temporal.worker.WorkerDeploymentOptions;
@@ -27,7 +11,6 @@ import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -83,39 +66,22 @@ public final class WorkerSetup {
                         .setMaxWorkflowThreadCount(WORKFLOW_THREADS)
                         .build());
         var worker = factory.newWorker(queue, options(deployment));
-        Arrays.stream(RunKind.values())
-                .map(WorkerSetup::workflowOf)
-                .forEach(worker::registerWorkflowImplementationTypes);
-        worker.registerWorkflowImplementationTypes(
-                ScheduledReconcileWorkflowImpl.class,
-                BackupWorkflowImpl.class,
-                ScheduledBackupWorkflowImpl.class,
-                NoticeWorkflowImpl.class,
-                HostKeysWorkflowImpl.class,
-                KubeconfigWorkflowImpl.class,
-                ClientCertificateWorkflowImpl.class,
-                PkiArchiveWorkflowImpl.class,
-                ImportWorkflowImpl.class,
-                CertificatesWorkflowImpl.class,
-                HealthWorkflowImpl.class,
-                EtcdStatusWorkflowImpl.class,
-                EtcdDefragmentWorkflowImpl.class,
-                EtcdDefragmentAllWorkflowImpl.class,
-                EtcdDisarmWorkflowImpl.class,
-                MachinesWorkflowImpl.class,
-                RehearseWorkflowImpl.class,
-                WorkerKeyWorkflowImpl.class);
+        WorkflowTypes.all().forEach(type -> worker.registerWorkflowImplementationTypes(implementation(type.type())));
         worker.registerActivitiesImplementations(activities);
         return factory;
     }
 
-    /** Looks up the class by name, so that new run kinds need no change here. */
     public static Class<?> workflowOf(RunKind kind) {
-        var name = NoticeWorkflowImpl.class.getPackageName() + "." + Names.workflowType(kind) + "Impl";
+        return implementation(Names.workflowType(kind));
+    }
+
+    /** Looks up the class by name, so that new workflow types need no change here. */
+    private static Class<?> implementation(String type) {
+        var name = NoticeWorkflowImpl.class.getPackageName() + "." + type + "Impl";
         try {
             return Class.forName(name);
         } catch (ClassNotFoundException e) {
-            throw new IllegalStateException(kind + " needs the workflow class " + name, e);
+            throw new IllegalStateException(type + " needs the workflow class " + name, e);
         }
     }
 

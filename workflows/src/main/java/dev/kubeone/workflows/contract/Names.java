@@ -55,11 +55,6 @@ public final class Names {
         return "etcd-defragment/" + cluster;
     }
 
-    /** Returns the ID of a plan-only run, which does not lock the cluster. */
-    public static String planWorkflow(String cluster, String unique) {
-        return "plan/" + cluster + "/" + unique;
-    }
-
     /** Returns the ID of a cluster's schedule. The IDs of its firings have the firing time appended. */
     public static String schedule(String cluster) {
         return SCHEDULE + cluster;
@@ -75,30 +70,8 @@ public final class Names {
         return id.startsWith(SCHEDULE) ? id.substring(SCHEDULE.length()) : "";
     }
 
-    /** Returns the ID of a workflow that fetches a worker's public key. */
-    public static String workerKeyWorkflow(String unique) {
-        return "worker-key/" + unique;
-    }
-
-    /** Returns the ID of a rehearsal, which does not lock the cluster. */
-    public static String rehearsalWorkflow(String cluster, String unique) {
-        return "rehearsal/" + cluster + "/" + unique;
-    }
-
     /** Returns the ID of a notification workflow, which does not lock the cluster. */
     public static String noticeWorkflow(String cluster, String unique) {
         return "notice/" + cluster + "/" + unique;
-    }
-
-    public static String kubeconfigWorkflow(String cluster, String unique) {
-        return "kubeconfig/" + cluster + "/" + unique;
-    }
-
-    public static String hostKeysWorkflow(String cluster, String unique) {
-        return "host-keys/" + cluster + "/" + unique;
-    }
-
-    public static String machinesWorkflow(String cluster, String unique) {
-        return "machines/" + cluster + "/" + unique;
     }
 }

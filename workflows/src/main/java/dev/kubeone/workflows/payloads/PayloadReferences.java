@@ -2,6 +2,7 @@ package dev.kubeone.workflows.payloads;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -9,9 +10,6 @@ import io.temporal.api.common.v1.Payload;
 import io.temporal.api.sdk.v1.ExternalStorageReference;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.ProtobufJsonPayloadConverter;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +29,7 @@ final class PayloadReferences {
     }
 
     static PayloadStore.Key key(String owner, byte[] bytes) {
-        return new PayloadStore.Key(owner, digest(bytes));
+        return new PayloadStore.Key(owner, Sha256.hex(bytes));
     }
 
     static Payload to(PayloadStore.Key key, long size) {
@@ -53,7 +51,7 @@ final class PayloadReferences {
             throw damaged(key, "its name is not a SHA-256 digest", null);
         }
         var bytes = store.get(key);
-        if (!digest(bytes).equals(key.sha256())) {
+        if (!Sha256.hex(bytes).equals(key.sha256())) {
             throw damaged(key, "its content does not match its digest", null);
         }
         try {
@@ -83,13 +81,5 @@ final class PayloadReferences {
                         why + " (" + key.sha256() + ")",
                         "restore the store from a backup, or terminate the run and start it again"),
                 cause);
-    }
-
-    private static String digest(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException every) {
-            throw new IllegalStateException("SHA-256 is not available", every);
-        }
     }
 }

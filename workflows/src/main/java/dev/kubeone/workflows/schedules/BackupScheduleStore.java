@@ -9,6 +9,7 @@ import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
 import dev.kubeone.workflows.payloads.LargePayloads;
 import dev.kubeone.workflows.trust.BackupScheduleProofs;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.api.common.v1.WorkflowType;
 import io.temporal.api.enums.v1.ScheduleOverlapPolicy;
@@ -24,9 +25,6 @@ import java.util.function.Supplier;
 public final class BackupScheduleStore {
 
     private static final String TYPE = ScheduledBackupWorkflow.class.getSimpleName();
-
-    /** Ends a firing that no worker takes, which would otherwise cause all later ones to be skipped. */
-    private static final long LONGEST_FIRING_SECONDS = 6 * 3600;
 
     private final ScheduleStore store;
     private final DataConverter converter;
@@ -50,7 +48,11 @@ public final class BackupScheduleStore {
                     .setWorkflowId(Names.backupSchedule(cluster))
                     .setWorkflowType(WorkflowType.newBuilder().setName(TYPE))
                     .setTaskQueue(TaskQueue.newBuilder().setName(taskQueue))
-                    .setWorkflowExecutionTimeout(Duration.newBuilder().setSeconds(LONGEST_FIRING_SECONDS))
+                    .setWorkflowExecutionTimeout(Duration.newBuilder()
+                            .setSeconds(WorkflowTypes.SCHEDULED_BACKUP
+                                    .timeout()
+                                    .apply(request)
+                                    .toSeconds()))
                     .setInput(encoded(request));
         });
     }

@@ -13,8 +13,8 @@ import java.util.Optional;
  */
 public final class BackupScheduleProofs {
 
-    /** Retention deletes backups. */
-    static final Role ROLE = Role.ADMIN;
+    /** The role does not depend on the input. */
+    static final Role ROLE = WorkflowTypes.SCHEDULED_BACKUP.roleOf(null);
 
     static final String TYPE = "ScheduledBackupWorkflow";
 

@@ -1,9 +1,8 @@
 package dev.kubeone.workflows.trust;
 
+import dev.kubeone.model.digest.Sha256;
 import io.temporal.api.common.v1.Payloads;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Computes the digest of a workflow's input from the exact bytes that the server stores. */
@@ -12,7 +11,7 @@ final class InputDigest {
 
     /** {@code sha256:…} over each payload's length and bytes. */
     static String of(Payloads input) {
-        var digest = sha256();
+        var digest = Sha256.create();
         for (var payload : input.getPayloadsList()) {
             var bytes = payload.getData().toByteArray();
             digest.update(
@@ -20,13 +19,5 @@ final class InputDigest {
             digest.update(bytes);
         }
         return "sha256:" + HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException every) {
-            throw new IllegalStateException("SHA-256 is not available", every);
-        }
     }
 }

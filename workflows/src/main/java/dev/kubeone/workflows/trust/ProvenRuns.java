@@ -1,14 +1,8 @@
 package dev.kubeone.workflows.trust;
 
-import dev.kubeone.model.backup.BackupRequest;
 import dev.kubeone.model.backup.ScheduledBackup;
-import dev.kubeone.model.etcd.DefragmentRequest;
-import dev.kubeone.model.etcd.DisarmRequest;
-import dev.kubeone.model.messages.HostKeysRequest;
-import dev.kubeone.model.messages.MachinesRequest;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
-import dev.kubeone.workflows.contract.BackupWorkflow;
 import dev.kubeone.workflows.contract.Names;
 import io.temporal.client.WorkflowClient;
 import java.time.Duration;
@@ -16,7 +10,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,10 +23,6 @@ final class ProvenRuns {
     private static final int REMEMBERED = 10_000;
     private static final String RECONCILE = "ReconcileWorkflow";
     private static final String NOTICE = "NoticeWorkflow";
-    private static final String HOST_KEYS = "HostKeysWorkflow";
-    private static final String MACHINES = "MachinesWorkflow";
-    private static final Set<String> DEFRAGMENT = Set.of("EtcdDefragmentWorkflow", "EtcdDefragmentAllWorkflow");
-    private static final String DISARM = "EtcdDisarmWorkflow";
 
     /** The maximum combined clock skew and request latency between client and server. */
     static final Duration FRESH = Duration.ofMinutes(5);
@@ -172,7 +161,7 @@ final class ProvenRuns {
 
     private String signed(String workflow, String run, RunStart start) {
         var proof = Proof.in(start.event().getHeader().getFieldsMap()).orElseThrow(NotProvenException::unsigned);
-        var proven = proof.proven(Roles.toStart(start.type(), decoded(start)), signatures);
+        var proven = proof.proven(requiredRole(start), signatures);
         proven.mustSay("a workflow of type", proven.statement().name(), start.type());
         proven.mustSay(
                 "input",
@@ -187,22 +176,9 @@ final class ProvenRuns {
         return proven.principal();
     }
 
-    private static @Nullable Object decoded(RunStart start) {
-        if (start.type().equals(BackupWorkflow.class.getSimpleName())) {
-            return start.input(BackupRequest.class);
-        }
-        if (start.type().equals(HOST_KEYS)) {
-            return start.input(HostKeysRequest.class);
-        }
-        if (DEFRAGMENT.contains(start.type())) {
-            return start.input(DefragmentRequest.class);
-        }
-        if (start.type().equals(DISARM)) {
-            return start.input(DisarmRequest.class);
-        }
-        if (start.type().equals(MACHINES)) {
-            return start.input(MachinesRequest.class);
-        }
-        return RunTypes.TYPES.contains(start.type()) ? start.input(RunRequest.class) : null;
+    private static Role requiredRole(RunStart start) {
+        var descriptor = WorkflowTypes.named(start.type())
+                .orElseThrow(() -> new NotProvenException("this worker has no workflow type " + start.type()));
+        return descriptor.roleOf(descriptor.input() == Void.class ? null : start.input(descriptor.input()));
     }
 }

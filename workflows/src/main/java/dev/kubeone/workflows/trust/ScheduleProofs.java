@@ -78,7 +78,7 @@ public final class ScheduleProofs {
     String principal(Action action, Signatures known) {
         var fields = action.header().getFieldsMap();
         var proof = Proof.in(fields).orElseThrow(NotProvenException::unsigned);
-        var role = Roles.toStart(RunTypes.SCHEDULED, action.request());
+        var role = WorkflowTypes.SCHEDULED_RECONCILE.roleOf(action.request());
         var voucher = fields.get(VOUCHER);
         if (voucher != null) {
             if (!vouchers.accepts(vouched(action, proof), voucher.getData().toStringUtf8())) {

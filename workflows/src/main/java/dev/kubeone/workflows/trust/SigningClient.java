@@ -40,7 +40,7 @@ public final class SigningClient extends WorkflowClientInterceptorBase {
                 "",
                 InputDigest.of(input),
                 UUID.randomUUID().toString());
-        var proof = Proof.of(statement, Roles.toStart(RunTypes.SCHEDULED, request), signer);
+        var proof = Proof.of(statement, WorkflowTypes.SCHEDULED_RECONCILE.roleOf(request), signer);
         return io.temporal.api.common.v1.Header.newBuilder()
                 .putAllFields(proof.into(Map.of()))
                 .build();
@@ -89,7 +89,10 @@ public final class SigningClient extends WorkflowClientInterceptorBase {
                     "",
                     digest(arguments),
                     UUID.randomUUID().toString());
-            var role = Roles.toStart(input.getWorkflowType(), arguments.length == 0 ? null : arguments[0]);
+            var role = WorkflowTypes.named(input.getWorkflowType())
+                    .orElseThrow(() ->
+                            new IllegalArgumentException(input.getWorkflowType() + " is not declared in WorkflowTypes"))
+                    .roleOf(arguments.length == 0 ? null : arguments[0]);
             return super.start(new WorkflowStartInput(
                     input.getWorkflowId(),
                     input.getWorkflowType(),

@@ -254,7 +254,7 @@ class ClusterRunIT {
                         KubeconfigWorkflow.class,
                         WorkflowOptions.newBuilder()
                                 .setTaskQueue(Names.TASK_QUEUE)
-                                .setWorkflowId(Names.kubeconfigWorkflow("kc", unique))
+                                .setWorkflowId("kubeconfig/kc/" + unique)
                                 .build());
     }
 

@@ -1,9 +1,9 @@
 package dev.kubeone.steps.addons.objects;
 
+import dev.kubeone.manifests.templates.CloudData;
+import dev.kubeone.manifests.templates.UserAddon;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.model.templates.CloudData;
-import dev.kubeone.model.templates.UserAddon;
 import java.util.List;
 
 /** What the addons directory requires, determined without rendering it. */

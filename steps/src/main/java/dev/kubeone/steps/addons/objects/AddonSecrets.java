@@ -1,11 +1,11 @@
 package dev.kubeone.steps.addons.objects;
 
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.manifests.templates.CloudData;
+import dev.kubeone.manifests.templates.ControllerCredentials;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.secret.SecretRef;
-import dev.kubeone.model.templates.CloudData;
-import dev.kubeone.model.templates.ControllerCredentials;
 import dev.kubeone.steps.secrets.CloudCredentials;
 import dev.kubeone.steps.secrets.MachineCredentials;
 import dev.kubeone.steps.secrets.Secrets;

@@ -3,8 +3,8 @@ package dev.kubeone.steps.addons.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.catalog.objects.KubeObject;
+import dev.kubeone.manifests.templates.TemplateData;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.templates.TemplateData;
 import java.util.Set;
 
 /**

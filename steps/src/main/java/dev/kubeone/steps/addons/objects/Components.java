@@ -2,14 +2,14 @@ package dev.kubeone.steps.addons.objects;
 
 import dev.kubeone.catalog.templates.TemplateEngine;
 import dev.kubeone.hosts.Redactor;
+import dev.kubeone.manifests.files.NamedFile;
+import dev.kubeone.manifests.templates.TemplateData;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.CertificateAuthority;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.beside.NamedFile;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.model.templates.TemplateData;
 import dev.kubeone.steps.secrets.Secrets;
 import java.util.List;
 import java.util.Map;

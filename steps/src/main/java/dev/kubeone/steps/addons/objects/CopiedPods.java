@@ -3,10 +3,10 @@ package dev.kubeone.steps.addons.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.catalog.objects.KubeObject;
+import dev.kubeone.manifests.templates.TemplateData;
+import dev.kubeone.manifests.templates.UserAddon;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.templates.ControllerCredentials;
-import dev.kubeone.model.templates.TemplateData;
-import dev.kubeone.model.templates.UserAddon;
 import java.util.Set;
 
 /** Changes the pods of an addon that replaces a cloud component, as KubeOne does. */
@@ -35,8 +35,7 @@ record CopiedPods(KubeOneCluster manifest) {
         }
         var bundle = manifest.certificateAuthority().bundle();
         if (!bundle.isEmpty() && lacks(template, CloudPods.CERTIFICATES)) {
-            template.withObject("/metadata/annotations")
-                    .put("kubeone.k8c.io/cabundle-hash", ControllerCredentials.sha256(bundle));
+            template.withObject("/metadata/annotations").put("kubeone.k8c.io/cabundle-hash", Sha256.hex(bundle));
             CloudPods.certificates(template, TemplateData.BUNDLE_FILE);
         }
         if (!manifest.cloudProvider().secretProviderClassName().isEmpty() && lacks(template, CloudPods.STORE)) {

@@ -35,7 +35,9 @@ public final class PruneKeptData implements RequestedStep<PruneKeptData.Inputs>,
             HostView host, Replacement replacement, long snapshotBytes, boolean survivor) {
         return Need.of(this, host, "of the earlier copies in /var/lib/etcd-kept, the newest two stay")
                 .inputs(new Inputs(replacement.work(), replacement.kept(), snapshotBytes, survivor))
-                .policy(300, 3, true)
+                .timeoutSeconds(300)
+                .attempts(3)
+                .skippable()
                 .planned();
     }
 

@@ -30,7 +30,7 @@ public final class ReplaceEtcdData implements HostStep<ReplaceEtcdData.Inputs>, 
     public Optional<PlannedStep> planned(HostView host, Replacement replacement) {
         return Need.of(this, host, "the current data is kept in " + replacement.kept())
                 .inputs(new Inputs(host.nodeName(), replacement.work(), replacement.kept(), replacement.generation()))
-                .policy(1800, 4, false)
+                .timeoutSeconds(1800)
                 .planned();
     }
 

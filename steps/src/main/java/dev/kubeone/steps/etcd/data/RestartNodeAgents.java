@@ -30,7 +30,9 @@ public final class RestartNodeAgents implements HostStep<RestartNodeAgents.Input
     public Optional<PlannedStep> planned(HostView host) {
         return Need.of(this, host, "their caches may contain objects that no longer exist")
                 .inputs(new Inputs(host.nodeName(), host.controlPlane()))
-                .policy(900, 3, true)
+                .timeoutSeconds(900)
+                .attempts(3)
+                .skippable()
                 .mayInterrupt()
                 .planned();
     }

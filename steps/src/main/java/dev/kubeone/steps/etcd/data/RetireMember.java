@@ -33,7 +33,8 @@ public final class RetireMember implements HostStep<RetireMember.Inputs>, Script
                         host,
                         "its data is kept in " + replacement.kept() + "; the next apply joins the host again")
                 .inputs(new Inputs(host.nodeName(), replacement.kept()))
-                .policy(1800, 4, true)
+                .timeoutSeconds(1800)
+                .skippable()
                 .mayInterrupt()
                 .planned();
     }

@@ -30,7 +30,8 @@ public final class StartControlPlane implements HostStep<StartControlPlane.Input
     public Optional<PlannedStep> planned(HostView host, Replacement replacement, ExpectedData expected) {
         return Need.of(this, host, "the API server and the controllers start with empty caches")
                 .inputs(new Inputs(replacement.work(), expected))
-                .policy(1200, 3, false)
+                .timeoutSeconds(1200)
+                .attempts(3)
                 .planned();
     }
 

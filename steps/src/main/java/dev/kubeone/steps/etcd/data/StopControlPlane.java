@@ -30,7 +30,7 @@ public final class StopControlPlane implements HostStep<StopControlPlane.Inputs>
     public Optional<PlannedStep> planned(HostView host, boolean unlessQuorum) {
         return Need.of(this, host, "its etcd data is replaced; other pods keep running")
                 .inputs(new Inputs(host.nodeName(), unlessQuorum))
-                .policy(240, 4, false)
+                .timeoutSeconds(240)
                 .mayInterrupt()
                 .planned();
     }

@@ -29,7 +29,7 @@ public final class CheckEtcdWrites implements ClusterStep<CheckEtcdWrites.Inputs
     public Optional<PlannedStep> needed(ClusterView view) {
         return EtcdQuota.exceeded(view)
                 ? Need.of(this, "later steps write to the Kubernetes API")
-                        .policy(300, 4, false)
+                        .timeoutSeconds(300)
                         .planned()
                 : Optional.empty();
     }

@@ -22,7 +22,7 @@ public final class CompactEtcd implements ClusterStep<CompactEtcd.Inputs> {
     public Optional<PlannedStep> needed(ClusterView view) {
         return EtcdQuota.exceeded(view)
                 ? Need.of(this, "etcd has exceeded its quota and is read-only (alarm NOSPACE)")
-                        .policy(1800, 4, false)
+                        .timeoutSeconds(1800)
                         .planned()
                 : Optional.empty();
     }

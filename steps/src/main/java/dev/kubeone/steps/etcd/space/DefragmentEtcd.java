@@ -27,7 +27,7 @@ public final class DefragmentEtcd implements ClusterStep<DefragmentEtcd.Inputs> 
     public Optional<PlannedStep> needed(ClusterView view) {
         return EtcdQuota.exceeded(view)
                 ? Need.of(this, "only defragmentation shrinks the database files")
-                        .policy(3600, 4, false)
+                        .timeoutSeconds(3600)
                         .mayInterrupt()
                         .mayBeForced()
                         .planned()

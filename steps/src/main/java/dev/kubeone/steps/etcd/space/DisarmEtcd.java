@@ -24,7 +24,7 @@ public final class DisarmEtcd implements ClusterStep<DisarmEtcd.Inputs> {
     public Optional<PlannedStep> needed(ClusterView view) {
         return EtcdQuota.exceeded(view)
                 ? Need.of(this, "etcd rejects writes until the alarm is disarmed")
-                        .policy(300, 4, false)
+                        .timeoutSeconds(300)
                         .planned()
                 : Optional.empty();
     }

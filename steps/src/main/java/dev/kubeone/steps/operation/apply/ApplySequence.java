@@ -8,6 +8,7 @@ import dev.kubeone.steps.operation.adopt.AdoptSequence;
 import dev.kubeone.steps.operation.install.InstallSequence;
 import dev.kubeone.steps.operation.upgrade.UpgradeSequence;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.repair.MixedEtcd;
 import dev.kubeone.steps.repair.Repair;
 import dev.kubeone.steps.sequence.ClusterFindings;
@@ -17,10 +18,7 @@ import dev.kubeone.steps.step.Step;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Converges a cluster to its manifest in one plan. After any repair and any change of the endpoint, it upgrades nodes, because a joining kubelet must not be newer
- * than an API server. It then joins hosts, repairs drift and removes hosts.
- */
+/** Converges a cluster to its manifest in one plan. {@link #outline} lists the phases in their order. */
 public final class ApplySequence implements Sequence {
     private final AdoptSequence adoption = new AdoptSequence();
     private final InstallSequence install = new InstallSequence();
@@ -59,43 +57,96 @@ public final class ApplySequence implements Sequence {
 
     @Override
     public Outline outline(ClusterView view) {
-        var outline = new OutlineBuilder(view);
-        if (onlyDrift) {
-            var reliable = MixedEtcd.reliable(view);
-            return converge(reliable, new Needs(false, false, false), outline.at(reliable, ""));
-        }
-        if (Needs.of(view).creates() || InstallSequence.preparesOnly(view)) {
+        if (!onlyDrift && (Needs.of(view).creates() || InstallSequence.preparesOnly(view))) {
             return install.outline(view);
         }
-        var repair = new Repair(view);
-        repair.outline(outline);
-        var after = repair.after();
-        endpoint.outline(after, outline.at(after, ""));
-        return converge(after, Needs.of(after), outline.at(after, ""));
+        var phases = new Phases(view);
+        phases.repairControlPlanes();
+        phases.changeEndpoint();
+        phases.adoptHosts();
+        // A joining kubelet must not be newer than an API server.
+        phases.upgradeNodes();
+        phases.configureAndJoinHosts();
+        phases.checkCluster();
+        phases.removeHosts();
+        phases.reportFindings();
+        return phases.outline.outline();
     }
 
-    private Outline converge(ClusterView view, Needs needs, OutlineBuilder outline) {
-        var upgrades = needs.upgrades();
-        var joins = needs.joins();
-        // A worker that was down during the adoption is adopted when it returns.
-        if (adopts(view) || (!onlyDrift && !Ownership.isForeign(view))) {
-            adoption.adopt(view, outline);
-        } else if (Ownership.isForeign(view)) {
-            outline.found(ClusterFindings.notAdopted(view));
+    /** Each phase adds its stages, and leaves the state that the following phases plan with. */
+    private final class Phases {
+        private final OutlineBuilder outline;
+        /** The cluster, after the repairs once they are planned. */
+        private ClusterView view;
+        /** The hosts that the run configures, with the facts that are expected after the upgrade. */
+        private ClusterView configured;
+
+        private Needs needs = new Needs(false, false, false);
+
+        Phases(ClusterView observed) {
+            view = onlyDrift ? MixedEtcd.reliable(observed) : observed;
+            configured = view;
+            outline = new OutlineBuilder(view);
         }
-        var waiting = InstallSequence.waiting(view);
-        var nodes = view.only(
-                view.hosts().stream().filter(host -> !waiting.contains(host)).toList());
-        var picture = upgrades ? view.seeing(upgrade.move(nodes, outline).facts()) : view;
-        // If the run does not join hosts, a host that is not a node is reported as a finding.
-        var present = joins ? picture : picture.only(nodes.hosts());
-        install.complete(present, outline.at(present, ""), upgrades);
-        if (joins) {
-            install.checkJoined(outline, waiting);
+
+        void repairControlPlanes() {
+            if (!onlyDrift) {
+                var repair = new Repair(view);
+                repair.outline(outline);
+                view = repair.after();
+                needs = Needs.of(view);
+            }
         }
-        install.checkDeployed(present, outline, joins ? waiting : List.of());
-        new LeavingHosts(view).outline(outline);
-        ClusterFindings.of(joins ? nodes : view).forEach(outline::found);
-        return outline.outline();
+
+        void changeEndpoint() {
+            if (!onlyDrift) {
+                endpoint.outline(view, outline.at(view, ""));
+                outline.at(view, "");
+            }
+        }
+
+        /** A worker node that was down during the adoption is adopted when it returns. */
+        void adoptHosts() {
+            if (adopts(view) || (!onlyDrift && !Ownership.isForeign(view))) {
+                adoption.adopt(view, outline);
+            } else if (Ownership.isForeign(view)) {
+                outline.found(ClusterFindings.notAdopted(view));
+            }
+        }
+
+        void upgradeNodes() {
+            var upgraded = needs.upgrades()
+                    ? view.seeing(upgrade.move(nodes(), outline).facts())
+                    : view;
+            // If the run does not join hosts, a host that is not a node is reported as a finding.
+            configured = needs.joins() ? upgraded : upgraded.only(nodes().hosts());
+        }
+
+        void configureAndJoinHosts() {
+            install.complete(configured, outline.at(configured, ""), needs.upgrades());
+        }
+
+        void checkCluster() {
+            var joined = needs.joins() ? InstallSequence.waiting(view) : List.<HostView>of();
+            if (needs.joins()) {
+                install.checkJoined(outline, joined);
+            }
+            install.checkDeployed(configured, outline, joined);
+        }
+
+        void removeHosts() {
+            new LeavingHosts(view).outline(outline);
+        }
+
+        void reportFindings() {
+            ClusterFindings.of(needs.joins() ? nodes() : view).forEach(outline::found);
+        }
+
+        private ClusterView nodes() {
+            var waiting = InstallSequence.waiting(view);
+            return view.only(view.hosts().stream()
+                    .filter(host -> !waiting.contains(host))
+                    .toList());
+        }
     }
 }

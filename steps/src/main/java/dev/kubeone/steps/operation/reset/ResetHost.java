@@ -78,7 +78,9 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
                                 podSubnets(view),
                                 view.options(RunKind.ResetOptions.class).removeBinaries() ? "remove" : "keep",
                                 !host.facts().reachable()))
-                        .policy(900, 3, true)
+                        .timeoutSeconds(900)
+                        .attempts(3)
+                        .skippable()
                         .mayInterrupt()
                         .planned();
     }

@@ -120,7 +120,8 @@ final class AfterRestore {
         if (backup.kubernetesVersion().equals(view.version())) {
             return Need.of(addons, host, "control planes that join would get the backup's settings")
                     .inputs(new RestoreAddons.Inputs(new KubeadmConfig(view).init(host), "kubeadm-config"))
-                    .policy(180, 4, true)
+                    .timeoutSeconds(180)
+                    .skippable()
                     .planned();
         }
         var proxy = view.manifest().clusterNetwork().kubeProxy().skipInstallation() ? "" : " kube-proxy-image";
@@ -130,7 +131,8 @@ final class AfterRestore {
                         Difference.of("version of kubeadm's objects", backup.kubernetesVersion(), view.version()))
                 .inputs(new RestoreAddons.Inputs(
                         new KubeadmConfig(view).init(host), "kubeadm-config kubelet-config coredns" + proxy))
-                .policy(180, 4, true)
+                .timeoutSeconds(180)
+                .skippable()
                 .planned();
     }
 }

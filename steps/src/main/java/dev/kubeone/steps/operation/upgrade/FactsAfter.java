@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.upgrade;
 
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -14,7 +15,6 @@ import dev.kubeone.steps.kubernetes.Cordon;
 import dev.kubeone.steps.packages.Repositories;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.versions.UpgradePath;
 import java.util.HashMap;
 import java.util.List;
@@ -80,7 +80,7 @@ final class FactsAfter {
         var list = new Repositories(at.manifest(), view).kubernetesList();
         if (!list.isEmpty()) {
             var repositories = view.family().packages().orElseThrow().repositories();
-            files.put(repositories.kubernetes().path(), ManagedFiles.digest(list));
+            files.put(repositories.kubernetes().path(), Sha256.hex(list));
         }
         if (view.controlPlane()) {
             ControlPlaneFiles.of(at.manifest(), at.files()).forEach(file -> files.put(file.path(), file.digest()));

@@ -51,7 +51,7 @@ public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptSt
                         KubernetesPrograms.of(view, host, view.version(), packages),
                         repositories.kubernetes(),
                         images(view, host)))
-                .policy(1800, 4, false)
+                .timeoutSeconds(1800)
                 .planned();
     }
 

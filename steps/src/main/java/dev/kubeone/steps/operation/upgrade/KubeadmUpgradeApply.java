@@ -47,7 +47,8 @@ public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.I
                 ? Optional.empty()
                 : Need.of(this, host, differences)
                         .inputs(inputs(view, host))
-                        .policy(1500, 3, false)
+                        .timeoutSeconds(1500)
+                        .attempts(3)
                         .mayInterrupt()
                         .planned();
     }

@@ -44,7 +44,8 @@ public final class KubeadmUpgradeNode implements HostStep<KubeadmUpgradeNode.Inp
                 ? Optional.empty()
                 : Need.of(this, host, differences)
                         .inputs(inputs(view, host))
-                        .policy(1500, 3, false)
+                        .timeoutSeconds(1500)
+                        .attempts(3)
                         .mayInterrupt(host.controlPlane())
                         .planned();
     }

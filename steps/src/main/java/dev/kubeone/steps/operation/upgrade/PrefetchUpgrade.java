@@ -62,7 +62,7 @@ public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, 
                         "",
                         AT_ONCE,
                         host.controlPlane() ? featureGates(view) : ""))
-                .policy(1800, 4, false)
+                .timeoutSeconds(1800)
                 .planned();
     }
 

@@ -3,7 +3,7 @@ package dev.kubeone.steps.addons.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.objects.KubeObject;
-import dev.kubeone.model.manifest.reading.ManifestReader;
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.steps.Example;
 import java.util.List;

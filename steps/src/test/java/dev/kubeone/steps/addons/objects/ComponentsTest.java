@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.manifests.files.NamedFile;
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.beside.NamedFile;
-import dev.kubeone.model.manifest.reading.ManifestReader;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.PackedAddons;

@@ -2,8 +2,8 @@ package dev.kubeone.steps.addons.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.reading.ManifestReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.kubeone.steps.etcd.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.manifests.images.ClusterImages;
 import dev.kubeone.model.facts.ClusterFacts;
-import dev.kubeone.model.images.ClusterImages;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;

@@ -1,0 +1,118 @@
+package dev.kubeone.manifests.files;
+
+import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.model.beside.FileRefusedException;
+import dev.kubeone.model.beside.FileText;
+import dev.kubeone.model.beside.RelativeFiles;
+import dev.kubeone.model.manifest.HelmRelease;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import java.util.List;
+
+/** Validates every file that a manifest references and reports problems at the referencing field. */
+public final class FilesCheck {
+    /** The maximum size in bytes of a packaged chart that is sent to the worker. */
+    public static final int LARGEST_CHART = 8_000_000;
+
+    private static final int LARGEST_CHART_FILE = 256_000;
+
+    private final RelativeFiles files;
+    private final Findings findings;
+
+    public FilesCheck(RelativeFiles files, Findings findings) {
+        this.files = files;
+        this.findings = findings;
+    }
+
+    public void check(KubeOneCluster cluster) {
+        NamedFile.of(cluster).stream()
+                .filter(file -> !findings.unread(file.field()))
+                .forEach(this::check);
+        charts(cluster.helmReleases());
+        String addons = cluster.addons() != null && cluster.addons().enable()
+                ? cluster.addons().path()
+                : "";
+        if (!addons.isEmpty() && !findings.unread("addons.path")) {
+            refusable("addons.path", addons, () -> {
+                secretsShown(files.folder(addons));
+                files.hidden(addons)
+                        .forEach(name -> findings.warning(
+                                "addons.path",
+                                "contains the hidden file " + name + ", which is not applied. Rename it to apply it"));
+            });
+        }
+    }
+
+    private void secretsShown(List<String> names) {
+        if (!names.isEmpty()) {
+            findings.warning(
+                    "addons.path",
+                    "contains a Secret in " + String.join(", ", names)
+                            + ". Addons are stored unencrypted in the workflow history, so anyone who can read the history "
+                            + "can read the Secret. Create it from within the cluster instead");
+        }
+    }
+
+    /** A chart without a repository or URL is a directory or archive relative to the manifest. */
+    private void charts(List<HelmRelease> releases) {
+        for (int i = 0; i < releases.size(); i++) {
+            HelmRelease release = releases.get(i);
+            String field = NamedFile.helmChart(i);
+            if (release.besideManifest()
+                    && !findings.unread(field)
+                    && !findings.unread("helmReleases[" + i + "].repoURL")) {
+                boolean packed = release.chart().endsWith(".tgz");
+                String suffix = packed ? "" : "/Chart.yaml";
+                refusable(
+                        field,
+                        release.chart() + suffix,
+                        () -> files.read(
+                                located(field, release.chart() + suffix), packed ? LARGEST_CHART : LARGEST_CHART_FILE));
+            }
+        }
+    }
+
+    private void check(NamedFile file) {
+        refusable(file.field(), file.path(), () -> {
+            boolean values = file.kind() == FileKind.HELM_VALUES;
+            files.read(
+                            values ? located(file.field(), file.path()) : file.path(),
+                            file.kind().largest())
+                    .map(FileText::of)
+                    .ifPresent(values ? text -> values(file, new ValuesFile(text)) : text -> content(file, text));
+        });
+    }
+
+    private String located(String field, String path) {
+        RelativeFiles.Located located = files.locate(path);
+        if (!located.warning().isEmpty()) {
+            findings.warning(field, path + " " + located.warning());
+        }
+        return located.path();
+    }
+
+    private void refusable(String field, String path, Runnable look) {
+        try {
+            look.run();
+        } catch (FileRefusedException refused) {
+            findings.problem(field, path + " " + refused.getMessage(), refused.hint());
+        }
+    }
+
+    private void content(NamedFile file, String text) {
+        if (!file.kind().holds(text)) {
+            findings.problem(
+                    file.field(), file.path() + " is not " + file.kind().expects(), "");
+        }
+    }
+
+    private void values(NamedFile file, ValuesFile values) {
+        values.problem()
+                .ifPresentOrElse(
+                        why -> findings.problem(
+                                file.field(),
+                                file.path() + " is not " + file.kind().expects() + " (" + why + ")",
+                                ""),
+                        () -> values.warnings()
+                                .forEach(warning -> findings.warning(file.field(), file.path() + " " + warning)));
+    }
+}

@@ -1,0 +1,5 @@
+/** Rendering of worker sets as MachineDeployments. */
+@NullMarked
+package dev.kubeone.manifests.machines;
+
+import org.jspecify.annotations.NullMarked;

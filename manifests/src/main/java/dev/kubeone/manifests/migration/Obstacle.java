@@ -1,0 +1,18 @@
+package dev.kubeone.manifests.migration;
+
+import dev.kubeone.manifests.schema.Finding;
+
+/**
+ * A problem that prevents a migration.
+ *
+ * @param line the 1-based line in the original text
+ * @param column the 1-based column
+ * @param path the YAML path, or "" for the whole file
+ * @param message the problem, without a trailing period
+ * @param hint the suggested fix, or ""
+ */
+public record Obstacle(int line, int column, String path, String message, String hint) {
+    static Obstacle of(Finding finding) {
+        return new Obstacle(finding.line(), finding.column(), finding.path(), finding.message(), finding.hint());
+    }
+}

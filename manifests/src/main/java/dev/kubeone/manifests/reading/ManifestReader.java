@@ -1,0 +1,179 @@
+package dev.kubeone.manifests.reading;
+
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.manifests.fields.ClusterDefaults;
+import dev.kubeone.manifests.fields.ClusterFields;
+import dev.kubeone.manifests.files.FilesCheck;
+import dev.kubeone.manifests.gaps.Gap;
+import dev.kubeone.manifests.gaps.Gaps;
+import dev.kubeone.manifests.migration.ManifestVersion;
+import dev.kubeone.manifests.migration.Migrated;
+import dev.kubeone.manifests.migration.Migration;
+import dev.kubeone.manifests.migration.MigrationRefusedException;
+import dev.kubeone.manifests.rules.Rules;
+import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.YamlPath;
+import dev.kubeone.manifests.schema.YamlTree;
+import dev.kubeone.manifests.terraform.TerraformFile;
+import dev.kubeone.model.beside.RelativeFiles;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.yaml.snakeyaml.nodes.Node;
+
+/**
+ * Parses a manifest, validates all fields and rules, applies defaults, and reports all problems together. Never throws
+ * on invalid input, and uses bounded time and memory.
+ */
+public final class ManifestReader {
+    /** A placeholder for an inline secret that is not sealed yet. It passes validation but cannot be resolved. */
+    public static final String UNSEALED = "sealed:unsealed";
+
+    private final Optional<String> text;
+    private final String name;
+    private final Overlay overlay;
+    private final RelativeFiles files;
+
+    private ManifestReader(Optional<String> text, String name, Overlay overlay, RelativeFiles files) {
+        this.text = text;
+        this.name = name;
+        this.overlay = overlay;
+        this.files = files;
+    }
+
+    /** Creates a reader for a text named {@code kubeone.yaml}, with no overlay and no access to referenced files. */
+    public static ManifestReader of(String text) {
+        return of(Optional.of(text));
+    }
+
+    /** Like {@link #of(String)}, for UTF-8 bytes. */
+    public static ManifestReader of(byte[] content) {
+        try {
+            return of(StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(content))
+                    .toString());
+        } catch (CharacterCodingException notUtf8) {
+            return of(Optional.empty());
+        }
+    }
+
+    private static ManifestReader of(Optional<String> text) {
+        return new ManifestReader(text, "kubeone.yaml", Overlay.NONE, RelativeFiles.NOBODY_LOOKS);
+    }
+
+    /** Sets the file name used in messages. */
+    public ManifestReader named(String file) {
+        return new ManifestReader(text, file, overlay, files);
+    }
+
+    /** Merges the Terraform output into the manifest. */
+    public ManifestReader over(TerraformFile terraform) {
+        return new ManifestReader(text, name, new Overlay(terraform, overlay.credentials(), overlay.node()), files);
+    }
+
+    /** Uses the entries of a credentials file, keyed by name. */
+    public ManifestReader with(Map<String, String> credentials) {
+        return new ManifestReader(text, name, new Overlay(overlay.terraform(), credentials, overlay.node()), files);
+    }
+
+    /** Replaces the manifest's name, hosts and provider with those of a single-node cluster. */
+    public ManifestReader on(SingleNode node) {
+        return new ManifestReader(
+                text, name, new Overlay(overlay.terraform(), overlay.credentials(), Optional.of(node)), files);
+    }
+
+    /** Provides access to the files that the manifest references. */
+    public ManifestReader beside(RelativeFiles beside) {
+        return new ManifestReader(text, name, overlay, beside);
+    }
+
+    public ReadResult read() {
+        return read((cluster, findings) -> {});
+    }
+
+    /** @param further a check that runs if the manifest has no other problems */
+    public ReadResult read(BiConsumer<KubeOneCluster, Findings> further) {
+        return text.map(manifest -> read(manifest, further))
+                .orElseGet(() -> ReadResult.refused(
+                        new Problem(name, 1, 1, "", "the file is not valid UTF-8", "Save it as UTF-8")));
+    }
+
+    private ReadResult read(String manifest, BiConsumer<KubeOneCluster, Findings> further) {
+        SecretLeaves secrets = new SecretLeaves();
+        Findings findings = new Findings(secrets::kept).with(files);
+        Optional<Node> root = YamlTree.parse(manifest, findings);
+        return root.filter(Header::isOld).isPresent()
+                ? migrated(manifest, further)
+                : reading(root, findings, secrets, further);
+    }
+
+    private ReadResult migrated(String manifest, BiConsumer<KubeOneCluster, Findings> further) {
+        try {
+            Migrated migrated = Migration.migrate(manifest, ManifestVersion.CURRENT);
+            SecretLeaves secrets = new SecretLeaves();
+            Findings findings = new Findings(secrets::kept, migrated.text()::original).with(files);
+            Optional<Node> root = YamlTree.parse(migrated.text().text(), findings);
+            return OldManifest.withMigrationNotes(reading(root, findings, secrets, further), migrated, name);
+        } catch (MigrationRefusedException refused) {
+            return OldManifest.refused(refused, name);
+        }
+    }
+
+    private static KubeOneCluster manifest(Node root, boolean newer, Findings findings) {
+        if (newer) {
+            Beta3.checkEndpoint(root, findings);
+        }
+        findings.seen(YamlPath.ROOT, root);
+        KubeOneCluster read = ClusterFields.SHAPE.read(root, YamlPath.ROOT, findings);
+        findings.reportExposedSecrets();
+        KubeOneCluster filled = ClusterDefaults.filled(read, KubernetesReleases.bundled());
+        Rules.all().forEach(rule -> rule.check(filled, findings));
+        new FilesCheck(findings.files(), findings).check(filled);
+        if (findings.problems().isEmpty()) {
+            reportGaps(filled, findings);
+        }
+        return filled;
+    }
+
+    /**
+     * Plans report gaps with non-default values. Explicitly set defaults are visible only in the file, so they are
+     * reported here.
+     */
+    private static void reportGaps(KubeOneCluster cluster, Findings findings) {
+        for (Gap gap :
+                Gaps.askedByDefault(cluster, pattern -> findings.first(pattern).isPresent())) {
+            findings.first(gap.path()).ifPresent(path -> findings.warning(path, gap.explanation()));
+        }
+    }
+
+    /** Reads the current version, or a newer one to the extent that it is equivalent. */
+    private ReadResult reading(
+            Optional<Node> root,
+            Findings findings,
+            SecretLeaves secrets,
+            BiConsumer<KubeOneCluster, Findings> further) {
+        boolean newer = root.filter(Beta3::is).isPresent();
+        Optional<KubeOneCluster> cluster = root.map(node -> Beta3.asBeta2(node, findings))
+                .filter(node -> Header.isManifest(node, findings))
+                .map(node -> overlay.over(node, findings))
+                .map(node -> manifest(node, newer, findings));
+        cluster.filter(any -> findings.problems().isEmpty()).ifPresent(valid -> further.accept(valid, findings));
+        SourceLocations places = new SourceLocations(name, overlay.terraform().name());
+        List<Problem> problems = findings.problems().stream()
+                .filter(places.first())
+                .map(places::problem)
+                .map(problem -> overlay.terraform().name().isEmpty() ? TerraformHints.advised(problem) : problem)
+                .toList();
+        List<String> warnings = findings.warnings().stream()
+                .filter(places.first())
+                .map(places::warning)
+                .toList();
+        return new ReadResult(problems.isEmpty() ? cluster.orElseThrow() : null, problems, warnings, secrets);
+    }
+}

@@ -1,0 +1,180 @@
+package dev.kubeone.manifests.rules;
+
+import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.model.manifest.CloudProvider;
+import dev.kubeone.model.manifest.DynamicWorker;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.NodeSet;
+import java.util.List;
+import java.util.Set;
+
+/** Rules about machines and node sets. */
+final class MachineRules {
+    private static final String PROFILES_DOMAIN = "cluster.local";
+    private static final String PROFILE_ANNOTATION = "k8c.io/operating-system-profile";
+    /** The profiles in deploy/osps/default of kubermatic/operating-system-manager. */
+    private static final Set<String> DEFAULT_PROFILES =
+            Set.of("osp-amzn2", "osp-flatcar", "osp-flatcar-cloud-init", "osp-rhel", "osp-rockylinux", "osp-ubuntu");
+
+    static final List<Rule> ALL = List.of(
+            new Rule(
+                    "NodeSetProvider",
+                    "`controlPlane.nodeSets` requires the `controlPlane` block of the hetzner, kubevirt or "
+                            + "openstack provider.",
+                    List.of(
+                            "controlPlane.nodeSets",
+                            "cloudProvider.hetzner.controlPlane",
+                            "cloudProvider.kubevirt.controlPlane",
+                            "cloudProvider.openstack.controlPlane"),
+                    MachineRules::nodeSetProvider),
+            new Rule(
+                    "OddNodeSets",
+                    "The total number of machines in `controlPlane.nodeSets` must be odd.",
+                    List.of("controlPlane.nodeSets", "controlPlane.nodeSets[].replicas"),
+                    MachineRules::oddNodeSets),
+            new Rule(
+                    "NoMachinesWithoutProvider",
+                    "The `none` provider does not support `machineController.deploy` or "
+                            + "`operatingSystemManager.deploy`.",
+                    List.of("machineController.deploy", "operatingSystemManager.deploy"),
+                    MachineRules::noMachinesWithoutProvider),
+            new Rule(
+                    "SystemManagerNeedsController",
+                    "`operatingSystemManager.deploy` requires machine-controller.",
+                    List.of("operatingSystemManager.deploy", "machineController.deploy"),
+                    MachineRules::systemManagerNeedsController),
+            new Rule(
+                    "DynamicWorkersNeedController",
+                    "`dynamicWorkers` requires machine-controller or `clusterAPI`.",
+                    List.of("dynamicWorkers", "dynamicWorkers[].clusterAPI", "machineController.deploy"),
+                    MachineRules::dynamicWorkersNeedController),
+            new Rule(
+                    "DistinctWorkerSets",
+                    "Names must be unique within `dynamicWorkers` and within `controlPlane.nodeSets`.",
+                    List.of("dynamicWorkers[].name", "controlPlane.nodeSets[].name"),
+                    MachineRules::distinctWorkerSets),
+            new Rule(
+                    "ServiceDomainOfMachines",
+                    "`clusterNetwork.serviceDomainName` should be `cluster.local` if `dynamicWorkers` use a default profile of"
+                            + " operating-system-manager (warning).",
+                    List.of("clusterNetwork.serviceDomainName", "dynamicWorkers"),
+                    MachineRules::serviceDomainOfMachines));
+
+    private MachineRules() {}
+
+    /** Only some providers can provision control plane machines. */
+    private static void nodeSetProvider(KubeOneCluster cluster, Findings findings) {
+        CloudProvider provider = cluster.cloudProvider();
+        boolean hetzner = provider.hetzner() != null && provider.hetzner().controlPlane() != null;
+        boolean kubevirt = provider.kubevirt() != null && provider.kubevirt().controlPlane() != null;
+        boolean openstack = provider.openstack() != null && provider.openstack().controlPlane() != null;
+        boolean sets = !cluster.controlPlane().nodeSets().isEmpty();
+        if (sets && !hetzner && !kubevirt && !openstack && !findings.unreadWithin("cloudProvider")) {
+            findings.problem(
+                    "controlPlane.nodeSets",
+                    "the provider is not configured to provision control plane machines",
+                    "Use controlPlane.hosts, or set the controlPlane block of hetzner, kubevirt or openstack");
+        }
+    }
+
+    /** An even number of etcd members tolerates no more failures than one member fewer. */
+    private static void oddNodeSets(KubeOneCluster cluster, Findings findings) {
+        int machines = cluster.controlPlane().nodeSets().stream()
+                .mapToInt(NodeSet::replicas)
+                .sum();
+        if (machines > 0 && machines % 2 == 0 && !findings.unreadWithin("controlPlane.nodeSets")) {
+            findings.problem(
+                    "controlPlane.nodeSets",
+                    "the number of control plane machines must be odd, got " + machines,
+                    "Use 1, 3 or 5");
+        }
+    }
+
+    /** Machines cannot be provisioned without a cloud provider. */
+    private static void noMachinesWithoutProvider(KubeOneCluster cluster, Findings findings) {
+        if (!cluster.cloudProvider().name().equals("none")) {
+            return;
+        }
+        if (Boolean.TRUE.equals(cluster.machineController().deploy())) {
+            findings.problem("machineController.deploy", "is not supported with the none provider", "Remove the field");
+        }
+        if (Boolean.TRUE.equals(cluster.operatingSystemManager().deploy())) {
+            findings.problem(
+                    "operatingSystemManager.deploy", "is not supported with the none provider", "Remove the field");
+        }
+    }
+
+    /** operating-system-manager configures the machines that machine-controller provisions. */
+    private static void systemManagerNeedsController(KubeOneCluster cluster, Findings findings) {
+        boolean manager = Boolean.TRUE.equals(cluster.operatingSystemManager().deploy());
+        boolean controller = Boolean.TRUE.equals(cluster.machineController().deploy());
+        boolean none = cluster.cloudProvider().name().equals("none");
+        if (manager && !controller && !none && !findings.unreadWithin("machineController")) {
+            findings.problem(
+                    "operatingSystemManager.deploy",
+                    "operating-system-manager requires machine-controller",
+                    "Deploy both or neither");
+        }
+    }
+
+    /** Dynamic workers are provisioned only by machine-controller or Cluster API. */
+    private static void dynamicWorkersNeedController(KubeOneCluster cluster, Findings findings) {
+        boolean controller = Boolean.TRUE.equals(cluster.machineController().deploy());
+        boolean unsure = findings.unreadWithin("machineController") || findings.unreadWithin("cloudProvider");
+        boolean needed = cluster.dynamicWorkers().stream().anyMatch(DynamicWorker::ofMachineController);
+        if (needed && !controller && !unsure) {
+            findings.problem(
+                    "dynamicWorkers",
+                    "requires machine-controller, which is not deployed",
+                    "Use staticWorkers, set machineController.deploy, or reference Cluster API templates under "
+                            + "clusterAPI");
+        }
+    }
+
+    /** MachineDeployments and node sets are identified by name. */
+    private static void distinctWorkerSets(KubeOneCluster cluster, Findings findings) {
+        unique(
+                "dynamicWorkers",
+                cluster.dynamicWorkers().stream().map(DynamicWorker::name).toList(),
+                findings);
+        unique(
+                "controlPlane.nodeSets",
+                cluster.controlPlane().nodeSets().stream().map(NodeSet::name).toList(),
+                findings);
+    }
+
+    private static void unique(String path, List<String> names, Findings findings) {
+        for (int i = 0; i < names.size(); i++) {
+            int first = names.indexOf(names.get(i));
+            if (!names.get(i).isEmpty() && first < i) {
+                findings.problem(
+                        path + "[" + i + "].name", path + "[" + first + "] has the same name", "Choose another name");
+            }
+        }
+    }
+
+    /** Warns that the default profiles of operating-system-manager hard-code the kubelet's {@code clusterDomain}. */
+    private static void serviceDomainOfMachines(KubeOneCluster cluster, Findings findings) {
+        String domain = cluster.clusterNetwork().serviceDomainName();
+        List<String> sets = cluster.dynamicWorkers().stream()
+                .filter(MachineRules::usesDefaultProfile)
+                .map(DynamicWorker::name)
+                .toList();
+        if (!sets.isEmpty() && !domain.isEmpty() && !domain.equals(PROFILES_DOMAIN)) {
+            findings.warning(
+                    "clusterNetwork.serviceDomainName",
+                    "pods on the machines of " + String.join(", ", sets) + " will not resolve short Service names,"
+                            + " because the default profiles of operating-system-manager always use " + PROFILES_DOMAIN
+                            + ". Create an OperatingSystemProfile with \"clusterDomain: " + domain
+                            + "\" and select it with " + PROFILE_ANNOTATION + " in providerSpec.annotations");
+        }
+    }
+
+    private static boolean usesDefaultProfile(DynamicWorker set) {
+        if (!set.ofMachineController()) {
+            return false;
+        }
+        String profile = set.providerSpec().annotations().getOrDefault(PROFILE_ANNOTATION, "");
+        return profile.isEmpty() || DEFAULT_PROFILES.contains(profile);
+    }
+}

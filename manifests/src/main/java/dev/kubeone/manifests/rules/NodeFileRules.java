@@ -1,0 +1,131 @@
+package dev.kubeone.manifests.rules;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kubeone.manifests.schema.DisplayValue;
+import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.model.manifest.CustomFile;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.OwnedSettings;
+import dev.kubeone.model.secret.SecretHeuristics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Rules about custom files and additional configuration. */
+final class NodeFileRules {
+    private static final String PROXY = "clusterNetwork.kubeProxy.extraConfig";
+
+    static final List<Rule> ALL = List.of(
+            new Rule(
+                    "ExtraConfigFree",
+                    "`extraConfig` must not contain secrets or set what another field or kubeadm controls.",
+                    Stream.concat(
+                                    Stream.of("kubeletConfig.extraConfig", PROXY),
+                                    PlacedHost.fields("kubelet.extraConfig").stream())
+                            .toList(),
+                    NodeFileRules::extraConfigFree),
+            new Rule(
+                    "FilesWellDefined",
+                    "A file needs exactly one of `source`, `content` and `secret`, known `hosts`, and a path that nothing else writes.",
+                    List.of("files"),
+                    NodeFileRules::filesWellDefined));
+
+    private NodeFileRules() {}
+
+    /** The general fields of the kubelet and kube-proxy are written as they are, after the others. */
+    private static void extraConfigFree(KubeOneCluster cluster, Findings findings) {
+        extraConfigFree(
+                "kubeletConfig.extraConfig",
+                "",
+                cluster.kubeletConfig().extraConfig(),
+                OwnedSettings::kubelet,
+                findings);
+        for (PlacedHost placed : PlacedHost.of(cluster)) {
+            extraConfigFree(
+                    placed.field("kubelet.extraConfig"),
+                    "",
+                    placed.host().kubelet().extraConfig(),
+                    OwnedSettings::kubelet,
+                    findings);
+        }
+        extraConfigFree(
+                PROXY, "", cluster.clusterNetwork().kubeProxy().extraConfig(), OwnedSettings::kubeProxy, findings);
+    }
+
+    private static void extraConfigFree(
+            String root, String prefix, Map<?, ?> fields, Function<String, Optional<String>> owned, Findings findings) {
+        fields.forEach((name, value) -> {
+            var path = prefix + name;
+            var instead = owned.apply(path);
+            if (instead.isPresent()) {
+                findings.problem(root + "." + path, "cannot be set here", instead.get());
+            } else if (value instanceof Map<?, ?> below) {
+                extraConfigFree(root, path + ".", below, owned, findings);
+            } else if (String.valueOf(value).contains("sealed:")) {
+                findings.problem(
+                        root + "." + path, "looks like a secret, which this field cannot contain", "Remove it");
+            }
+        });
+    }
+
+    /** Each host must get one content for each path. */
+    private static void filesWellDefined(KubeOneCluster cluster, Findings findings) {
+        for (int i = 0; i < cluster.files().size(); i++) {
+            var path = "files[" + i + "]";
+            if (!findings.unreadWithin(path)) {
+                var file = cluster.files().get(i);
+                content(file, path, findings);
+                place(cluster, file, cluster.files().subList(0, i), path, findings);
+            }
+        }
+    }
+
+    private static void content(CustomFile file, String path, Findings findings) {
+        if (Stream.of(file.source(), file.content(), file.secret())
+                        .filter(text -> !text.isEmpty())
+                        .count()
+                != 1) {
+            findings.problem(path, "requires exactly one of source, content and secret", "");
+        } else if (file.content().indexOf(0) >= 0 || SecretHeuristics.inText(file.content())) {
+            findings.problem(
+                    path + ".content",
+                    "contains a private key, a password in a URL, or binary data",
+                    "Use secret instead of content");
+        } else if (file.content().getBytes(UTF_8).length > CustomFile.LARGEST) {
+            findings.problem(path + ".content", "is larger than " + CustomFile.LARGEST + " bytes", "");
+        }
+    }
+
+    private static void place(
+            KubeOneCluster cluster, CustomFile file, List<CustomFile> earlier, String path, Findings findings) {
+        if (!file.path().matches("(/[^/\\s]+)+") || file.path().contains("/./")) {
+            findings.problem(path + ".path", "must be the plain path of a file, without spaces", "");
+        } else if (OwnedSettings.file(file.path())) {
+            findings.problem(
+                    path + ".path",
+                    "runs or kubeadm write this file",
+                    "Use the manifest's fields for it; containerd also reads /etc/containerd/conf.d/*.toml");
+        } else if (earlier.stream()
+                .anyMatch(other -> other.path().equals(file.path()) && shareHost(cluster, file, other))) {
+            findings.problem(path + ".path", "an earlier file has the same path on the same host", "");
+        }
+        file.hosts().stream()
+                .filter(name -> !name.equals(CustomFile.CONTROL_PLANE) && !name.equals(CustomFile.WORKERS))
+                .filter(name -> cluster.hosts().stream().noneMatch(host -> host.isCalled(name)))
+                .findFirst()
+                .ifPresent(name -> findings.problem(
+                        path + ".hosts",
+                        "no host is called " + DisplayValue.quoted(name),
+                        "Use controlPlane, workers, or the hostname or address of a host"));
+    }
+
+    private static boolean shareHost(KubeOneCluster cluster, CustomFile one, CustomFile other) {
+        return cluster.hosts().stream().anyMatch(host -> {
+            var controlPlane = cluster.controlPlane().hosts().contains(host);
+            return one.belongsOn(host, controlPlane) && other.belongsOn(host, controlPlane);
+        });
+    }
+}

@@ -1,0 +1,124 @@
+package dev.kubeone.manifests.rules;
+
+import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.YamlPath;
+import dev.kubeone.model.manifest.ContainerdRegistry.Auth;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.RegistryConfiguration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Rules about registries and trusted CAs. */
+final class RegistryRules {
+    private static final YamlPath REGISTRIES =
+            YamlPath.ROOT.child("containerRuntime").child("containerd").child("registries");
+    private static final YamlPath ONE_REGISTRY_CREDENTIAL_PATH =
+            YamlPath.ROOT.child("containerRuntime").child("containerd").child("registries");
+
+    static final List<Rule> ALL = List.of(
+            new Rule(
+                    "InsecureRegistryIsNamed",
+                    "`registryConfiguration.insecureRegistry` requires `overwriteRegistry`.",
+                    List.of("registryConfiguration.insecureRegistry", "registryConfiguration.overwriteRegistry"),
+                    RegistryRules::insecureRegistryIsNamed),
+            new Rule(
+                    "DistinctRegistries",
+                    "Keys in `containerRuntime.containerd.registries` must refer to different registries.",
+                    List.of("containerRuntime.containerd.registries"),
+                    RegistryRules::distinctRegistries),
+            new Rule(
+                    "OneRegistryCredential",
+                    "A registry's `auth` must have exactly one of `username` with `password`, `auth`, or "
+                            + "`identityToken`.",
+                    List.of("containerRuntime.containerd.registries{}.auth"),
+                    RegistryRules::oneRegistryCredential),
+            new Rule(
+                    "OldCaBundle",
+                    "`caBundle` is deprecated in favor of `certificateAuthority.bundle` (warning).",
+                    List.of("caBundle", "certificateAuthority.bundle"),
+                    RegistryRules::oldCaBundle),
+            new Rule(
+                    "OneTrustSource",
+                    "If `certificateAuthority` has both `bundle` and `file`, `file` is used (warning).",
+                    List.of("certificateAuthority.file", "certificateAuthority.bundle"),
+                    RegistryRules::oneTrustSource));
+
+    private RegistryRules() {}
+
+    /** {@code insecureRegistry} applies only to the registry in {@code overwriteRegistry}. */
+    private static void insecureRegistryIsNamed(KubeOneCluster cluster, Findings findings) {
+        RegistryConfiguration registry = cluster.registryConfiguration();
+        boolean named =
+                !registry.overwriteRegistry().isEmpty() || findings.unread("registryConfiguration.overwriteRegistry");
+        if (registry.insecureRegistry() && !named) {
+            findings.problem(
+                    "registryConfiguration.insecureRegistry",
+                    "requires overwriteRegistry",
+                    "Set it to the insecure registry");
+        }
+    }
+
+    /** Two keys for the same registry would write to the same containerd configuration file. */
+    private static void distinctRegistries(KubeOneCluster cluster, Findings findings) {
+        Map<String, String> seen = new HashMap<>();
+        for (String key : cluster.containerRuntime().containerd().registries().keySet()) {
+            String first = seen.putIfAbsent(host(key), key);
+            if (first != null) {
+                findings.problem(
+                        REGISTRIES.key(key).text(), "refers to the same registry as " + first, "Remove one of them");
+            }
+        }
+    }
+
+    private static String host(String key) {
+        String lower = key.toLowerCase(Locale.ROOT);
+        return lower.endsWith(":443") ? lower.substring(0, lower.length() - 4) : lower;
+    }
+
+    /** A registry request has a single Authorization header, so only one type of credential can be used. */
+    private static void oneRegistryCredential(KubeOneCluster cluster, Findings findings) {
+        cluster.containerRuntime().containerd().registries().forEach((key, registry) -> {
+            String path = ONE_REGISTRY_CREDENTIAL_PATH.key(key).child("auth").text();
+            if (registry != null && registry.auth() != null && !findings.unreadWithin(path)) {
+                oneRegistryCredential(path, registry.auth(), findings);
+            }
+        });
+    }
+
+    private static void oneRegistryCredential(String path, Auth auth, Findings findings) {
+        if (auth.username().isEmpty() != auth.password().isEmpty()) {
+            findings.problem(path, "username and password must be set together", "Set both or neither");
+            return;
+        }
+        long kinds = Stream.of(auth.username(), auth.auth(), auth.identityToken())
+                .filter(text -> !text.isEmpty())
+                .count();
+        if (kinds != 1) {
+            String hint = "Set username and password, or auth, or identityToken";
+            findings.problem(path, "exactly one type of credential is required, got " + kinds, hint);
+        }
+    }
+
+    /** Warns about the deprecated {@code caBundle} field. */
+    private static void oldCaBundle(KubeOneCluster cluster, Findings findings) {
+        if (!cluster.caBundle().isEmpty()) {
+            boolean other =
+                    !cluster.caBundle().equals(cluster.certificateAuthority().bundle());
+            findings.warning(
+                    "caBundle",
+                    "is deprecated in favor of certificateAuthority.bundle"
+                            + (other ? ", which takes precedence" : ""));
+        }
+    }
+
+    /** Warns that the inline bundle is ignored if a file is also set. */
+    private static void oneTrustSource(KubeOneCluster cluster, Findings findings) {
+        if (!cluster.certificateAuthority().file().isEmpty()
+                && !cluster.certificateAuthority().bundle().isEmpty()) {
+            findings.warning("certificateAuthority.file", "takes precedence over certificateAuthority.bundle");
+        }
+    }
+}

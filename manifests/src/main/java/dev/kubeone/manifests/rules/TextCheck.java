@@ -1,0 +1,133 @@
+package dev.kubeone.manifests.rules;
+
+import dev.kubeone.manifests.schema.Check;
+import dev.kubeone.model.plan.Limit;
+import java.util.function.Predicate;
+
+/** Validators for string values. An empty string represents an absent field and is never validated. */
+public enum TextCheck implements Check<String> {
+    ANY("string", "a string", "", value -> true),
+    CLUSTER_NAME("name", "a lowercase DNS name (letters, digits, - and .)", "", Names::dnsSubdomain),
+    HOSTNAME("hostname", "a lowercase DNS name (letters, digits, - and .)", "", Names::dnsSubdomain),
+    ADDRESS(
+            "address",
+            "an IP address or a DNS name",
+            "Do not include a scheme, port, prefix length, leading zeros or a trailing dot",
+            Names::address),
+    IPV4_ADDRESS("IPv4 address", "an IPv4 address", "Do not include a prefix length or a port", Names::ipv4),
+    IPV6_ADDRESS("IPv6 address", "an IPv6 address", "", Names::ipv6),
+    CERTIFICATE_NAME("address", "an IP address or a DNS name, which may begin with *.", "", Names::certificateName),
+    USER_NAME("user", "a username", "", Names::user),
+    HOST_KEY(
+            "public key",
+            "an SSH public host key",
+            "Use the output of ssh-keyscan without the leading hostname",
+            HostKeys::wellFormed),
+    AGENT_SOCKET("socket", "env:NAME or the absolute path of an SSH agent's socket", "", Names::agentSocket),
+    LABEL_KEY("label", "a label key such as example.com/zone", "", Names::qualifiedOrRemoval),
+    TAINT_KEY("taint", "a taint key such as example.com/dedicated", "", Names::qualified),
+    LABEL_VALUE("label value", "a label value (at most 63 letters, digits, -, _ and .)", "", Names::labelValue),
+    RESERVED_RESOURCE("resource", "cpu, memory, ephemeral-storage or pid", "", Quantities::reservable),
+    EVICTION_SIGNAL("signal", "an eviction signal such as memory.available", "", Quantities::signal),
+    QUANTITY("quantity", "a quantity such as 200m or 512Mi", "", Quantities::quantity),
+    EVICTION_THRESHOLD("threshold", "a quantity or percentage such as 100Mi or 5%", "", Quantities::threshold),
+    DURATION("duration", "a duration such as 30s, 2m or 1h30m", "", Quantities::duration),
+    VERSION("version", "a version such as 1.34.4", "", KubernetesVersion::wellFormed),
+    CIDR("network", "an IPv4 network such as 10.244.0.0/16", "", Names::ipv4Network),
+    ANY_CIDR("network", "a network such as 10.0.0.0/8", "", Names::network),
+    DOMAIN("domain", "a lowercase DNS name", "", Names::dnsSubdomain),
+    NODE_PORT_RANGE("port range", "a port range such as 30000-32767", "", Quantities::portRange),
+    URL("URL", "an http:// or https:// URL without credentials", "", Urls::http),
+    PROXY_URL("URL", "a proxy URL such as http://proxy.example.com:3128, without credentials", "", Urls::proxy),
+    MIRROR("URL", "a mirror URL or host", "", Urls::mirror),
+    REGISTRY("registry", "a registry as host[:port][/path]", "Omit https://", Urls::registry),
+    REGISTRY_KEY("registry", "a registry host[:port] or *", "Use * to match all other registries", Urls::registryKey),
+    IMAGE("image", "an image such as registry.k8s.io/pause:3.10", "", Urls::image),
+    CIDR6("network", "an IPv6 network such as fd01::/48", "", Names::ipv6Network),
+    IP_ADDRESS("address", "an IP address", "", Names::ipAddress),
+    LABEL_NAME("name", "a name (at most 63 lowercase letters, digits and -)", "", Names::dnsLabel),
+    KIND("kind", "a kind such as KubeadmConfigTemplate", "", Names::kind),
+    NAMESPACE("namespace", "a namespace name (at most 63 lowercase letters, digits and -)", "", Names::dnsLabel),
+    RELEASE_NAME("name", "a Helm release name (at most 53 lowercase letters, digits, - and .)", "", Names::release),
+    DATA_OBJECT(
+            "object",
+            "CustomResourceDefinition/NAME, Namespace/NAME, PersistentVolume/NAME or PersistentVolumeClaim/NAMESPACE/NAME",
+            "Copy it from the warning in the plan",
+            value -> value.matches(
+                    "(CustomResourceDefinition|Namespace|PersistentVolume|PersistentVolumeClaim/[a-z0-9-]+)/[a-z0-9.-]+")),
+    METADATA_KEY("key", "a label or annotation key such as example.com/zone", "", Names::qualified),
+    FLAG("flag", "a flag name without leading dashes, such as v", "", Names::flag),
+    FEATURE_GATE("feature gate", "a feature gate name such as SidecarContainers", "", Names::featureGate),
+    PARAMETER("name", "a parameter name (letters, digits, _ and -)", "", Names::parameter),
+    SSH_KEY("public key", "an SSH public key", "Use the contents of the .pub file", Names::sshKey),
+    CIPHER_SUITE(
+            "cipher suite",
+            "a TLS cipher suite supported by Kubernetes, such as TLS_AES_128_GCM_SHA256",
+            "Use the IANA name",
+            CipherSuites::known),
+    CERTIFICATES(
+            "PEM certificates",
+            "one or more PEM-encoded certificates",
+            "Each certificate starts with -----BEGIN CERTIFICATE-----",
+            Certificates::pem),
+    ABSOLUTE_PATH("path", "an absolute path", "", Names::absolutePath),
+    CLAIM("claim", "a claim=value pair such as department=ops", "", Names::claim),
+    SIGNING_ALGORITHMS(
+            "algorithms",
+            "a comma-separated list of RS256, RS384, RS512, ES256, ES384, ES512, PS256, PS384 or PS512",
+            "",
+            Names::algorithms),
+    HTTPS_URL("URL", "an https:// URL without credentials", "", Urls::https),
+    CHART_URL("URL", "an https://, http:// or oci:// chart URL without credentials", "", Urls::chart),
+    HOSTS(
+            "number or percentage",
+            "a positive number of hosts, or a percentage such as 25%",
+            "",
+            value -> Limit.wellFormed(value) && Limit.parse(value).number() > 0),
+    HOSTS_OR_NONE("number or percentage", "a number of hosts, or a percentage such as 5%", "", Limit::wellFormed),
+    TIME_OF_DAY("time", "a time of day such as 22:00", "Quote the value", Times::ofDay),
+    TIME_ZONE("time zone", "UTC or a time zone such as Europe/Berlin", "", Times::zone),
+    BUDGET(
+            "budget",
+            "NAMESPACE/NAME, in which * matches any text",
+            "",
+            value -> value.matches("[a-z0-9*-]+/[a-z0-9*.-]+")),
+    VARIABLE("name", "a variable name (letters, digits and _)", "", value -> value.matches("[A-Za-z_]\\w*")),
+    FILE_MODE("mode", "an octal mode such as 0644", "", value -> value.matches("0?[0-7]{3}")),
+    JOURNAL_SIZE("size", "a size such as 500M or 5G", "", value -> value.matches("[1-9][0-9]*[KMGTPE]?")),
+    PACKAGE_VERSION("version", "a version or version prefix such as 2.2", "", Quantities::packageVersion);
+
+    private final String label;
+    private final String expects;
+    private final String hint;
+
+    @SuppressWarnings("ImmutableEnumChecker") // always a reference to a static method
+    private final Predicate<String> test;
+
+    TextCheck(String label, String expects, String hint, Predicate<String> test) {
+        this.label = label;
+        this.expects = expects;
+        this.hint = hint;
+        this.test = test;
+    }
+
+    @Override
+    public String label() {
+        return label;
+    }
+
+    @Override
+    public String expects() {
+        return expects;
+    }
+
+    @Override
+    public String hint() {
+        return hint;
+    }
+
+    @Override
+    public boolean holds(String value) {
+        return test.test(value);
+    }
+}

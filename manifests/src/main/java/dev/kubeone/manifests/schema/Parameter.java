@@ -1,0 +1,37 @@
+package dev.kubeone.manifests.schema;
+
+import dev.kubeone.model.secret.SecretHeuristics;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+
+/** A template parameter. A value that looks like a secret, based on its key or content, is replaced by a reference. */
+public record Parameter() implements Type<String> {
+    private static final Check<String> ANY = new AnyText();
+
+    @Override
+    public Type<String> under(String key) {
+        return SecretHeuristics.inKey(key) ? new Secret(true) : this;
+    }
+
+    @Override
+    public String read(Node node, YamlPath path, Findings findings) {
+        return node instanceof ScalarNode scalar && SecretHeuristics.inText(scalar.getValue())
+                ? new Secret(true).literal(scalar, path, findings)
+                : new Text(ANY).read(node, path, findings);
+    }
+
+    @Override
+    public String empty() {
+        return "";
+    }
+
+    @Override
+    public String label() {
+        return ANY.label();
+    }
+
+    @Override
+    public String expects() {
+        return ANY.expects();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.kubeone.manifests.schema;
+
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+
+/** A validated single-line string. An empty string counts as absent. */
+public record Text(Check<String> check) implements Type<String> {
+    @Override
+    public String read(Node node, YamlPath path, Findings findings) {
+        if (!(node instanceof ScalarNode scalar) || Scalars.isNull(node)) {
+            findings.problem(path, node, "expected " + expects() + ", got " + Scalars.found(node), "");
+            return empty();
+        }
+        String value = scalar.getValue();
+        if (value.chars().anyMatch(Character::isISOControl)) {
+            findings.problem(path, node, "expected a single line without control characters", "");
+            return empty();
+        }
+        if (!value.isEmpty() && !check.holds(value)) {
+            findings.problem(path, node, "expected " + expects() + ", got " + DisplayValue.quoted(value), check.hint());
+            return empty();
+        }
+        return value;
+    }
+
+    @Override
+    public String empty() {
+        return "";
+    }
+
+    @Override
+    public String label() {
+        return check.label();
+    }
+
+    @Override
+    public String expects() {
+        return check.expects();
+    }
+}

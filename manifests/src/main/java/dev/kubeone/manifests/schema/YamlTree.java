@@ -1,0 +1,102 @@
+package dev.kubeone.manifests.schema;
+
+import java.util.Optional;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.composer.Composer;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.ReaderException;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
+
+/** Parses one YAML document into a node tree, with limits on size, depth and aliases. */
+public final class YamlTree {
+    /** The maximum document length in characters. */
+    public static final int LONGEST = 3 * 1024 * 1024;
+
+    /** Parsing time is quadratic in the line length. */
+    private static final int LONGEST_LINE = 100_000;
+
+    private static final int DEEPEST = 50;
+    /** The effective limit on aliases is the size of the expanded tree. */
+    private static final int MOST_ALIASES = 10_000;
+
+    private YamlTree() {}
+
+    /**
+     * Returns the root of the only document in {@code text}. On error, reports to {@code findings} and returns empty.
+     */
+    public static Optional<Node> parse(String text, Findings findings) {
+        if (text.length() > LONGEST) {
+            findings.problem((Mark) null, "the file is larger than 3 MB", "");
+            return Optional.empty();
+        }
+        if (hasLongLine(text)) {
+            findings.problem((Mark) null, "a line is longer than " + LONGEST_LINE + " characters", "Split the line");
+            return Optional.empty();
+        }
+        try {
+            return document(text, findings).filter(root -> TreeBounds.hold(root, findings));
+        } catch (MarkedYAMLException e) {
+            findings.problem(e.getProblemMark(), "is not valid YAML: " + problem(e), "");
+        } catch (ReaderException e) {
+            findings.problem((Mark) null, unreadable(e), "Save the file as UTF-8");
+        } catch (YAMLException e) {
+            findings.problem((Mark) null, "is not valid YAML: " + firstLine(String.valueOf(e.getMessage())), "");
+        } catch (IllegalArgumentException e) {
+            // The parser throws this for a malformed tag such as "!a%20".
+            findings.problem((Mark) null, "is not valid YAML: " + firstLine(String.valueOf(e.getMessage())), "");
+        }
+        return Optional.empty();
+    }
+
+    private static boolean hasLongLine(String text) {
+        int start = 0;
+        for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
+            if (end - start > LONGEST_LINE) {
+                return true;
+            }
+            start = end + 1;
+        }
+        return text.length() - start > LONGEST_LINE;
+    }
+
+    private static Optional<Node> document(String text, Findings findings) {
+        LoaderOptions options = new LoaderOptions();
+        options.setNestingDepthLimit(DEEPEST);
+        options.setMaxAliasesForCollections(MOST_ALIASES);
+        String plain = text.startsWith("\uFEFF") ? text.substring(1) : text;
+        Composer composer = new Composer(new ParserImpl(new StreamReader(plain), options), new Resolver(), options);
+        if (!composer.checkNode()) {
+            findings.problem((Mark) null, "the file is empty", "");
+            return Optional.empty();
+        }
+        Node root = composer.getNode();
+        while (composer.checkNode()) {
+            Node more = composer.getNode();
+            // Templates often end with "---", which starts an empty document.
+            if (!(more instanceof ScalarNode scalar && scalar.getValue().isEmpty())) {
+                findings.problem(more.getStartMark(), "unexpected second YAML document", "Use one file per cluster");
+                return Optional.empty();
+            }
+        }
+        return Optional.of(root);
+    }
+
+    private static String unreadable(ReaderException e) {
+        return String.format(
+                "the character U+%04X at position %d is not allowed in YAML", e.getCodePoint(), e.getPosition());
+    }
+
+    private static String problem(MarkedYAMLException e) {
+        return e.getProblem() == null ? "syntax error" : firstLine(e.getProblem());
+    }
+
+    private static String firstLine(String message) {
+        return message == null ? "syntax error" : message.lines().findFirst().orElse("syntax error");
+    }
+}

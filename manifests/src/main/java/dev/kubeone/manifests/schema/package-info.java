@@ -1,0 +1,7 @@
+/**
+ * Schema-driven parsing of YAML trees. Handles types, locations and findings, and is independent of the cluster model.
+ */
+@NullMarked
+package dev.kubeone.manifests.schema;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package dev.kubeone.manifests.templates;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.kubeone.catalog.components.VersionedImage;
+import dev.kubeone.catalog.objects.Images;
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.catalog.templates.GoLiterals;
+import dev.kubeone.manifests.gotemplate.Go;
+import dev.kubeone.manifests.schema.Suggestions;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The images that templates request by KubeOne's names. */
+final class InternalImages {
+    private static final Map<String, VersionedImage> ALL = read();
+
+    private InternalImages() {}
+
+    /** The method {@code .InternalImages.Get}. */
+    static Go.Callable get(KubeOneCluster manifest) {
+        var images = of(manifest);
+        return Go.Callable.including("{{ get " + GoLiterals.of(images) + " . | required (printf \"line "
+                        + Go.Callable.LINE + ": .InternalImages has no image named %q\" .) }}")
+                .giving(name -> images.containsKey(name.toString())
+                        ? images.get(name.toString())
+                        : Go.Unavailable.because(
+                                "is not an image that KubeOne names",
+                                Suggestions.to(name.toString(), images.keySet())
+                                        .map(Suggestions::didYouMean)
+                                        .orElse("Specify the image itself")));
+    }
+
+    private static Map<String, String> of(KubeOneCluster manifest) {
+        var version = manifest.versions().kubernetes();
+        var registry = manifest.registryConfiguration().overwriteRegistry();
+        var images = new TreeMap<String, String>();
+        ALL.forEach((name, image) -> images.put(name, image.of(version, registry)));
+        KubernetesReleases.bundled()
+                .of(version)
+                .ifPresent(release -> images.put(
+                        "PauseImage",
+                        Images.in(
+                                registry,
+                                KubernetesReleases.REGISTRY + "/pause:"
+                                        + release.imageTagsOf(version).pause())));
+        return images;
+    }
+
+    private static Map<String, VersionedImage> read() {
+        try (InputStream file = InternalImages.class.getResourceAsStream("images.yaml")) {
+            return new YAMLMapper().readValue(file, new TypeReference<>() {});
+        } catch (IOException e) {
+            throw new UncheckedIOException("images.yaml cannot be read", e);
+        }
+    }
+}

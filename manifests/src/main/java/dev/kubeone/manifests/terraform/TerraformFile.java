@@ -1,0 +1,37 @@
+package dev.kubeone.manifests.terraform;
+
+/**
+ * Unparsed Terraform or OpenTofu JSON: a state file, or the output of {@code terraform output -json} or {@code
+ * terraform show -json}. The content may contain secrets and is never displayed.
+ */
+public final class TerraformFile {
+    /** Represents the absence of Terraform output. */
+    public static final TerraformFile NONE = new TerraformFile("", new byte[0]);
+
+    private final String name;
+    private final byte[] content;
+
+    /** @param name the file name used in messages */
+    public TerraformFile(String name, byte[] content) {
+        this.name = name;
+        this.content = content.clone();
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Returns whether Terraform output was provided. */
+    public boolean given() {
+        return !name.isEmpty();
+    }
+
+    byte[] content() {
+        return content.clone();
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,27 @@
+package dev.kubeone.manifests.fields;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class SecretFieldsTest {
+    /** Every new secret field must also be added to the client's PlantedSecrets. */
+    @Test
+    void everySecretOfTheManifestIsListed() {
+        assertThat(SecretFields.patterns())
+                .containsExactly(
+                        "controlPlane.hosts[].sshPrivateKeyPassphrase",
+                        "staticWorkers.hosts[].sshPrivateKeyPassphrase",
+                        "cloudProvider.cloudConfig",
+                        "cloudProvider.csiConfig",
+                        "containerRuntime.containerd.registries{}.auth.username",
+                        "containerRuntime.containerd.registries{}.auth.password",
+                        "containerRuntime.containerd.registries{}.auth.auth",
+                        "containerRuntime.containerd.registries{}.auth.identityToken",
+                        "features.encryptionProviders.customEncryptionConfiguration",
+                        "dynamicWorkers[].providerSpec.overwriteCloudConfig",
+                        "helmReleases[].auth.username",
+                        "helmReleases[].auth.password",
+                        "files[].secret");
+    }
+}

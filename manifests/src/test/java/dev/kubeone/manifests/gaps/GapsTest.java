@@ -1,0 +1,65 @@
+package dev.kubeone.manifests.gaps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.manifests.golden.ReadingCases;
+import dev.kubeone.manifests.reading.ManifestReader;
+import dev.kubeone.manifests.reading.ReadResult;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class GapsTest {
+    private static final String LEAST = """
+            apiVersion: kubeone.k8c.io/v1beta2
+            kind: KubeOneCluster
+            name: demo
+            versions: {kubernetes: 1.34.4}
+            cloudProvider: {none: {}}
+            clusterNetwork: {cni: {external: {}}}
+            controlPlane: {hosts: [{publicAddress: 203.0.113.11}]}
+            """;
+
+    private static List<String> asked(String text) {
+        ReadResult reading = ManifestReader.of(text).read();
+        assertThat(reading.problems()).isEmpty();
+        return paths(reading.manifest());
+    }
+
+    private static List<String> paths(KubeOneCluster cluster) {
+        return Gaps.askedBy(cluster).stream().map(Gap::path).toList();
+    }
+
+    @Test
+    void supportedManifestsHaveNoGaps() {
+        assertThat(asked(LEAST)).isEmpty();
+        for (String example : List.of("kubeone-minimal.yaml", "kubeone-ha.yaml", "kubeone-airgap.yaml")) {
+            assertThat(paths(ReadingCases.read(Path.of("../docs/examples", example))
+                            .manifest()))
+                    .as(example)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void findsGapsInBlocksListsAndMaps() {
+        assertThat(asked(LEAST + "features: {dynamicAuditLog: {enable: false}, coreDNS: {replicas: 3}}\n"))
+                .isEmpty();
+        String made = LEAST.replace("none: {}", "hetzner: {networkID: net, controlPlane: {loadBalancer: {name: api}}}")
+                .replace("hosts: [{publicAddress: 203.0.113.11}]", "nodeSets: [{name: cp, replicas: 3}]");
+        assertThat(asked(made))
+                .containsExactlyInAnyOrder("controlPlane.nodeSets[]", "cloudProvider.hetzner.controlPlane");
+    }
+
+    @Test
+    void aProviderMeansItsControllersToo() {
+        assertThat(asked(LEAST.replace("none", "aws"))).isEmpty();
+    }
+
+    @Test
+    void disabledFeatureIsNotAGap() {
+        assertThat(asked(LEAST + "features: {nodeLocalDNS: {deploy: false}, encryptionProviders: {enable: false}}\n"))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,65 @@
+package dev.kubeone.manifests.reading;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.manifests.fields.ClusterDefaults;
+import dev.kubeone.manifests.generated.GeneratedManifests;
+import dev.kubeone.manifests.generated.Seeds;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class ManifestPropertiesTest {
+    private static final YAMLMapper YAML = YAMLMapper.builder()
+            .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+            .defaultPropertyInclusion(
+                    JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_NULL))
+            .build();
+
+    /** Generates a manifest from blocks of existing manifests or from the field tables. */
+    private static String goodManifest(Random random) {
+        String text = random.nextBoolean() ? Blends.blend(random) : GeneratedManifests.text(random);
+        return ManifestReader.of(text).named("f").read().good() ? text : goodManifest(random);
+    }
+
+    @Test
+    void defaultingIsIdempotent() {
+        Seeds.check(500, ManifestPropertiesTest::goodManifest, text -> {
+            KubeOneCluster once = ManifestReader.of(text).named("f").read().manifest();
+
+            assertThat(ClusterDefaults.filled(once, KubernetesReleases.bundled()))
+                    .isEqualTo(once);
+        });
+    }
+
+    @Test
+    void aManifestThatIsWrittenAndReadAgainIsTheSame() {
+        Seeds.check(500, ManifestPropertiesTest::goodManifest, text -> {
+            KubeOneCluster first = ManifestReader.of(text).named("f").read().manifest();
+
+            ReadResult again =
+                    ManifestReader.of(YAML.writeValueAsString(first)).named("f").read();
+
+            assertThat(again.problems()).isEmpty();
+            assertThat(again.manifest()).isEqualTo(first);
+        });
+    }
+
+    @Test
+    void manifestRoundTripsAsJson() {
+        Seeds.check(500, ManifestPropertiesTest::goodManifest, text -> {
+            JsonMapper json = JsonMapper.builder()
+                    .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+                    .build();
+            KubeOneCluster first = ManifestReader.of(text).named("f").read().manifest();
+
+            assertThat(json.readValue(json.writeValueAsString(first), KubeOneCluster.class))
+                    .isEqualTo(first);
+        });
+    }
+}

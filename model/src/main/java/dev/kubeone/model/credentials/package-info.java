@@ -1,5 +1,0 @@
-/** Cloud provider credentials: required variables, lookup and validation. */
-@NullMarked
-package dev.kubeone.model.credentials;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Field tables of the manifest, one per record. They drive parsing, defaulting, validation and documentation. */
-@NullMarked
-package dev.kubeone.model.manifest.fields;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Migrates manifests to newer versions of the format, one version at a time. */
-@NullMarked
-package dev.kubeone.model.manifest.migration;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Generates the manifest reference from the field tables that are used for parsing. */
-@NullMarked
-package dev.kubeone.model.manifest.reference;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Manifest validation: single-value checks and cross-field rules. Each has a name and a test case. */
-@NullMarked
-package dev.kubeone.model.manifest.rules;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Schema-driven parsing of YAML trees. Handles types, locations and findings, and is independent of the cluster model.
- */
-@NullMarked
-package dev.kubeone.model.schema;
-
-import org.jspecify.annotations.NullMarked;

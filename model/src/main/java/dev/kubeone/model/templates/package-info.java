@@ -1,5 +1,0 @@
-/** The addons of a manifest, and the data and functions that KubeOne gives to their templates. */
-@NullMarked
-package dev.kubeone.model.templates;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads Terraform outputs and merges them into the manifest tree. */
-@NullMarked
-package dev.kubeone.model.terraform;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Edits YAML documents while preserving the comments, order and layout of unchanged content. */
-@NullMarked
-package dev.kubeone.model.yaml;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,0 @@
-/** Fuzz tests for the readers: invariants, input generation and the regression corpus. */
-package dev.kubeone.model.fuzz;

@@ -1,0 +1,276 @@
+package dev.kubeone.workflows.trust;
+
+import dev.kubeone.model.access.ClientCertificateRequest;
+import dev.kubeone.model.access.PkiArchiveRequest;
+import dev.kubeone.model.backup.BackupRequest;
+import dev.kubeone.model.backup.ScheduledBackup;
+import dev.kubeone.model.etcd.DefragmentRequest;
+import dev.kubeone.model.etcd.DisarmRequest;
+import dev.kubeone.model.etcd.EtcdStatusRequest;
+import dev.kubeone.model.health.HealthRequest;
+import dev.kubeone.model.imports.ImportRequest;
+import dev.kubeone.model.messages.HostKeysRequest;
+import dev.kubeone.model.messages.KubeconfigRequest;
+import dev.kubeone.model.messages.MachinesRequest;
+import dev.kubeone.model.messages.RehearsalRequest;
+import dev.kubeone.model.messages.RunNotice;
+import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.messages.ScheduledRequest;
+import dev.kubeone.model.pki.CertificatesRequest;
+import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.workflows.contract.BackupWorkflow;
+import dev.kubeone.workflows.contract.CertificatesWorkflow;
+import dev.kubeone.workflows.contract.ClientCertificateWorkflow;
+import dev.kubeone.workflows.contract.EtcdDefragmentAllWorkflow;
+import dev.kubeone.workflows.contract.EtcdDefragmentWorkflow;
+import dev.kubeone.workflows.contract.EtcdDisarmWorkflow;
+import dev.kubeone.workflows.contract.EtcdStatusWorkflow;
+import dev.kubeone.workflows.contract.HealthWorkflow;
+import dev.kubeone.workflows.contract.HostKeysWorkflow;
+import dev.kubeone.workflows.contract.ImportWorkflow;
+import dev.kubeone.workflows.contract.KubeconfigWorkflow;
+import dev.kubeone.workflows.contract.MachinesWorkflow;
+import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.contract.NoticeWorkflow;
+import dev.kubeone.workflows.contract.PkiArchiveWorkflow;
+import dev.kubeone.workflows.contract.RehearseWorkflow;
+import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
+import dev.kubeone.workflows.contract.ScheduledReconcileWorkflow;
+import dev.kubeone.workflows.contract.WorkerKeyWorkflow;
+import dev.kubeone.workflows.trust.WorkflowDescriptor.Lock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Declares every workflow type. A worker registers only these, and accepts no other. */
+public final class WorkflowTypes {
+    private static final List<WorkflowDescriptor<?>> DECLARED = new ArrayList<>();
+
+    public static final WorkflowDescriptor<Void> WORKER_KEY = declare(
+            WorkerKeyWorkflow.class,
+            Void.class,
+            "worker-key",
+            always(Role.VIEW),
+            always(Duration.ofMinutes(2)),
+            always(Lock.NONE));
+
+    /** A worker checks 50 hosts at a time, and waits ten seconds for one that is unreachable. */
+    public static final WorkflowDescriptor<HealthRequest> HEALTH = declare(
+            HealthWorkflow.class,
+            HealthRequest.class,
+            "health",
+            always(Role.VIEW),
+            request -> Duration.ofMinutes(2)
+                    .plusMillis(250L * request.manifest().hosts().size()),
+            always(Lock.NONE));
+
+    public static final WorkflowDescriptor<RehearsalRequest> REHEARSE = declare(
+            RehearseWorkflow.class,
+            RehearsalRequest.class,
+            "rehearsal",
+            always(Role.VIEW),
+            always(Duration.ofMinutes(10)),
+            always(Lock.NONE));
+
+    public static final WorkflowDescriptor<CertificatesRequest> CERTIFICATES = declare(
+            CertificatesWorkflow.class,
+            CertificatesRequest.class,
+            "certificates",
+            always(Role.VIEW),
+            always(Duration.ofMinutes(5)),
+            always(Lock.NONE));
+
+    public static final WorkflowDescriptor<HostKeysRequest> HOST_KEYS = declare(
+            HostKeysWorkflow.class,
+            HostKeysRequest.class,
+            "host-keys",
+            request -> request.confirmed().isEmpty() ? Role.VIEW : Role.OPERATE,
+            always(Duration.ofMinutes(2)),
+            always(Lock.NONE));
+
+    public static final WorkflowDescriptor<MachinesRequest> MACHINES = declare(
+            MachinesWorkflow.class,
+            MachinesRequest.class,
+            "machines",
+            request -> request.change() == MachinesRequest.Change.NONE ? Role.VIEW : Role.OPERATE,
+            always(Duration.ofMinutes(2)),
+            always(Lock.NONE));
+
+    public static final WorkflowDescriptor<KubeconfigRequest> KUBECONFIG = declare(
+            KubeconfigWorkflow.class,
+            KubeconfigRequest.class,
+            "kubeconfig",
+            always(Role.ADMIN),
+            always(Duration.ofMinutes(2)),
+            always(Lock.NONE));
+
+    public static final WorkflowDescriptor<ClientCertificateRequest> CLIENT_CERTIFICATE = declare(
+            ClientCertificateWorkflow.class,
+            ClientCertificateRequest.class,
+            "client-certificate",
+            always(Role.ADMIN),
+            always(Duration.ofMinutes(2)),
+            always(Lock.NONE));
+
+    public static final WorkflowDescriptor<PkiArchiveRequest> PKI_ARCHIVE = declare(
+            PkiArchiveWorkflow.class,
+            PkiArchiveRequest.class,
+            "pki-archive",
+            always(Role.ADMIN),
+            always(Duration.ofMinutes(2)),
+            always(Lock.NONE));
+
+    public static final WorkflowDescriptor<ImportRequest> IMPORT = declare(
+            ImportWorkflow.class,
+            ImportRequest.class,
+            "import",
+            always(Role.ADMIN),
+            always(Duration.ofMinutes(5)),
+            always(Lock.NONE));
+
+    public static final WorkflowDescriptor<EtcdStatusRequest> ETCD_STATUS = declare(
+            EtcdStatusWorkflow.class,
+            EtcdStatusRequest.class,
+            "etcd-status",
+            always(Role.VIEW),
+            always(Duration.ofMinutes(2)),
+            always(Lock.NONE));
+
+    public static final WorkflowDescriptor<DisarmRequest> ETCD_DISARM = declare(
+            EtcdDisarmWorkflow.class,
+            DisarmRequest.class,
+            "etcd-disarm",
+            request -> request.force() ? Role.ADMIN : Role.OPERATE,
+            always(Duration.ofMinutes(3)),
+            always(Lock.NONE));
+
+    public static final WorkflowDescriptor<DefragmentRequest> ETCD_DEFRAGMENT = declare(
+            EtcdDefragmentWorkflow.class,
+            DefragmentRequest.class,
+            "etcd-defragment",
+            WorkflowTypes::toDefragment,
+            always(Duration.ofMinutes(30)),
+            always(Lock.DEFRAGMENTATION));
+
+    public static final WorkflowDescriptor<DefragmentRequest> ETCD_DEFRAGMENT_ALL = declare(
+            EtcdDefragmentAllWorkflow.class,
+            DefragmentRequest.class,
+            "etcd-defragment",
+            WorkflowTypes::toDefragment,
+            request -> Duration.ofMinutes(
+                    30L * request.manifest().controlPlane().hosts().size()),
+            always(Lock.DEFRAGMENTATION));
+
+    public static final WorkflowDescriptor<BackupRequest> BACKUP = declare(
+            BackupWorkflow.class,
+            BackupRequest.class,
+            "backup",
+            WorkflowTypes::forBackups,
+            request -> request.action().transfer() || request.manifest() != null
+                    ? Duration.ofHours(6)
+                    : Duration.ofMinutes(2),
+            always(Lock.NONE));
+
+    /** Retention deletes backups. A firing that no worker takes must end, or all later ones would be skipped. */
+    public static final WorkflowDescriptor<ScheduledBackup> SCHEDULED_BACKUP = declare(
+            ScheduledBackupWorkflow.class,
+            ScheduledBackup.class,
+            "backup-schedule",
+            always(Role.ADMIN),
+            always(Duration.ofHours(6)),
+            always(Lock.SCHEDULE));
+
+    public static final WorkflowDescriptor<ScheduledRequest> SCHEDULED_RECONCILE = declare(
+            ScheduledReconcileWorkflow.class,
+            ScheduledRequest.class,
+            "schedule",
+            request -> request.run().options().fix().isEmpty() ? Role.OPERATE : Role.APPROVE,
+            always(Duration.ZERO),
+            always(Lock.SCHEDULE));
+
+    /** Runs start it as a child, which inherits their signature. */
+    public static final WorkflowDescriptor<RunNotice> NOTICE = declare(
+            NoticeWorkflow.class,
+            RunNotice.class,
+            "notice",
+            always(Role.OPERATE),
+            always(Duration.ZERO),
+            always(Lock.NONE));
+
+    private WorkflowTypes() {}
+
+    /** A run has no timeout, because it can wait for a decision or a maintenance window. */
+    public static WorkflowDescriptor<RunRequest> of(RunKind kind) {
+        return new WorkflowDescriptor<>(
+                contractOf(kind),
+                RunRequest.class,
+                "plan",
+                request -> toRun(kind, request),
+                always(Duration.ZERO),
+                request -> request.planOnly() ? Lock.NONE : Lock.CLUSTER);
+    }
+
+    public static List<WorkflowDescriptor<?>> all() {
+        return Stream.<WorkflowDescriptor<?>>concat(
+                        Stream.of(RunKind.values()).map(WorkflowTypes::of), DECLARED.stream())
+                .toList();
+    }
+
+    static Optional<WorkflowDescriptor<?>> named(String type) {
+        return Names.runKind(type)
+                .<WorkflowDescriptor<?>>map(WorkflowTypes::of)
+                .or(() -> DECLARED.stream()
+                        .filter(each -> each.type().equals(type))
+                        .findFirst());
+    }
+
+    private static Role toRun(RunKind kind, RunRequest request) {
+        if (request.planOnly()) {
+            return Role.VIEW;
+        }
+        if (kind.needsAdmin()) {
+            return Role.ADMIN;
+        }
+        return request.autoApprove() ? Role.APPROVE : Role.OPERATE;
+    }
+
+    private static Role toDefragment(DefragmentRequest request) {
+        return request.force() ? Role.ADMIN : Role.OPERATE;
+    }
+
+    private static Role forBackups(BackupRequest request) {
+        return switch (request.action()) {
+            case LIST -> Role.VIEW;
+            case CREATE, VERIFY -> Role.OPERATE;
+            case SET_RECIPIENTS, DELETE, DOWNLOAD, IMPORT, SNAPSHOT -> Role.ADMIN;
+        };
+    }
+
+    private static Class<?> contractOf(RunKind kind) {
+        var name = Names.class.getPackageName() + "." + Names.workflowType(kind);
+        try {
+            return Class.forName(name);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(kind + " needs the workflow interface " + name, e);
+        }
+    }
+
+    private static <I> WorkflowDescriptor<I> declare(
+            Class<?> contract,
+            Class<I> input,
+            String prefix,
+            Function<I, Role> role,
+            Function<I, Duration> timeout,
+            Function<I, Lock> lock) {
+        var descriptor = new WorkflowDescriptor<>(contract, input, prefix, role, timeout, lock);
+        DECLARED.add(descriptor);
+        return descriptor;
+    }
+
+    private static <I, V> Function<I, V> always(V value) {
+        return any -> value;
+    }
+}

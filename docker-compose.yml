@@ -1,5 +1,5 @@
 # Runs a Temporal server with PostgreSQL, the Web UI and a KubeOne worker on one machine.
-# See docs/production.md before the first start. Ports are published on loopback only.
+# See docs/guides/production.md before the first start. Ports are published on loopback only.
 services:
   postgresql:
     image: docker.io/library/postgres:17.7

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Purpose: the progress display of ./quickstart, and the tools that it needs: a JDK, the build and Temporal.
+# Purpose: the progress display and the install of ./quickstart, and the tools that it needs: a JDK, the build and Temporal.
 # Inputs:  variables of quickstart, which sources this file
 # Effect:  defines functions
 # shellcheck disable=SC2154 # assigned in quickstart
@@ -85,4 +85,42 @@ versions() {
   show "Docker                $(docker version -f '{{.Server.Version}}' 2>/dev/null || echo 'not running')"
   show "Temporal server       $( ("${XDG_CACHE_HOME:-$HOME/.cache}/kubeone/bin/temporal" --version 2>/dev/null || temporal --version 2>/dev/null || echo 'not installed') | head -n 1)"
   show "kubeone-client        $("$client" version 2>/dev/null </dev/null | head -n 1 || echo 'not built yet')"
+}
+
+# crash_worker PID: kills the worker while the client with that PID reports kubeadm init, and starts a new one.
+crash_worker() {
+  local worker
+  until grep -q 'kubeadm init: started' "$folder/install.log"; do
+    if ! kill -0 "$1" 2>/dev/null; then
+      show "[$(stamp)] The run ended before kubeadm init, so no worker was killed. To start over: ./quickstart --clean"
+      return
+    fi
+    sleep 0.2
+  done
+  worker=$("$client" local status </dev/null | sed -n "s/^worker.* $KUBEONE_HOSTS, PID \([0-9]*\).*/\1/p")
+  kill -9 "$worker"
+  show ">>> Killed the worker process (kill -9 $worker) while kubeadm init is running. A new one starts in 5 s."
+  sleep 5
+  "$client" local start </dev/null >>"$log" 2>&1
+  show ">>> A new worker is running. It continues the run, and repeats no finished step."
+}
+
+install_cluster() { # CLUSTER
+  local code=0 install
+  show "[$(stamp)] kubeone-client start-install -y -m $manifest"
+  if [[ -n $crash ]]; then
+    : >"$folder/install.log"
+    ("$client" start-install -y -m "$manifest" </dev/null | tee "$folder/install.log") &
+    install=$!
+    crash_worker "$install"
+    wait "$install" || code=$?
+  else
+    "$client" start-install -y -m "$manifest" </dev/null || code=$?
+  fi
+  if ((code != 0)); then
+    show "[$(stamp)] The installation failed with exit code $code. Fix the cause,"
+    show "         then resume with: $client start-install -m $manifest"
+    show "         Status: $client status $1;  worker log: $client local logs"
+    exit "$code"
+  fi
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: build the release packages from the built distribution. Run by ./mvnw -Prelease package; see docs/packages.md.
+# Purpose: build the release packages from the built distribution. Run by ./mvnw -Prelease package; see docs/getting-started/packages.md.
 # Inputs:  VERSION; TIMESTAMP of all files; JAVA_HOME, the JDK whose runtime is bundled; BOM, the bill of materials;
 #          IMAGE_BASE, the base of the worker's image: empty for the Dockerfile's default, or "none" to skip the image
 # Effect:  replaces target/release.

@@ -1,4 +1,4 @@
-# Debian and Ubuntu. What the fields mean: docs/adding-an-os.md.
+# Debian and Ubuntu. What the fields mean: docs/contributing/adding-an-os.md.
 systems:
   ubuntu: [ubuntu]
   debian: [debian]

@@ -1,4 +1,4 @@
-# Flatcar: no package manager, and containerd comes with the system. What the fields mean: docs/adding-an-os.md.
+# Flatcar: no package manager, and containerd comes with the system. What the fields mean: docs/contributing/adding-an-os.md.
 systems:
   flatcar: [flatcar]
 method: binaries

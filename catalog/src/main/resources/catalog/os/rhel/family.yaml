@@ -1,4 +1,4 @@
-# Red Hat Enterprise Linux and what is built from its sources. What the fields mean: docs/adding-an-os.md.
+# Red Hat Enterprise Linux and what is built from its sources. What the fields mean: docs/contributing/adding-an-os.md.
 systems:
   centos: [centos]
   rhel: [rhel, almalinux]

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code docs/adding-an-operation.md}: nothing about a new kind of run is inherited silently. */
+/** {@code docs/contributing/adding-an-operation.md}: nothing about a new kind of run is inherited silently. */
 class AddingAnOperationTest {
     private static final String KIND = "model/src/main/java/dev/kubeone/model/plan/RunKind.java";
     private static final String OPERATION = "steps/src/main/java/dev/kubeone/steps/operation/audit/AuditOperation.java";

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Runs the commands of docs/production.md with Docker Compose. Environment, mounts, health checks and the worker's
+ * Runs the commands of docs/guides/production.md with Docker Compose. Environment, mounts, health checks and the worker's
  * Dockerfile are the shipped ones. Only the images and the published ports differ, and the Web UI is not started.
  */
 @NeedsLab
@@ -123,7 +123,7 @@ class ComposeIT {
     /** The first block of commands, without the build that has already run. */
     private static String documentedCommands() throws IOException {
         var block =
-                Files.readString(Checkout.ROOT.resolve("docs/production.md")).split("```", -1)[1];
+                Files.readString(Checkout.ROOT.resolve("docs/guides/production.md")).split("```", -1)[1];
         assertThat(block).contains("./mvnw", "docker compose up");
         return block.replaceFirst("(?m)^\\./mvnw .*$", "");
     }

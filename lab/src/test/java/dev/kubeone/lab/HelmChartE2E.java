@@ -32,7 +32,7 @@ class HelmChartE2E {
             docker rmi lab/kubeone-worker:test lab/java
             """;
 
-    /** The commands of docs/kubernetes.md, and a volume that the replicas share. */
+    /** The commands of docs/guides/kubernetes.md, and a volume that the replicas share. */
     private static final String PREPARE = """
             set -e
             export KUBECONFIG=/etc/kubernetes/admin.conf

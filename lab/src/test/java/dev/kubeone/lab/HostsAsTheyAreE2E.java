@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests hosts with pre-existing configuration behind a slow load balancer. The plan reports that configuration, the
- * install preserves it, and the reset restores the original state. See docs/existing-hosts.md.
+ * install preserves it, and the reset restores the original state. See docs/guides/existing-hosts.md.
  */
 @OnLabHosts
 @Chained

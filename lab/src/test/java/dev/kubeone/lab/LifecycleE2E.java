@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Takes a cluster through a sequence of operations and faults, and checks the same invariants after each. See docs/testing.md. */
+/** Takes a cluster through a sequence of operations and faults, and checks the same invariants after each. See docs/contributing/testing.md. */
 @OnLabHosts.HighlyAvailable
 @Tag(Tier.LIFECYCLE)
 class LifecycleE2E {

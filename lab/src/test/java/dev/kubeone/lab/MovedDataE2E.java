@@ -61,8 +61,8 @@ class MovedDataE2E {
         onHost(ChangingCluster.KUBECTL + "create secret generic later --from-literal=word=since-the-move");
 
         assertThat(apply(BLOCKED, "--adopt"))
-                .contains("EtcdDataDirectory", "its data in /var/lib/etcd-restored", "docs/existing-hosts.md");
-        var guide = Files.readString(Checkout.ROOT.resolve("docs/existing-hosts.md"));
+                .contains("EtcdDataDirectory", "its data in /var/lib/etcd-restored", "docs/guides/existing-hosts.md");
+        var guide = Files.readString(Checkout.ROOT.resolve("docs/guides/existing-hosts.md"));
         restartEtcd(guide.replaceFirst("(?s).*```sh\n(data=.*?)```.*", "$1"));
         assertThat(lab.client("drift", "-m", manifest().toString()).output())
                 .contains("not adopted yet")

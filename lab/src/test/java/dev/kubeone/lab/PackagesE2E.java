@@ -26,7 +26,7 @@ class PackagesE2E {
             ./mvnw -q -B -Prelease -Dquick -Dimage.base="$3" package
             """;
 
-    /** The commands of docs/packages.md. */
+    /** The commands of docs/getting-started/packages.md. */
     private static final String START_SERVICE = """
             set -e
             systemd-run --quiet temporal server start-dev --headless

@@ -28,7 +28,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures the history size per host. The figures are printed and documented in docs/performance.md. */
+/** Measures the history size per host. The figures are printed and documented in docs/reference/performance.md. */
 class SizesTest {
     /** Data that all hosts share and that is stored once: files, configurations and policies. */
     private static final int ONCE = 16_000;

@@ -32,7 +32,7 @@ public final class TestSummary {
                 %s
                 Skipped in whole or in part:
                 %s
-                To run more tests, as root on Debian (see docs/testing.md):
+                To run more tests, as root on Debian (see docs/contributing/testing.md):
                   .ci/run                 installs their tools, and adds the real Temporal server and lab hosts
                   .ci/run nightly PART    one of: %s
                   .ci/run release         conformance, benchmarks, scale, a large backup and a virtual machine

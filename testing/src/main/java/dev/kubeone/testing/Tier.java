@@ -2,7 +2,7 @@ package dev.kubeone.testing;
 
 import java.util.List;
 
-/** The tags of the tests that do not run on every change. A test has at most one; see docs/testing.md. */
+/** The tags of the tests that do not run on every change. A test has at most one; see docs/contributing/testing.md. */
 public final class Tier {
     public static final String UPGRADES = "upgrades";
     public static final String RECOVERY = "recovery";

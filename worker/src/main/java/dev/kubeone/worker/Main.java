@@ -20,7 +20,7 @@ public final class Main {
         if (arguments.length > 0 && !generateKey) {
             System.err.println("""
                     usage: kubeone-worker [--generate-key DIRECTORY]
-                    Configure the worker with environment variables; see docs/production.md.""");
+                    Configure the worker with environment variables; see docs/guides/production.md.""");
             System.exit(2);
         }
         try {

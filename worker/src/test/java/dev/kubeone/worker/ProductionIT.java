@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** Tests the setup described in docs/production.md: a server on PostgreSQL, two workers and large payloads in S3. */
+/** Tests the setup described in docs/guides/production.md: a server on PostgreSQL, two workers and large payloads in S3. */
 @Execution(CONCURRENT)
 @Tag(Tier.UPGRADES)
 class ProductionIT {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
-/** Rolls out a newer worker build during an upgrade, as described in docs/production.md. */
+/** Rolls out a newer worker build during an upgrade, as described in docs/guides/production.md. */
 @Execution(CONCURRENT)
 @Tag(Tier.LIFECYCLE)
 class VersioningIT {
@@ -72,7 +72,7 @@ class VersioningIT {
         }
     }
 
-    /** Runs the command from docs/production.md. */
+    /** Runs the command from docs/guides/production.md. */
     private static void makeCurrent(Site site, String build) {
         Awaitility.await("the server to know build " + build)
                 .atMost(Duration.ofSeconds(30))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Reports what is missing from an OS family's directory. See docs/adding-an-os.md. */
+/** Reports what is missing from an OS family's directory. See docs/contributing/adding-an-os.md. */
 class FamilyDirectoryTest {
     private static final Path FOLDERS = Path.of("src/main/resources/catalog/os");
 

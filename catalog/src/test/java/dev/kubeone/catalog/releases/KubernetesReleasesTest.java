@@ -96,7 +96,7 @@ class KubernetesReleasesTest {
 
     @Test
     void docsListEndOfSupportForEachRelease() throws IOException {
-        var page = Files.readString(Path.of("../docs/upgrade.md"));
+        var page = Files.readString(Path.of("../docs/guides/upgrade.md"));
 
         assertThat(releases.releases())
                 .allSatisfy(release ->

@@ -14,9 +14,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Generates {@code docs/commands.md} from the picocli model. Update it with {@code -Dgolden.update=true}. */
+/** Generates {@code docs/reference/commands.md} from the picocli model. Update it with {@code -Dgolden.update=true}. */
 final class CommandReferenceTest {
-    private static final Path PAGE = Path.of("../docs/commands.md");
+    private static final Path PAGE = Path.of("../docs/reference/commands.md");
     private static final String INTRODUCTION = """
             # Command reference
 

@@ -157,7 +157,7 @@ final class DocsTest {
                 return FileVisitResult.CONTINUE;
             }
         });
-        assertThat(pages).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/cli.md"));
+        assertThat(pages).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/reference/cli.md"));
         return pages;
     }
 }

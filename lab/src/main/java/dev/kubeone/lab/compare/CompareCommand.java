@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code lab compare COMPONENT UPSTREAM.yaml…}; see docs/adding-a-component.md. */
+/** {@code lab compare COMPONENT UPSTREAM.yaml…}; see docs/contributing/adding-a-component.md. */
 public final class CompareCommand {
     static final int PASSED = 0;
     static final int DIFFERENT = 1;

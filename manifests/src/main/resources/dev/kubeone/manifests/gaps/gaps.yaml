@@ -1,7 +1,7 @@
 # Fields that the manifest accepts but this version does not implement. An entry covers a field or a whole block.
 # "blocks": a plan that uses the field does not run. "warns": the plan runs with a warning.
 # "defaultHappens": the actual behavior matches the field's default.
-# docs/compatibility.md is generated from this list. Remove an entry when its field is implemented.
+# docs/reference/compatibility.md is generated from this list. Remove an entry when its field is implemented.
 gaps:
   - path: controlPlane.nodeSets[]
     effect: blocks

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Verifies that the files and tests referenced in {@code docs/adding-a-field.md} exist. */
+/** Verifies that the files and tests referenced in {@code docs/contributing/adding-a-field.md} exist. */
 class AddingAFieldTest {
     private static final Path ROOT = Path.of("..");
 
@@ -47,7 +47,7 @@ class AddingAFieldTest {
     }
 
     private static List<String> named(String pattern) throws IOException {
-        Matcher matcher = Pattern.compile(pattern).matcher(Files.readString(ROOT.resolve("docs/adding-a-field.md")));
+        Matcher matcher = Pattern.compile(pattern).matcher(Files.readString(ROOT.resolve("docs/contributing/adding-a-field.md")));
         return matcher.results().map(found -> found.group(1)).distinct().toList();
     }
 }

@@ -12,7 +12,7 @@ class CompatibilityPageTest {
     /** Fails if the page is out of date. Regenerate it with {@code -Dgolden.update=true}. */
     @Test
     void publishedPageMatchesList() throws IOException {
-        Golden.check(Path.of("../docs/compatibility.md"), CompatibilityPage.text());
+        Golden.check(Path.of("../docs/reference/compatibility.md"), CompatibilityPage.text());
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class ManifestReference {
 
             A manifest is a YAML file that describes one cluster. Fields, types and defaults match KubeOne's
             `kubeone.k8c.io/v1beta2`. The *since* column shows the first API version that had a field, possibly
-            [under another name](migrating.md), or *extension* if KubeOne does not have the field.
+            [under another name](../guides/migrating.md), or *extension* if KubeOne does not have the field.
 
             Unknown fields, duplicate fields, wrong types and rule violations are errors. All errors are reported
             together, with file, line, column and path. Fields that are accepted but not implemented yet are listed in
@@ -32,11 +32,11 @@ public final class ManifestReference {
             ignores produce a warning.
 
             `kubeone-client config print` prints a starter manifest, and `config print --full` includes all fields.
-            `config schema` prints a [JSON Schema](schema/kubeone.k8c.io-v1beta2.json) for editors.
+            `config schema` prints a [JSON Schema](../schema/kubeone.k8c.io-v1beta2.json) for editors.
 
-            Example manifests: [single host](examples/kubeone-minimal.yaml),
-            [three control planes and a worker](examples/kubeone-ha.yaml),
-            [air-gapped cluster](examples/kubeone-airgap.yaml).
+            Example manifests: [single host](../examples/kubeone-minimal.yaml),
+            [three control planes and a worker](../examples/kubeone-ha.yaml),
+            [air-gapped cluster](../examples/kubeone-airgap.yaml).
 
             Supported Kubernetes releases: {releases}.
 
@@ -45,8 +45,8 @@ public final class ManifestReference {
             - An empty string or `null` is equivalent to omitting the field. `taints: []` means no taints.
             - YAML anchors, aliases and merge keys (`<<`) are supported.
             - A *secret reference* is `env:NAME` (an environment variable of the worker), `file:PATH` (a file on the
-              worker) or `beside:PATH` (a file [next to the manifest](files.md)). The client converts inline secrets to
-              references; see [credentials](credentials.md).
+              worker) or `beside:PATH` (a file [next to the manifest](../guides/files.md)). The client converts inline secrets to
+              references; see [credentials](../guides/credentials.md).
             - A *duration* has the form `1h30m`. A *quantity* has the form `200m` or `512Mi`.
             """;
 

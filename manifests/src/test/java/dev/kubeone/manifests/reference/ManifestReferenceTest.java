@@ -16,7 +16,7 @@ class ManifestReferenceTest {
     /** Fails if the page is out of date. Regenerate it with {@code -Dgolden.update=true}. */
     @Test
     void publishedReferenceMatchesTables() throws IOException {
-        Golden.check(Path.of("../docs/manifest.md"), ManifestReference.text());
+        Golden.check(Path.of("../docs/reference/manifest.md"), ManifestReference.text());
     }
 
     @Test

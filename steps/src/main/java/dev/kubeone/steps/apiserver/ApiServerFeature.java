@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * An optional API server feature with its flags, mounts, files and admission plugins. To add one, write a class and
  * list it in {@link ApiServerFeatures}; the kubeadm configuration, observers, drift detection and scripts use that
- * list. See {@code docs/adding-a-field.md}.
+ * list. See {@code docs/contributing/adding-a-field.md}.
  */
 public interface ApiServerFeature {
     boolean wanted(Features features);

@@ -1,4 +1,4 @@
-/** The built-in API endpoint: keepalived and haproxy on the control planes. See docs/endpoint.md. */
+/** The built-in API endpoint: keepalived and haproxy on the control planes. See docs/guides/endpoint.md. */
 @NullMarked
 package dev.kubeone.steps.balancer;
 

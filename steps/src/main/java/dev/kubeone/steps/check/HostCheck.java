@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * The facts collected from every host for one subject, and the rules that evaluate them. The collector is {@code collect.sh} in the
- * directory of the subclass. See docs/adding-a-check.md.
+ * directory of the subclass. See docs/contributing/adding-a-check.md.
  *
  * @param <F> the public record that the collector's {@code fact} lines are read into, see {@link FactBinding}
  */

@@ -5,7 +5,7 @@ import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
 /**
- * Warns about pre-existing software and settings on a new node, and how they are handled. See docs/existing-hosts.md.
+ * Warns about pre-existing software and settings on a new node, and how they are handled. See docs/guides/existing-hosts.md.
  */
 final class TakenOver implements Guard {
     @Override

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * How one kind of run is planned. {@link Operations} finds the implementation by the verb of its {@link RunKind}, which has
- * the title, role, confirmation, required facts and options. See docs/adding-an-operation.md.
+ * the title, role, confirmation, required facts and options. See docs/contributing/adding-an-operation.md.
  */
 public interface Operation {
     List<Guard> guards(ClusterView view);

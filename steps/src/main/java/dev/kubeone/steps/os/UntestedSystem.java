@@ -24,7 +24,7 @@ final class UntestedSystem implements Guard {
         return hosts.isEmpty()
                 ? List.of()
                 : List.of("kubeone has not been tested on " + systems
-                        + "; try a test cluster first, and see docs/install.md#host-systems");
+                        + "; try a test cluster first, and see docs/getting-started/install.md#host-systems");
     }
 
     private static String release(HostView host) {

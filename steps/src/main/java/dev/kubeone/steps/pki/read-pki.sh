@@ -10,7 +10,7 @@ cd /etc/kubernetes/pki || exit 1
 more=()
 if [[ -s kubeone/encryption.yaml ]]; then more+=(kubeone/encryption.yaml); fi
 if [[ -d kubeone/rotation ]]; then more+=(kubeone/rotation); fi
-# The archive is passed as a variable, which Linux limits to 128 KiB. Users copy larger files themselves; see docs/files.md.
+# The archive is passed as a variable, which Linux limits to 128 KiB. Users copy larger files themselves; see docs/guides/files.md.
 room=$((48 * 1024))
 while read -r name; do
   size=$(($(stat -Lc %s "$name") + 1024))

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The plan reports unmanaged software and settings before any host is changed. See docs/existing-hosts.md. */
+/** The plan reports unmanaged software and settings before any host is changed. See docs/guides/existing-hosts.md. */
 class ExistingHostsTest {
     private static final HostPolicy REPLACING =
             new HostPolicy(Firewall.disable, Selinux.permissive, ContainerRuntimes.replace);

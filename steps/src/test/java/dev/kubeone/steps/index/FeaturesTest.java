@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Observation, drift detection and feature lists depend only on what each feature declares. */
 class FeaturesTest {
-    private static final Path TABLE = Path.of("../docs/features.md");
+    private static final Path TABLE = Path.of("../docs/reference/features.md");
     private static final OsCatalog CATALOG = OsCatalog.shipped();
 
     @Test
@@ -113,8 +113,8 @@ class FeaturesTest {
                 # Features
 
                 The features that a manifest can configure, in the order in which they are applied. `FeaturesTest`
-                generates this page from [`Features`](../steps/src/main/java/dev/kubeone/steps/index/Features.java). See
-                [architecture](architecture.md) for the design.
+                generates this page from [`Features`](../../steps/src/main/java/dev/kubeone/steps/index/Features.java). See
+                [architecture](../design/architecture.md) for the design.
 
                 | Feature | Provides | Host steps | Cluster steps | Drift reported as |
                 |---|---|---|---|---|

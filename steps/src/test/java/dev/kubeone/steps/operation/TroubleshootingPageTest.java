@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class TroubleshootingPageTest {
     @Test
     void hasOneEntryForEachGuard() throws IOException {
-        var page = Files.readString(Path.of("../docs/troubleshooting.md"));
+        var page = Files.readString(Path.of("../docs/guides/troubleshooting.md"));
         var entries =
                 Pattern.compile("(?m)^\\| `(\\w+)`").matcher(page).results().map(match -> match.group(1));
         var guards = Arrays.stream(RunKind.values())

@@ -45,7 +45,7 @@ class HostSystemsTest {
 
     @Test
     void theSupportTableListsTheTestedSystems() throws IOException {
-        var rows = Files.readAllLines(Path.of("../docs/install.md")).stream()
+        var rows = Files.readAllLines(Path.of("../docs/getting-started/install.md")).stream()
                 .filter(line -> line.contains(" | Tested | "))
                 .map(line -> line.split(" \\| ", 2)[0].substring(2).toLowerCase(Locale.ROOT));
 

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/adding-a-check.md}: a host check is one directory and one index line. */
+/** {@code docs/contributing/adding-a-check.md}: a host check is one directory and one index line. */
 public class AddingACheckTest {
     private static final String STEPS = "steps/src/main/java/dev/kubeone/steps/";
 

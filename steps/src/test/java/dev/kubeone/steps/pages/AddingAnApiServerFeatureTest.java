@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/adding-a-field.md}: an API server feature is one class, one index line and its manifest fields. */
+/** {@code docs/contributing/adding-a-field.md}: an API server feature is one class, one index line and its manifest fields. */
 class AddingAnApiServerFeatureTest {
     private static final String PATH = "/etc/kubernetes/kubeone/tracing.yaml";
 

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
  * @param changed the edits to existing files, by path in the checkout
  */
 public record Page(Map<String, String> added, Map<String, List<Edit>> changed) {
-    private static final Path DOCS = Path.of("../docs");
+    private static final Path DOCS = Path.of("../docs/contributing");
     private static final Pattern FILE_OR_BLOCK = Pattern.compile(
-            "`((?:model|catalog|steps|workflows|client-cli)/[^`\\s]+[.][a-z]+)`|^```(bash|java|diff)\n(.*?)^```$",
+            "`((?:model|manifests|catalog|steps|workflows|client-cli)/[^`\\s]+[.][a-z]+)`|^```(bash|java|diff)\n(.*?)^```$",
             Pattern.MULTILINE | Pattern.DOTALL);
 
     public static Page whole(String name) throws IOException {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/writing-a-step.md}: a step is two files and one index line. */
+/** {@code docs/contributing/writing-a-step.md}: a step is two files and one index line. */
 class WritingAStepTest {
     private static final String SCRIPT = "catalog/src/main/resources/catalog/os/debian/KeepTime.sh";
 

@@ -78,7 +78,7 @@ public final class StorageCheck extends HostCheck<StorageCheck.Facts> {
                 new Problem(
                         stale,
                         "move the data to /var/lib/etcd while the member is stopped, on one control plane at a time;"
-                                + " the commands are in docs/existing-hosts.md, under \"etcd's data directory\"");
+                                + " the commands are in docs/guides/existing-hosts.md, under \"etcd's data directory\"");
             case "wal" ->
                 new Problem(
                         "etcd stores its write-ahead log in " + path

@@ -58,16 +58,16 @@ final class ChangesByHand {
     List<String> sentences() {
         return List.of(
                 first + ": /etc/containerd/config.toml differs",
-                second + ": mode of /etc/kubernetes/admin.conf is 644, not 600",
-                second + ": kubectl is 1.33.4, not 1.34.3",
+                "~ mode of /etc/kubernetes/admin.conf: 644 → 600",
+                "~ kubectl: 1.33.4 → 1.34.3",
                 third + ": \"- --v=3\" in /etc/kubernetes/manifests/kube-apiserver.yaml should not be there",
-                worker + ": net.ipv4.ip_forward is 0, not 1",
+                "~ net.ipv4.ip_forward: 0 → 1",
                 worker + ": packages not held at their version: kubelet",
                 worker + ": /etc/systemd/system/kubelet.service.d/99-by-hand.conf should not be there",
-                worker + ": label rack is b2, not a1",
-                "; taint example.test/rack:PreferNoSchedule is missing",
-                "cluster: Deployment kube-system/metrics-server: spec.template.spec.containers[0].image is"
-                        + " example.test/metrics-server:v0, set by kubectl-set, not ");
+                "~ label rack: b2 → a1",
+                worker + ": taint example.test/rack:PreferNoSchedule is missing",
+                "~ Deployment kube-system/metrics-server: spec.template.spec.containers[0].image:"
+                        + " example.test/metrics-server:v0, set by kubectl-set → ");
     }
 
     /** Returns the taints of the worker node, one "key=value" per line. */

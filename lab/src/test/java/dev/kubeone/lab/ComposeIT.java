@@ -122,8 +122,8 @@ class ComposeIT {
 
     /** The first block of commands, without the build that has already run. */
     private static String documentedCommands() throws IOException {
-        var block =
-                Files.readString(Checkout.ROOT.resolve("docs/guides/production.md")).split("```", -1)[1];
+        var block = Files.readString(Checkout.ROOT.resolve("docs/guides/production.md"))
+                .split("```", -1)[1];
         assertThat(block).contains("./mvnw", "docker compose up");
         return block.replaceFirst("(?m)^\\./mvnw .*$", "");
     }

@@ -81,6 +81,22 @@ class PortableQuickstartIT {
     }
 
     @Test
+    @Tag(Tier.HOSTS)
+    void anInstallSurvivesTheCrashOfItsWorker() throws IOException {
+        Files.createSymbolicLink(tools.resolve("temporal"), DevServer.program());
+        Files.createFile(
+                Checkout.unpackArchive(checkout.resolve("target/kubeone")).resolve("lib/.built"));
+        try {
+            assertThat(run("quickstart", "--crash").mustSucceed().output())
+                    .containsSubsequence(
+                            "kubeadm init: started", "Killed the worker process", "kubeadm init: done", "are Ready")
+                    .containsOnlyOnce("cp-1 prepare the operating system: done");
+        } finally {
+            run("quickstart", "--clean").mustSucceed();
+        }
+    }
+
+    @Test
     void realHostsAreRefused() {
         var refused = run("quickstart", "--real");
 

@@ -1,7 +1,6 @@
 package dev.kubeone.client.run;
 
 import dev.kubeone.client.server.Server;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
@@ -10,27 +9,24 @@ import dev.kubeone.model.messages.ScheduledRequest;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.schedules.ScheduleStore;
 import dev.kubeone.workflows.schedules.StoredSchedule;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.temporal.client.schedules.ScheduleClient;
-import io.temporal.client.schedules.ScheduleClientOptions;
-import io.temporal.client.schedules.ScheduleException;
 import io.temporal.client.schedules.ScheduleHandle;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Manages schedules. Each cluster has at most one, with an ID derived from the cluster name. */
 public final class Schedules {
     private final Server server;
+    private final ScheduleCalls calls;
     private final ScheduleStore store;
     private final ScheduleViews views;
 
     public Schedules(Server server) {
         this.server = server;
+        this.calls = new ScheduleCalls(
+                server, "schedule", "10m", "keep `kubeone-client reconcile -y --every 30m -m FILE` running");
         this.store = new ScheduleStore(server.client());
         this.views = new ScheduleViews(server);
     }
@@ -40,7 +36,7 @@ public final class Schedules {
         var cluster = run.manifest().name();
         var converter = server.client().getOptions().getDataConverter();
         var schedule = signed(times.appliedTo(StoredSchedule.of(run, server.taskQueue(), now, converter)));
-        return of(cluster, () -> views.of(store.create(schedule)));
+        return calls.of(cluster, () -> views.of(store.create(schedule)));
     }
 
     /**
@@ -50,9 +46,9 @@ public final class Schedules {
      */
     public ScheduleView update(RunRequest run, boolean keepOptions, ScheduleTimes times, Instant now) {
         var cluster = run.manifest().name();
-        return of(
+        return calls.of(
                 cluster,
-                () -> views.of(store.change(ofThisQueue(store.read(cluster)), current -> {
+                () -> views.of(store.change(calls.ofThisQueue(store.read(cluster)), current -> {
                     var wanted = keepOptions ? run.with(options(current)) : run;
                     return signed(times.appliedTo(current).withRun(wanted, now));
                 })));
@@ -65,21 +61,9 @@ public final class Schedules {
                 .orElse(RunOptions.NONE);
     }
 
-    private StoredSchedule ofThisQueue(StoredSchedule schedule) {
-        if (!schedule.taskQueue().equals(server.taskQueue())) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
-                    "update the schedule",
-                    schedule.cluster(),
-                    "it belongs to task queue " + schedule.taskQueue() + ", and this client uses " + server.taskQueue(),
-                    "set KUBEONE_HOSTS to the value it had when the schedule was created");
-        }
-        return schedule;
-    }
-
     /** Returns the schedules that are unsigned or whose signature a worker has rejected. */
     public List<StoredSchedule> needingSignature() {
-        return of(
+        return calls.of(
                 "",
                 () -> all().filter(schedule -> schedule.request().isPresent())
                         .filter(views::needsSignature)
@@ -94,7 +78,7 @@ public final class Schedules {
      */
     public ScheduleView sign(StoredSchedule shown) {
         var cluster = shown.cluster();
-        return of(
+        return calls.of(
                 cluster,
                 () -> views.of(store.change(store.read(cluster), current -> {
                     if (!current.input().equals(shown.input())) {
@@ -121,12 +105,13 @@ public final class Schedules {
 
     /** Returns all schedules, sorted by cluster. */
     public List<ScheduleView> list() {
-        return of("", () -> all().map(views::of).toList());
+        return calls.of("", () -> all().map(views::of).toList());
     }
 
     /** Reads each schedule, because the server's list may still contain deleted ones. */
     private Stream<StoredSchedule> all() {
-        return client().listSchedules()
+        return calls.client()
+                .listSchedules()
                 .map(one -> Names.clusterOfSchedule(one.getScheduleId()))
                 .filter(cluster -> !cluster.isEmpty())
                 .sorted()
@@ -135,71 +120,19 @@ public final class Schedules {
 
     /** Returns the schedule of a cluster with the outcome of its last firing. */
     public ScheduleView describe(String cluster) {
-        return of(cluster, () -> views.of(store.read(cluster)));
+        return calls.of(cluster, () -> views.of(store.read(cluster)));
     }
 
     /** The schedule that this client's runs of the cluster update, if there is one. */
     public Optional<ScheduleView> find(String cluster) {
-        return of(cluster, () -> store.find(cluster, server.taskQueue()).map(views::of));
+        return calls.of(cluster, () -> store.find(cluster, server.taskQueue()).map(views::of));
     }
 
     /** Applies an action to the schedule of a cluster. */
     public void with(String cluster, Consumer<ScheduleHandle> action) {
-        of(cluster, () -> {
-            action.accept(client().getHandle(Names.schedule(cluster)));
+        calls.of(cluster, () -> {
+            action.accept(calls.client().getHandle(Names.schedule(cluster)));
             return cluster;
         });
-    }
-
-    private <T> T of(String cluster, Supplier<T> request) {
-        try {
-            return request.get();
-        } catch (ScheduleException | StatusRuntimeException failed) {
-            throw translated(cluster, failed);
-        }
-    }
-
-    private ScheduleClient client() {
-        var client = server.client();
-        return ScheduleClient.newInstance(
-                client.getWorkflowServiceStubs(),
-                ScheduleClientOptions.newBuilder()
-                        .setNamespace(client.getOptions().getNamespace())
-                        .setDataConverter(client.getOptions().getDataConverter())
-                        .build());
-    }
-
-    private OperatorException translated(String cluster, RuntimeException failed) {
-        var status = Status.fromThrowable(failed);
-        return switch (status.getCode()) {
-            case NOT_FOUND ->
-                explained(
-                        cluster,
-                        "the cluster has no schedule",
-                        "create one: kubeone-client schedule create -m FILE --every 10m",
-                        failed);
-            case ALREADY_EXISTS ->
-                explained(
-                        cluster,
-                        "the cluster already has a schedule",
-                        "update it: kubeone-client schedule update -m FILE",
-                        failed);
-            case UNIMPLEMENTED ->
-                explained(
-                        cluster,
-                        "the Temporal server at " + server.address() + " does not support schedules",
-                        "use a server that does, or keep `kubeone-client reconcile -y --every 30m -m FILE` running",
-                        failed);
-            default ->
-                explained(
-                        cluster,
-                        "the server rejected the request: " + status.getDescription(),
-                        "fix the reported problem and try again",
-                        failed);
-        };
-    }
-
-    private static OperatorException explained(String cluster, String why, String next, RuntimeException cause) {
-        return new OperatorException(new Failure(FailureKind.USAGE, "manage the schedule", cluster, why, next), cause);
     }
 }

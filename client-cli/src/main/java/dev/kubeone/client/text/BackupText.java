@@ -64,6 +64,6 @@ public final class BackupText {
         if (!backup.full()) {
             return "snapshot";
         }
-        return backup.scheduled() ? "scheduled" : "manual";
+        return backup.precedesRestore() ? "pre-restore" : backup.scheduled() ? "scheduled" : "manual";
     }
 }

@@ -122,6 +122,7 @@ public final class PlanText {
         if (kept.containsKey(host) && (all || steps.isEmpty())) {
             entries.add(Entry.note(kept(kept.get(host))));
         } else if (steps.isEmpty()
+                && !plan.kind().isOneOff()
                 && plan.blockers().isEmpty()
                 && plan.findings().isEmpty()) {
             entries.add(Entry.note("nothing to do"));

@@ -16,7 +16,7 @@ final class ReconcileTest extends CommandCase {
         assertThat(run("drift")).isEqualTo(25);
         assertThat(out())
                 .contains(
-                        "w-1: label rack is b2, not a1 (since 2023-11-14 22:13:20Z)",
+                        "w-1: 1 value differs (since 2023-11-14 22:13:20Z)\n      ~ label rack: b2 → a1",
                         "a fix would set labels, annotations and taints  [labels]",
                         "1 finding, no steps.");
         assertThat(cluster.remembered).isEmpty();
@@ -27,7 +27,7 @@ final class ReconcileTest extends CommandCase {
         cluster.plans(Samples.drift());
 
         assertThat(run("reconcile", "-y", "--fix", "none")).isEqualTo(25);
-        assertThat(out()).contains("drift found", "w-1: label rack is b2, not a1", "kubeone-client drift prod");
+        assertThat(out()).contains("drift found", "~ label rack: b2 → a1", "kubeone-client drift prod");
         assertThat(cluster.remembered).containsExactly(List.of("w-1/SetNodeMetadata"));
 
         assertThat(run("drift", "prod")).isEqualTo(25);

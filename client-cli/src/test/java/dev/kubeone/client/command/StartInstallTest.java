@@ -27,11 +27,11 @@ final class StartInstallTest extends CommandCase {
         cluster.plans(Samples.plan(), Samples.nothingToDo());
 
         assertThat(run("start-install", "-y", "--timings")).isZero();
-        assertThat(out()).contains("HOST TIME", "all stages", "prod: install 1.34.4 done after");
+        assertThat(out()).contains("HOST TIME", "all stages", "prod: install 1.34.4, done after");
         forget();
 
         assertThat(run("watch", "prod")).isZero();
-        assertThat(out()).contains("prod: install 1.34.4 done after").doesNotContain("HOST TIME");
+        assertThat(out()).contains("prod: install 1.34.4, done after").doesNotContain("HOST TIME");
         forget();
 
         assertThat(run("watch", "prod", "--timings")).isZero();

@@ -20,7 +20,9 @@ final class StartResetTest extends CommandCase {
 
         assertThat(out())
                 .contains(
-                        "This destroys prod.", "Use --remove-binaries to remove them", "prod: reset 1.34.4 done after");
+                        "This destroys prod.",
+                        "Use --remove-binaries to remove them",
+                        "prod: reset 1.34.4, done after");
         assertThat(out()).doesNotContain("kubectl --kubeconfig");
         assertThat(err()).contains("Enter the cluster name");
         assertThat(cluster.ran).containsExactly("ResetHost", "ResetHost");

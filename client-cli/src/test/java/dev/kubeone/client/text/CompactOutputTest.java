@@ -31,11 +31,11 @@ final class CompactOutputTest {
                   + a  swap is on
                   + b  swap is on
 
-                cp-1 (continued)
+                cp-1
                   + init  swap is on
                   + z     swap is on
 
-                cp-2, cp-3 (continued)
+                cp-2, cp-3
                   + join  swap is on
                   + z     swap is on
 
@@ -105,8 +105,21 @@ final class CompactOutputTest {
                 Stream.of(titles)
                         .map(title -> Samples.prepare(host).toBuilder()
                                 .id(host + "/" + title)
+                                .name(title)
                                 .title(title)
                                 .build())
                         .toList());
+    }
+
+    @Test
+    void bookkeepingIsShownOnlyWithVerbose() {
+        var plan = plan(lane("cp-1", "a", "RecordCompletion")).toBuilder()
+                .action("renew the certificates")
+                .build();
+
+        assertThat(String.join("\n", PlanText.lines(plan, Colors.PLAIN, false)))
+                .contains("Plan for prod: renew the certificates", "2 steps (1 shown only with -v)")
+                .doesNotContain("RecordCompletion");
+        assertThat(String.join("\n", PlanText.lines(plan, Colors.PLAIN, true))).contains("+ RecordCompletion");
     }
 }

@@ -20,7 +20,7 @@ class AddingAFieldTest {
 
     @Test
     void theFilesThatThePageNamesAreThere() throws IOException {
-        List<String> files = named("`((?:model|docs)/[^` ]+)`");
+        List<String> files = named("`((?:model|manifests|docs)/[^` ]+)`");
 
         assertThat(files)
                 .hasSizeGreaterThan(8)
@@ -47,7 +47,8 @@ class AddingAFieldTest {
     }
 
     private static List<String> named(String pattern) throws IOException {
-        Matcher matcher = Pattern.compile(pattern).matcher(Files.readString(ROOT.resolve("docs/contributing/adding-a-field.md")));
+        Matcher matcher =
+                Pattern.compile(pattern).matcher(Files.readString(ROOT.resolve("docs/contributing/adding-a-field.md")));
         return matcher.results().map(found -> found.group(1)).distinct().toList();
     }
 }

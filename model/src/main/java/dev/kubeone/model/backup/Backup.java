@@ -47,6 +47,9 @@ public record Backup(
         List<String> recipients,
         long verifiedAtMs) {
 
+    /** The end of the step ID, and so of the origin, of the backup that a restore takes first. */
+    public static final String BEFORE_RESTORE = "/before-restore";
+
     /** What a backup contains. */
     public enum Kind {
         /** An encrypted archive with everything needed to rebuild the cluster. */
@@ -62,6 +65,11 @@ public record Backup(
         clusterUid = clusterUid == null ? "" : clusterUid;
         controlPlanes = controlPlanes == null ? List.of() : List.copyOf(controlPlanes);
         recipients = recipients == null ? List.of() : List.copyOf(recipients);
+    }
+
+    /** Whether restoring this backup undoes a restore. */
+    public boolean precedesRestore() {
+        return origin.endsWith(BEFORE_RESTORE);
     }
 
     public boolean full() {

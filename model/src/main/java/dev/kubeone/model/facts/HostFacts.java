@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,12 +83,9 @@ public record HostFacts(
                 : "could not check the host: " + whySilent();
     }
 
-    /** The cause of {@link #silence}, for a line that already names the host. "cp-1 (op@10.0.0.1:22)" becomes the login alone. */
+    /** The cause of {@link #silence}, as a clause. */
     public String whySilent() {
-        return silence()
-                .why()
-                .replaceFirst("^" + Pattern.quote(host) + " \\((.*?)\\)", "$1")
-                .replaceFirst("[.]$", "");
+        return silence().why().replaceFirst("[.]$", "");
     }
 
     /**

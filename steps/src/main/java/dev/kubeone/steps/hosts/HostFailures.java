@@ -3,6 +3,7 @@ package dev.kubeone.steps.hosts;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
+import java.util.regex.Pattern;
 
 /** Converts host layer exceptions to {@link Failure}s. */
 public final class HostFailures {
@@ -10,7 +11,9 @@ public final class HostFailures {
 
     /** @param what the failed action, as a verb phrase */
     public static Failure of(String what, HostException e) {
-        return new Failure(kind(e.kind()), what, e.host(), e.getMessage(), e.next());
+        // The failure names the host, so "cp-1 (op@10.0.0.1:22)" becomes the login alone.
+        var why = String.valueOf(e.getMessage()).replaceFirst("^" + Pattern.quote(e.host()) + " \\((.*?)\\)", "$1");
+        return new Failure(kind(e.kind()), what, e.host(), why, e.next());
     }
 
     private static FailureKind kind(HostException.Kind kind) {

@@ -29,9 +29,6 @@ public record RestorePoint(
         EncryptionChoice encryption,
         Optional<Changes> changes) {
 
-    /** The end of the step ID, and so of the origin, of the backup that a restore takes first. */
-    public static final String SAFETY_BACKUP = "/before-restore";
-
     private static final long BILLION = 1_000_000_000;
 
     /**

@@ -74,7 +74,7 @@ public final class RestorePointReader {
     private Backup find(String cluster, String name) {
         return name.equals(BackupStore.LATEST)
                 ? store.list(cluster).stream()
-                        .filter(backup -> !backup.origin().endsWith(RestorePoint.SAFETY_BACKUP))
+                        .filter(backup -> !backup.precedesRestore())
                         .findFirst()
                         .orElseGet(() -> store.find(cluster, name))
                 : store.find(cluster, name);

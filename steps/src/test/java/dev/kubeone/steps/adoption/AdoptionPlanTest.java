@@ -11,6 +11,8 @@ import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.pki.Credential;
+import dev.kubeone.model.pki.RotationGoal;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
@@ -51,7 +53,11 @@ class AdoptionPlanTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ADOPT")
     void everyOtherOperationIsBlockedAndNamesTheFlag(RunKind kind) {
-        var plan = plan(kind, FIX_ALL);
+        var plan = plan(
+                kind,
+                kind == RunKind.ROTATE
+                        ? RunOptions.of(new RunKind.RotateOptions(Credential.CA, RotationGoal.NEXT, false, false, 1))
+                        : FIX_ALL);
 
         assertThat(plan.steps()).isEmpty();
         assertThat(plan.blockers()).singleElement().satisfies(blocker -> {

@@ -15,6 +15,7 @@ import dev.kubeone.steps.ObservedCluster;
 import dev.kubeone.steps.pki.RotationState;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -171,5 +172,20 @@ class RotationPlanTest {
 
     private Plan rotate(Credential credential, RotationGoal goal) {
         return cluster.plan(RunKind.ROTATE, new RunKind.RotateOptions(credential, goal, false, false, 1));
+    }
+
+    @Test
+    void thePlanNamesItsPhasesAndTheFollowingOne() {
+        var first = Route.of(Credential.CA, Optional.empty(), RotationGoal.NEXT);
+        var rest = Route.of(Credential.ENCRYPTION_KEY, Optional.of(RotationState.TRUSTED), RotationGoal.DROP);
+        var back = Route.of(Credential.CA, Optional.of(RotationState.SWITCHED), RotationGoal.ROLLBACK);
+
+        assertThat(Stream.of(first, rest, back).map(Route::action))
+                .containsExactly(
+                        "rotate the CAs, phase 1 of 3 (trust)",
+                        "rotate the encryption key, phases 2 to 3 of 3 (switch, drop)",
+                        "roll back the rotation of the CAs");
+        assertThat(Stream.of(first, rest, back).map(Route::following))
+                .containsExactly(Optional.of(Route.Leg.SWITCH), Optional.empty(), Optional.empty());
     }
 }

@@ -114,7 +114,7 @@ class LeavingHostsTest {
     void keepsUnreachableHost() {
         assertThat(unknown(outline(FEWER, facts(UpgradeExample.at("1.34.4").silent("w-1"), ETCD))))
                 .containsExactly(
-                        "node w-1 matches no host in the manifest and is kept because 192.0.2.14 is unreachable: no route to host");
+                        "node w-1 matches no host in the manifest and is kept because the host is unreachable: no route to host");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.restore;
 
+import dev.kubeone.model.backup.Backup;
 import dev.kubeone.steps.backup.TakeBackup;
 import dev.kubeone.steps.etcd.data.ControlPlaneIntact;
 import dev.kubeone.steps.etcd.data.MemberData;
@@ -97,7 +98,7 @@ final class InPlace {
                     .planned(takeBackup
                             .planned(view, "keeps the current state, so that the restore can be undone")
                             .map(step -> step.toBuilder()
-                                    .id(step.id() + RestorePoint.SAFETY_BACKUP)
+                                    .id(step.id() + Backup.BEFORE_RESTORE)
                                     .build()))
                     .end();
         }

@@ -62,6 +62,16 @@ public final class RestoreOperation implements Operation, Sequence {
     }
 
     @Override
+    public List<String> next(ClusterView view) {
+        var check = "kubeone-client status -m FILE";
+        return RestorePoint.inPlace(view).isEmpty()
+                ? List.of(check)
+                : List.of(
+                        check,
+                        "kubeone-client backup list -m FILE   # to undo the restore, restore the backup of type pre-restore");
+    }
+
+    @Override
     public Sequence sequence() {
         return this;
     }

@@ -1,0 +1,83 @@
+package dev.kubeone.client.run;
+
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.workflows.schedules.StoredSchedule;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.temporal.client.schedules.ScheduleClient;
+import io.temporal.client.schedules.ScheduleClientOptions;
+import io.temporal.client.schedules.ScheduleException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests about one kind of schedule, and explains the server's refusals.
+ *
+ * @param noun "schedule" or "backup schedule", which is also the command
+ * @param every an example for {@code --every}
+ * @param instead what to do on a server without schedules
+ */
+record ScheduleCalls(Server server, String noun, String every, String instead) {
+    ScheduleClient client() {
+        var client = server.client();
+        return ScheduleClient.newInstance(
+                client.getWorkflowServiceStubs(),
+                ScheduleClientOptions.newBuilder()
+                        .setNamespace(client.getOptions().getNamespace())
+                        .setDataConverter(client.getOptions().getDataConverter())
+                        .build());
+    }
+
+    StoredSchedule ofThisQueue(StoredSchedule schedule) {
+        if (!schedule.taskQueue().equals(server.taskQueue())) {
+            throw refused(
+                    schedule.cluster(),
+                    "it belongs to task queue " + schedule.taskQueue() + ", and this client uses " + server.taskQueue(),
+                    "set KUBEONE_HOSTS to the value it had when the schedule was created",
+                    null);
+        }
+        return schedule;
+    }
+
+    <T> T of(String cluster, Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (ScheduleException | StatusRuntimeException failed) {
+            var status = Status.fromThrowable(failed);
+            throw switch (status.getCode()) {
+                case NOT_FOUND ->
+                    refused(
+                            cluster,
+                            "the cluster has no " + noun,
+                            "create one: kubeone-client " + noun + " create -m FILE --every " + every,
+                            failed);
+                case ALREADY_EXISTS ->
+                    refused(
+                            cluster,
+                            "the cluster already has a " + noun,
+                            "update it: kubeone-client " + noun + (noun.equals("schedule") ? " update" : " create")
+                                    + " -m FILE",
+                            failed);
+                case UNIMPLEMENTED ->
+                    refused(
+                            cluster,
+                            "the Temporal server at " + server.address() + " does not support schedules",
+                            "use a server that does, or " + instead,
+                            failed);
+                default ->
+                    refused(
+                            cluster,
+                            "the server rejected the request: " + status.getDescription(),
+                            "fix the reported problem and try again",
+                            failed);
+            };
+        }
+    }
+
+    OperatorException refused(String cluster, String why, String next, @Nullable Exception cause) {
+        return new OperatorException(new Failure(FailureKind.USAGE, "manage the " + noun, cluster, why, next), cause);
+    }
+}

@@ -11,7 +11,7 @@ make_rpm() {
   rm -rf "$work"
   mkdir -p "$root" "$1"
   if [[ -n ${5:-} ]]; then dpkg-deb -x "$5" "$root"; fi
-  rm -rf "$root"/{usr/share,etc/rmt}
+  rm -rf "${root:?}"/{usr/share,etc/rmt}
   if [[ -d $root/etc/default ]]; then mv "$root/etc/default" "$root/etc/sysconfig"; fi
   find "$root" -name 10-kubeadm.conf -exec sed -i 's|/etc/default/|/etc/sysconfig/|' {} +
   {

@@ -101,8 +101,8 @@ class AddingAnOperationTest {
             }
         }
 
-        // The version that a rehearsed upgrade starts from, and the heading of an install's plan.
-        assertThat(branching).containsExactlyInAnyOrder("InitialState.java", "PlanText.java");
+        // The version that a rehearsed upgrade starts from, and the heading of a plan.
+        assertThat(branching).containsExactlyInAnyOrder("InitialState.java", "PlanAction.java");
     }
 
     private Map<String, String> build(Page page) throws Exception {

@@ -20,6 +20,7 @@ import dev.kubeone.steps.machines.MachineDeployments;
 import dev.kubeone.steps.machines.MachineSecrets;
 import dev.kubeone.steps.nodes.NodeMetadata;
 import dev.kubeone.steps.os.OperatingSystem;
+import dev.kubeone.steps.os.RequiredTools;
 import dev.kubeone.steps.packages.KubernetesPackages;
 import dev.kubeone.steps.packages.PackageRepositories;
 import dev.kubeone.steps.pki.Certificates;
@@ -38,6 +39,7 @@ public final class Features {
     private static final List<Feature> OWN = List.of(
             new OperatingSystem(),
             new TrustedAuthorities(),
+            new RequiredTools(),
             new PackageRepositories(),
             new BuiltInEndpoint(),
             new Containerd(),

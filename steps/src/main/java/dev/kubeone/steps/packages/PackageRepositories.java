@@ -12,17 +12,12 @@ import java.util.stream.Stream;
 /** The package repositories for Kubernetes and containerd. */
 public final class PackageRepositories extends Feature {
     public PackageRepositories() {
-        super(
-                "package-repositories",
-                DriftKind.repositories,
-                "required tools such as tar, and package repositories for Kubernetes and containerd");
+        super("package-repositories", DriftKind.repositories, "package repositories for Kubernetes and containerd");
     }
 
     @Override
     public List<OnHost> onHosts() {
-        return List.of(
-                new OnHost(Phase.PREPARE, new InstallPrograms()),
-                new OnHost(Phase.PREPARE, new ConfigureRepositories()));
+        return List.of(new OnHost(Phase.PREPARE, new ConfigureRepositories()));
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.kubeone.steps.nodes.WorkerGroups;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.Sequence;
 import dev.kubeone.steps.operation.SequenceSteps;
+import dev.kubeone.steps.os.InstallPrograms;
 import dev.kubeone.steps.packages.ConfigureRepositories;
 import dev.kubeone.steps.packages.UpgradeKubeadm;
 import dev.kubeone.steps.packages.UpgradeKubelet;
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
 /** Upgrades a cluster to the manifest's version, then applies the rest of the manifest at that version. */
 public final class UpgradeSequence implements Sequence {
     private final SequenceSteps own = new SequenceSteps();
+    private final InstallPrograms programs = own.add(new InstallPrograms());
     private final ConfigureRepositories repositories = own.add(new ConfigureRepositories());
     private final UpgradeKubeadm kubeadm = own.add(new UpgradeKubeadm());
     private final RenewPodRange podRange = own.add(new RenewPodRange());
@@ -68,7 +70,7 @@ public final class UpgradeSequence implements Sequence {
      * Runs on all hosts in parallel before anything stops, so that no later step waits for a download and kubeadm's
      * first pod can start.
      */
-    private final List<HostStep<?>> fetch = List.of(podRange, repositories, kubeadm, prefetch);
+    private final List<HostStep<?>> fetch = List.of(podRange, programs, repositories, kubeadm, prefetch);
 
     private final List<HostStep<?>> firstControlPlane = List.of(upgradeApply, gate);
     private final List<HostStep<?>> otherControlPlanes = List.of(upgradeNode, gate);
@@ -179,7 +181,7 @@ public final class UpgradeSequence implements Sequence {
         } else {
             for (var host : view.controlPlanes()) {
                 stage.lane(host.name())
-                        .hostSteps(List.of(repositories, kubeadm), host)
+                        .hostSteps(List.of(programs, repositories, kubeadm), host)
                         .planned(prefetch.passing(view, host))
                         .end();
             }

@@ -1,9 +1,8 @@
-package dev.kubeone.steps.packages;
+package dev.kubeone.steps.os;
 
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.os.HostPrograms;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;

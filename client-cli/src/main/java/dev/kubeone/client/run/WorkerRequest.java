@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A started workflow that is not a run, and whose result the client waits for as long as the workflow can take.
@@ -21,9 +22,12 @@ import java.util.concurrent.TimeoutException;
  * @param cluster "" if it concerns none
  */
 public record WorkerRequest(WorkflowStub stub, String what, String cluster, Duration limit) {
-    /** @throws OperatorException if the workflow's lock is taken */
+    /**
+     * @param input null for a workflow without input
+     * @throws OperatorException if the workflow's lock is taken
+     */
     public static <I> WorkerRequest start(
-            Server server, WorkflowDescriptor<I> type, String what, String cluster, I input) {
+            Server server, WorkflowDescriptor<I> type, String what, String cluster, @Nullable I input) {
         var limit = type.timeout().apply(input);
         var options = WorkflowOptions.newBuilder()
                 .setWorkflowId(type.newId(cluster, input))

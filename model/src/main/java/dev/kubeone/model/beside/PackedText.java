@@ -28,7 +28,7 @@ public final class PackedText {
     }
 
     /**
-     * @param digest the expected {@link #digest} of the text
+     * @param digest the expected SHA-256 digest of the text
      * @throws IllegalStateException if the content is invalid or does not match the digest
      */
     public static String unpack(String packed, String digest) {

@@ -106,7 +106,7 @@ public record Route(Credential credential, Optional<RotationState> from, List<Le
         if (legs.isEmpty()) {
             return "rotate " + subject;
         }
-        var first = legs.get(0).ordinal() + 1;
+        var first = List.of(Leg.TRUST, Leg.SWITCH, Leg.DROP).indexOf(legs.get(0)) + 1;
         return "rotate " + subject + ", "
                 + (legs.size() == 1 ? "phase " + first : "phases " + first + " to " + (first + legs.size() - 1))
                 + " of 3 (" + legs.stream().map(Leg::word).collect(Collectors.joining(", ")) + ")";

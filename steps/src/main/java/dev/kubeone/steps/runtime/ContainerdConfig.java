@@ -165,7 +165,7 @@ public final class ContainerdConfig {
     }
 
     private static boolean hasToken(ContainerdRegistry registry) {
-        return !registry.auth().identityToken().isEmpty();
+        return registry.auth() != null && !registry.auth().identityToken().isEmpty();
     }
 
     /** Returns a TOML basic string, which uses the same escapes as JSON (toml.io/en/v1.0.0#string). */

@@ -16,8 +16,9 @@ class TroubleshootingPageTest {
     @Test
     void hasOneEntryForEachGuard() throws IOException {
         var page = Files.readString(Path.of("../docs/guides/troubleshooting.md"));
+        var section = page.substring(page.indexOf("\n## Guards\n"));
         var entries =
-                Pattern.compile("(?m)^\\| `(\\w+)`").matcher(page).results().map(match -> match.group(1));
+                Pattern.compile("(?m)^\\| `(\\w+)`").matcher(section).results().map(match -> match.group(1));
         var guards = Arrays.stream(RunKind.values())
                 .flatMap(kind -> Planner.guards(Operations.of(kind), Example.bareCluster()).stream())
                 .map(Guard::name)

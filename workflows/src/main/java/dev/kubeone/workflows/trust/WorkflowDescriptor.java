@@ -38,7 +38,7 @@ public record WorkflowDescriptor<I>(
     }
 
     /** @param cluster "" for a request that concerns no cluster */
-    public String newId(String cluster, I request) {
+    public String newId(String cluster, @Nullable I request) {
         return switch (lock.apply(request)) {
             case NONE -> prefix + (cluster.isEmpty() ? "" : "/" + cluster) + "/" + UUID.randomUUID();
             case CLUSTER -> Names.clusterWorkflow(cluster);

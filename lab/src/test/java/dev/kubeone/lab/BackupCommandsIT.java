@@ -110,7 +110,7 @@ class BackupCommandsIT {
 
         assertThat(fire().at("/lastMessage").asText()).contains("the backup schedule was modified");
         site.client("backup", "schedule", "delete").mustSucceed();
-        assertFails(site.client("backup", "schedule", "describe"), 2, "the cluster has none");
+        assertFails(site.client("backup", "schedule", "describe"), 2, "has no backup schedule");
     }
 
     private JsonNode fire() throws IOException {

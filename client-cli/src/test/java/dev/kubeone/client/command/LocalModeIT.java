@@ -135,7 +135,7 @@ final class LocalModeIT {
                     .isGreaterThan(Duration.ofDays(365).toSeconds());
             for (var id : List.of("cluster/prod", "cluster/prod", "cluster/prod", "cluster/test", "plan/prod/1")) {
                 var stub = client.newUntypedWorkflowStub(
-                        "Any",
+                        "WorkerKeyWorkflow",
                         WorkflowOptions.newBuilder()
                                 .setWorkflowId(id)
                                 .setTaskQueue("nobody")

@@ -30,7 +30,7 @@ class PortableQuickstartIT {
     private static final String GO_MOD = "client-cli/src/main/resources/dev/kubeone/client/local/go.mod";
     private static final List<String> TOOLS = List.of(
             "awk", "bash", "cat", "chmod", "curl", "cut", "dirname", "gzip", "mktemp", "perl", "shasum", "sleep",
-            "tail", "tar");
+            "tail", "tar", "tee");
 
     @TempDir
     private Path directory;

@@ -87,9 +87,12 @@ versions() {
   show "kubeone-client        $("$client" version 2>/dev/null </dev/null | head -n 1 || echo 'not built yet')"
 }
 
-# crash_worker PID: kills the worker while the client with that PID reports kubeadm init, and starts a new one.
+# crash_worker PID: kills the worker when the client with that PID reports the start of kubeadm init, and starts a new one.
 crash_worker() {
-  local worker
+  local worker moment="while kubeadm init is running"
+  # A simulated kubeadm init can end before the kill.
+  if [[ $KUBEONE_HOSTS == simulated ]]; then moment="in the middle of the install"; fi
+  worker=$("$client" local status </dev/null | sed -n "s/^worker.* $KUBEONE_HOSTS, PID \([0-9]*\).*/\1/p")
   until grep -q 'kubeadm init: started' "$folder/install.log"; do
     if ! kill -0 "$1" 2>/dev/null; then
       show "[$(stamp)] The run ended before kubeadm init, so no worker was killed. To start over: ./quickstart --clean"
@@ -97,9 +100,8 @@ crash_worker() {
     fi
     sleep 0.2
   done
-  worker=$("$client" local status </dev/null | sed -n "s/^worker.* $KUBEONE_HOSTS, PID \([0-9]*\).*/\1/p")
   kill -9 "$worker"
-  show ">>> Killed the worker process (kill -9 $worker) while kubeadm init is running. A new one starts in 5 s."
+  show ">>> Killed the worker process (kill -9 $worker) $moment. A new one starts in 5 s."
   sleep 5
   "$client" local start </dev/null >>"$log" 2>&1
   show ">>> A new worker is running. It continues the run, and repeats no finished step."

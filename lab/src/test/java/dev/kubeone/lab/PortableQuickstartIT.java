@@ -89,8 +89,13 @@ class PortableQuickstartIT {
         try {
             assertThat(run("quickstart", "--crash").mustSucceed().output())
                     .containsSubsequence(
-                            "kubeadm init: started", "Killed the worker process", "kubeadm init: done", "are Ready")
-                    .containsOnlyOnce("cp-1 prepare the operating system: done");
+                            "kubeadm init: started",
+                            "Killed the worker process",
+                            "A new worker is running",
+                            "etcd and DNS: done",
+                            "are Ready")
+                    .containsOnlyOnce("cp-1 prepare the operating system: done")
+                    .containsOnlyOnce("kubeadm init: done");
         } finally {
             run("quickstart", "--clean").mustSucceed();
         }

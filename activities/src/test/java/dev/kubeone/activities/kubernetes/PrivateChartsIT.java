@@ -233,7 +233,7 @@ class PrivateChartsIT {
         // An unusable proxy does not matter for loopback, and so not for tunnels.
         apply(
                 home,
-                Map.of("HTTPS_PROXY", "socks5://127.0.0.1:" + DevServer.freePort()),
+                Map.of("HTTPS_PROXY", "socks4://127.0.0.1:" + DevServer.freePort()),
                 expanded(
                         "{releaseName: demo, namespace: login, chartURL: 'oci://REGISTRY/team/demo', version: 1.0.x}"));
 

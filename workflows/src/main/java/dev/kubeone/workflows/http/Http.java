@@ -52,11 +52,11 @@ public final class Http {
     private @Nullable Tls tls;
     private @Nullable HttpClient client;
 
-    private Http(Map<String, String> environment, boolean verifies) {
+    private Http(Map<String, String> environment, Proxies proxies, boolean verifies) {
         allowProxyPasswords();
         this.environment = environment;
         this.verifies = verifies;
-        this.proxies = new Proxies(environment);
+        this.proxies = proxies;
     }
 
     /**
@@ -72,12 +72,12 @@ public final class Http {
     }
 
     public static Http of(Map<String, String> environment) {
-        return new Http(environment, true);
+        return new Http(environment, new Proxies(environment), true);
     }
 
     /** Returns a client with the same proxies that accepts any certificate. */
     public Http insecure() {
-        return new Http(environment, false);
+        return new Http(environment, proxies, false);
     }
 
     /** The value of an {@code Authorization} header. */
@@ -172,7 +172,10 @@ public final class Http {
         } catch (TimeoutException e) {
             throw new IOException("no response within " + limit.toSeconds() + " s" + through, e);
         } catch (ExecutionException e) {
-            throw explained(Objects.requireNonNullElse(e.getCause(), e), through);
+            var ofProxy = proxy.flatMap(proxies::failure);
+            throw ofProxy.isPresent()
+                    ? new IOException(ofProxy.get() + through, e)
+                    : explained(Objects.requireNonNullElse(e.getCause(), e), through);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw (IOException) new InterruptedIOException("interrupted").initCause(e);

@@ -9,6 +9,7 @@ import java.net.SocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,11 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Proxies extends ProxySelector {
     private static final Pattern URL = Pattern.compile(
-            "(?i)(?:http://|(?!\\w+://))(?:([^:]*)(?::(.*))?@)?(\\[[0-9a-f:.]+]|[\\w.-]+)(?::(\\d{1,5}))?/?");
+            "(?i)(?:(https?|socks5h?)://|(?!\\w+://))(?:([^:]*)(?::(.*))?@)?(\\[[0-9a-f:.]+]|[\\w.-]+)(?::(\\d{1,5}))?/?");
     private static final int HIGHEST_PORT = 65_535;
 
     private final Map<String, String> environment;
     private final ProxySelector ofJvm = ProxySelector.getDefault();
+
+    private final Map<Server, ProxyBridge> bridges = new HashMap<>();
 
     Proxies(Map<String, String> environment) {
         this.environment = environment;
@@ -40,7 +43,7 @@ final class Proxies extends ProxySelector {
      * @param variable where it is configured
      * @param user "" if it needs no credentials
      */
-    record Server(String variable, String host, int port, String user, String password) {
+    record Server(String variable, String scheme, String host, int port, String user, String password) {
         /** The value of {@code Proxy-Authorization}. */
         Optional<String> authorization() {
             return user.isEmpty() ? Optional.empty() : Optional.of(Http.basic(user, password));
@@ -81,13 +84,45 @@ final class Proxies extends ProxySelector {
         var url = URL.matcher(value);
         if (!url.matches() || port(url) > HIGHEST_PORT) {
             throw new HttpSettingsException(variable
-                    + " must have the form http://[USER:PASSWORD@]HOST:PORT; SOCKS and TLS proxies are not supported");
+                    + " must have the form http://[USER:PASSWORD@]HOST:PORT, or the same with https:// or socks5://");
         }
-        return new Server(variable, url.group(3), port(url), decoded(url.group(1)), decoded(url.group(2)));
+        return new Server(variable, scheme(url), url.group(4), port(url), decoded(url.group(2)), decoded(url.group(3)));
+    }
+
+    private static String scheme(Matcher url) {
+        return Objects.requireNonNullElse(url.group(1), "http").toLowerCase(Locale.ROOT);
     }
 
     private static int port(Matcher url) {
-        return Integer.parseInt(Objects.requireNonNullElse(url.group(4), "80"));
+        return url.group(5) != null
+                ? Integer.parseInt(url.group(5))
+                : switch (scheme(url)) {
+                    case "http" -> 80;
+                    case "https" -> 443;
+                    default -> 1080;
+                };
+    }
+
+    /** Returns the address of an HTTP proxy, which for other kinds is that of a bridge. */
+    private synchronized SocketAddress address(Server server) throws IOException {
+        if (server.scheme().equals("http")) {
+            return InetSocketAddress.createUnresolved(server.host(), server.port());
+        }
+        var bridge = bridges.get(server);
+        if (bridge == null) {
+            bridge = new ProxyBridge(
+                    server,
+                    server.scheme().equals("https") ? Http.of(environment).tls().sockets() : null);
+            bridges.put(server, bridge);
+        }
+        return bridge.address();
+    }
+
+    /** Returns why the latest connection to a SOCKS or TLS proxy failed. */
+    synchronized Optional<String> failure(Server server) {
+        return Optional.ofNullable(bridges.get(server))
+                .map(ProxyBridge::failure)
+                .filter(why -> !why.isEmpty());
     }
 
     /** A plus sign, and a percent sign that starts no escape, are literal. */
@@ -101,10 +136,9 @@ final class Proxies extends ProxySelector {
     @Override
     public List<Proxy> select(URI url) {
         try {
-            return of(url).map(server -> List.of(new Proxy(
-                            Proxy.Type.HTTP, InetSocketAddress.createUnresolved(server.host(), server.port()))))
-                    .orElseGet(() -> ofJvm.select(url));
-        } catch (HttpSettingsException e) {
+            var server = of(url);
+            return server.isPresent() ? List.of(new Proxy(Proxy.Type.HTTP, address(server.get()))) : ofJvm.select(url);
+        } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
     }

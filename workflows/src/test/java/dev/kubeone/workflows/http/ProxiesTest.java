@@ -70,13 +70,7 @@ class ProxiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "socks5://bob:marker@proxy:1080",
-                "https://bob:marker@proxy",
-                "bob:marker@proxy:99999",
-                "bob:marker"
-            })
+    @ValueSource(strings = {"socks4://bob:marker@proxy:1080", "bob:marker@proxy:99999", "bob:marker"})
     void anUnusableProxyIsReportedWithoutItsPassword(String value) {
         assertThatThrownBy(() -> proxy("https://example.com", Map.of("https_proxy", value)))
                 .hasMessageStartingWith("https_proxy must have the form http://")

@@ -108,7 +108,11 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
         var witnesses = witnesses(context, inputs);
         var all = inputs.members().orElse(context.input().controlPlanes().size());
         var progress = context.progress();
-        progress.await("the control plane on " + node, LIMIT, () -> notWell(context, inputs));
+        // Mirror pods are not consulted: the kubelet can publish them two minutes late. See decision 33.
+        progress.await(
+                "the control plane on " + node,
+                LIMIT,
+                () -> ComponentHealth.problem(context, context.input().target()));
         progress.await(
                 "node " + node,
                 LIMIT,
@@ -124,18 +128,6 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
                 false,
                 "API, " + Count.of(all, "etcd member") + " and leaders are healthy, checked from " + names(witnesses),
                 0);
-    }
-
-    /**
-     * Checks that all containers are running and report healthy. The kubelet runs the same probes, but only after an
-     * initial delay of ten seconds, and pod status can be stale after a kubelet restart.
-     */
-    private static Optional<String> notWell(StepContext context, Inputs inputs) {
-        var notRunning = asking(context, inputs, api -> api.controlPlanes().whyNotRunning(inputs.node()))
-                .get();
-        return notRunning.isPresent()
-                ? notRunning
-                : ComponentHealth.problem(context, context.input().target());
     }
 
     /** Returns the other control planes, or the target itself if it is the only one. */

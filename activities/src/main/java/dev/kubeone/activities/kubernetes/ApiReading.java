@@ -34,8 +34,7 @@ final class ApiReading {
 
     ApiFacts facts() {
         var version = client.getKubernetesVersion().getGitVersion().replaceFirst("^v", "");
-        var nodes =
-                client.nodes().list().getItems().stream().map(ApiReading::node).toList();
+        var nodes = Pages.of(client.nodes()).map(ApiReading::node).toList();
         var state = client.configMaps()
                 .inNamespace(Fabric8ClusterApi.SYSTEM)
                 .withName(Fabric8ClusterApi.STATE)

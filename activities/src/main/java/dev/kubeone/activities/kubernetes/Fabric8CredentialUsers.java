@@ -33,7 +33,7 @@ record Fabric8CredentialUsers(ApiCalls api) implements CredentialUsers {
     public List<TokenPod> pods() {
         return api.call(
                 "list the pods with tokens",
-                client -> client.pods().inAnyNamespace().list().getItems().stream()
+                client -> Pages.of(client.pods().inAnyNamespace())
                         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                         .filter(pod -> !List.of("Succeeded", "Failed")
                                 .contains(pod.getStatus().getPhase()))
@@ -82,13 +82,9 @@ record Fabric8CredentialUsers(ApiCalls api) implements CredentialUsers {
     public Map<String, String> tokenSecrets() {
         return api.call(
                 "list the token Secrets",
-                client -> client
-                        .secrets()
-                        .inAnyNamespace()
-                        .withField("type", "kubernetes.io/service-account-token")
-                        .list()
-                        .getItems()
-                        .stream()
+                client -> Pages.of(client.secrets()
+                                .inAnyNamespace()
+                                .withField("type", "kubernetes.io/service-account-token"))
                         .filter(secret -> secret.getData().containsKey("token"))
                         .collect(Collectors.toMap(
                                 secret -> secret.getMetadata().getNamespace() + "/"
@@ -111,7 +107,7 @@ record Fabric8CredentialUsers(ApiCalls api) implements CredentialUsers {
     public Map<String, Instant> nodes() {
         return api.call(
                 "list the nodes",
-                client -> client.nodes().list().getItems().stream()
+                client -> Pages.of(client.nodes())
                         .collect(Collectors.toMap(
                                 node -> node.getMetadata().getName(), Fabric8CredentialUsers::created)));
     }

@@ -7,12 +7,18 @@ import dev.kubeone.steps.kubernetes.pods.NodePod;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Implements {@link Drains} with the Fabric8 client. */
 record Fabric8Drains(ApiCalls api) implements Drains {
     @Override
     public List<NodePod> podsOn(String node) {
         return api.call("list the pods of node " + node, client -> new PodReading(client).podsOn(node));
+    }
+
+    @Override
+    public Map<String, List<NodePod>> podsOn(List<String> nodes) {
+        return api.call("list the pods of all nodes", client -> new PodReading(client).podsOn(Set.copyOf(nodes)));
     }
 
     @Override

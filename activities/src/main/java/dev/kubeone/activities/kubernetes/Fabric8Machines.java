@@ -122,7 +122,7 @@ record Fabric8Machines(ApiCalls api) implements Machines {
     public List<String> requestsToJoin() {
         return api.call(
                 "list CertificateSigningRequests",
-                client -> client.certificates().v1().certificateSigningRequests().list().getItems().stream()
+                client -> Pages.of(client.certificates().v1().certificateSigningRequests())
                         .filter(Fabric8Machines::waits)
                         .map(request -> request.getMetadata().getName())
                         .toList());

@@ -53,7 +53,7 @@ record Fabric8ProviderResources(ApiCalls api) implements ProviderResources {
     }
 
     private static List<ProviderResource> loadBalancers(KubernetesClient client) {
-        return client.services().inAnyNamespace().list().getItems().stream()
+        return Pages.of(client.services().inAnyNamespace())
                 .filter(Fabric8ProviderResources::isLoadBalancer)
                 .map(Service::getMetadata)
                 .map(meta -> new ProviderResource(Kind.LOAD_BALANCER, meta.getNamespace() + "/" + meta.getName(), ""))

@@ -6,6 +6,7 @@ import dev.kubeone.steps.kubernetes.pods.Workload;
 import dev.kubeone.steps.kubernetes.pods.Workloads;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Implements {@link Workloads} with the Fabric8 client. */
@@ -42,13 +43,16 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
     public List<Symptom> symptoms(List<String> nodes) {
         return api.call(
                 "check the workloads in " + SYSTEM,
-                client -> Stream.of(
-                                new ControlPlaneSymptoms(client).all(),
-                                new WorkloadReading(client).symptoms(SYSTEM),
-                                new WorkloadReading(client).symptoms(FLANNEL),
-                                new WebhookReading(client).symptoms(),
-                                new StuckObjects(client).all(),
-                                new KubeletConnectivity(client).missing(nodes))
+                client -> ParallelQueries.map(
+                                List.<Supplier<List<Symptom>>>of(
+                                        new ControlPlaneSymptoms(client)::all,
+                                        () -> new WorkloadReading(client).symptoms(SYSTEM),
+                                        () -> new WorkloadReading(client).symptoms(FLANNEL),
+                                        new WebhookReading(client)::symptoms,
+                                        new StuckObjects(client)::all,
+                                        () -> new KubeletConnectivity(client).missing(nodes)),
+                                Supplier::get)
+                        .stream()
                         .flatMap(List::stream)
                         .toList());
     }
@@ -85,11 +89,11 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
             var apps = client.apps();
             var label = ApplySet.KUBEONE_LABEL;
             return Stream.of(
-                            apps.deployments().inAnyNamespace().withLabel(label).list().getItems().stream()
+                            Pages.of(apps.deployments().inAnyNamespace().withLabel(label))
                                     .map(each -> each.getSpec().getTemplate()),
-                            apps.daemonSets().inAnyNamespace().withLabel(label).list().getItems().stream()
+                            Pages.of(apps.daemonSets().inAnyNamespace().withLabel(label))
                                     .map(each -> each.getSpec().getTemplate()),
-                            apps.statefulSets().inAnyNamespace().withLabel(label).list().getItems().stream()
+                            Pages.of(apps.statefulSets().inAnyNamespace().withLabel(label))
                                     .map(each -> each.getSpec().getTemplate()))
                     .flatMap(templates -> templates)
                     .flatMap(template -> template.getSpec().getContainers().stream())

@@ -57,7 +57,7 @@ final class MachineReading {
                 .flatMap(namespace -> api.machines(client, namespace).stream())
                 .map(this::tree)
                 .toList();
-        var nodes = client.nodes().list().getItems().stream()
+        var nodes = Pages.of(client.nodes())
                 .collect(Collectors.toMap(node -> node.getMetadata().getName(), node -> node));
         var refusals = api == MachineApi.CLUSTER_API || machines.stream().allMatch(MachineReading::hasInstance)
                 ? Map.<String, String>of()

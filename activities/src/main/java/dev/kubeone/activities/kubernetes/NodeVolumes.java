@@ -2,7 +2,6 @@ package dev.kubeone.activities.kubernetes;
 
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,33 +16,30 @@ record NodeVolumes(KubernetesClient client) {
     /** Returns descriptions such as "shop/data-db-0 of StatefulSet db". */
     Map<String, List<String>> byNode() {
         var found = new TreeMap<String, List<String>>();
-        var pods = new HashMap<String, List<Pod>>();
-        for (var volume : client.persistentVolumes().list().getItems()) {
-            var claim = volume.getSpec().getClaimRef();
-            if (claim == null
-                    || volume.getStatus() == null
-                    || !"Bound".equals(volume.getStatus().getPhase())) {
-                continue;
-            }
-            node(volume).ifPresent(node -> {
-                var owner = pods
-                        .computeIfAbsent(
-                                claim.getNamespace(),
-                                namespace -> client.pods()
-                                        .inNamespace(namespace)
-                                        .list()
-                                        .getItems())
-                        .stream()
-                        .filter(pod -> ProvisionedVolumes.uses(pod, claim.getName()))
-                        .map(pod -> PodReading.pod(pod).owner())
-                        .filter(name -> !name.isEmpty())
-                        .findFirst();
-                found.computeIfAbsent(node, any -> new ArrayList<>())
-                        .add(claim.getNamespace() + "/" + claim.getName()
-                                + owner.map(" of "::concat).orElse(""));
-            });
-        }
+        var owners = new HashMap<String, Map<String, String>>();
+        Pages.of(client.persistentVolumes())
+                .filter(volume -> volume.getSpec().getClaimRef() != null
+                        && volume.getStatus() != null
+                        && "Bound".equals(volume.getStatus().getPhase()))
+                .forEach(volume -> node(volume).ifPresent(node -> {
+                    var claim = volume.getSpec().getClaimRef();
+                    var owner = owners.computeIfAbsent(claim.getNamespace(), this::ownersByClaim)
+                            .get(claim.getName());
+                    found.computeIfAbsent(node, any -> new ArrayList<>())
+                            .add(claim.getNamespace() + "/" + claim.getName() + (owner == null ? "" : " of " + owner));
+                }));
         return found;
+    }
+
+    private Map<String, String> ownersByClaim(String namespace) {
+        var owners = new HashMap<String, String>();
+        Pages.of(client.pods().inNamespace(namespace)).forEach(pod -> {
+            var owner = PodReading.pod(pod).owner();
+            if (!owner.isEmpty()) {
+                ProvisionedVolumes.claims(pod).forEach(claim -> owners.putIfAbsent(claim, owner));
+            }
+        });
+        return owners;
     }
 
     /** The terms are alternatives. Storage drivers have their own keys for the node, such as openebs.io/nodename. */

@@ -53,7 +53,7 @@ final class PodDiagnosis {
 
     /** Returns the first diagnosis among the selected pods, or empty if they are all still starting. */
     Optional<String> of(String namespace, LabelSelector selector) {
-        return first(client.pods().inNamespace(namespace).withLabelSelector(selector).list().getItems().stream());
+        return first(Pages.of(client.pods().inNamespace(namespace).withLabelSelector(selector)));
     }
 
     /** Diagnoses a node's host network pods. They do not need the pod network, and one of them provides it. */
@@ -99,7 +99,7 @@ final class PodDiagnosis {
 
     /** Lists the taints that stand for node conditions, such as disk pressure. */
     private String taints() {
-        var keys = client.nodes().list().getItems().stream()
+        var keys = Pages.of(client.nodes())
                 .flatMap(node -> node.getSpec().getTaints().stream())
                 .map(Taint::getKey)
                 .filter(key -> key.startsWith("node.kubernetes.io/"))
@@ -201,15 +201,11 @@ final class PodDiagnosis {
     /** @param since an API timestamp, or "" */
     Optional<Event> lastWarning(HasMetadata object, String since) {
         var metadata = object.getMetadata();
-        return client
-                .v1()
-                .events()
-                .inNamespace(metadata.getNamespace())
-                .withField("involvedObject.uid", metadata.getUid())
-                .withField("type", "Warning")
-                .list()
-                .getItems()
-                .stream()
+        return Pages.of(client.v1()
+                        .events()
+                        .inNamespace(metadata.getNamespace())
+                        .withField("involvedObject.uid", metadata.getUid())
+                        .withField("type", "Warning"))
                 .filter(event -> when(event).compareTo(since) >= 0)
                 .max(Comparator.comparing(PodDiagnosis::when));
     }

@@ -13,8 +13,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +37,17 @@ final class PodReading {
                 .toList();
     }
 
+    /** Lists all pods once. Before Kubernetes 1.31, a request for one node's pods also reads all of them from etcd. */
+    Map<String, List<NodePod>> podsOn(Set<String> nodes) {
+        return Pages.of(client.pods().inAnyNamespace())
+                .filter(pod ->
+                        nodes.contains(Objects.requireNonNullElse(pod.getSpec().getNodeName(), "")))
+                .collect(Collectors.groupingBy(
+                        pod -> pod.getSpec().getNodeName(), Collectors.mapping(PodReading::pod, Collectors.toList())));
+    }
+
     List<Budget> budgets() {
-        return client.policy().v1().podDisruptionBudget().inAnyNamespace().list().getItems().stream()
+        return Pages.of(client.policy().v1().podDisruptionBudget().inAnyNamespace())
                 .map(PodReading::budget)
                 .toList();
     }

@@ -18,12 +18,12 @@ record ProvisionedVolumes(KubernetesClient client) {
 
     /** Reads the claims first, so that a claim that is bound in the meantime is not missed. */
     List<ProviderResource> list() {
-        var unbound = client.persistentVolumeClaims().inAnyNamespace().list().getItems().stream()
+        var unbound = Pages.of(client.persistentVolumeClaims().inAnyNamespace())
                 .filter(claim -> volumeOf(claim).isEmpty())
                 .map(claim -> claim.getMetadata().getNamespace() + "/"
                         + claim.getMetadata().getName())
                 .toList();
-        var volumes = client.persistentVolumes().list().getItems().stream()
+        var volumes = Pages.of(client.persistentVolumes())
                 .filter(volume -> volume.getSpec().getClaimRef() != null)
                 .toList();
         var claimed = volumes.stream().map(ProvisionedVolumes::claimOf).collect(Collectors.toSet());
@@ -58,7 +58,7 @@ record ProvisionedVolumes(KubernetesClient client) {
         if (!claim.isMarkedForDeletion()) {
             client.resource(claim).delete();
         }
-        var pods = client.pods().inNamespace(namespace).list().getItems().stream()
+        var pods = Pages.of(client.pods().inNamespace(namespace))
                 .filter(pod -> pod.getSpec().getNodeName() != null && uses(pod, name))
                 .toList();
         pods.stream()
@@ -89,12 +89,16 @@ record ProvisionedVolumes(KubernetesClient client) {
                 : "has the finalizer " + String.join(", ", object.getFinalizers());
     }
 
-    static boolean uses(Pod pod, String claim) {
+    private static boolean uses(Pod pod, String claim) {
+        return claims(pod).anyMatch(claim::equals);
+    }
+
+    static Stream<String> claims(Pod pod) {
         return pod.getSpec().getVolumes().stream()
-                .anyMatch(volume -> volume.getPersistentVolumeClaim() != null
-                        ? claim.equals(volume.getPersistentVolumeClaim().getClaimName())
-                        : volume.getEphemeral() != null
-                                && claim.equals(pod.getMetadata().getName() + "-" + volume.getName()));
+                .filter(volume -> volume.getPersistentVolumeClaim() != null || volume.getEphemeral() != null)
+                .map(volume -> volume.getPersistentVolumeClaim() != null
+                        ? volume.getPersistentVolumeClaim().getClaimName()
+                        : pod.getMetadata().getName() + "-" + volume.getName());
     }
 
     private static boolean deletedWithClaim(PersistentVolume volume) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,13 +45,15 @@ final class ReleaseRecords {
     /** The releases that came from manifests, by namespace and name: their digest, or their state if not deployed. */
     static Map<String, String> ofManifests(KubernetesClient client) {
         var releases = new TreeMap<String, String>();
-        sorted(client.secrets()
-                        .inAnyNamespace()
-                        .withLabel(HELM, "helm")
-                        .withLabel(OURS)
-                        .list()
-                        .getItems())
-                .forEach(each -> releases.put(each.namespace() + "/" + each.release(), state(each)));
+        var newest = new HashMap<String, Integer>();
+        Pages.of(client.secrets().inAnyNamespace().withLabel(HELM, "helm").withLabel(OURS))
+                .map(Revision::new)
+                .forEach(each -> {
+                    var key = each.namespace() + "/" + each.release();
+                    if (newest.merge(key, each.number(), Math::max) == each.number()) {
+                        releases.put(key, state(each));
+                    }
+                });
         return releases;
     }
 

@@ -16,7 +16,7 @@ record ServingRequests(KubernetesClient client) {
      * @throws OperatorException of kind MANIFEST if a request contains anything else
      */
     ServingCertificate approve(String node, Set<String> names) {
-        var requests = client.certificates().v1().certificateSigningRequests().list().getItems().stream()
+        var requests = Pages.of(client.certificates().v1().certificateSigningRequests())
                 .map(ServingRequest::new)
                 .filter(request -> request.from(node))
                 .toList();

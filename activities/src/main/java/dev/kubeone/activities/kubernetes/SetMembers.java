@@ -68,10 +68,9 @@ final class SetMembers {
     }
 
     private List<HasMetadata> list(ResourceDefinitionContext resource, String label) {
-        return List.copyOf(client.genericKubernetesResources(resource)
-                .inAnyNamespace()
-                .withLabelSelector(label)
-                .list()
-                .getItems());
+        return List.copyOf(Pages.of(client.genericKubernetesResources(resource)
+                        .inAnyNamespace()
+                        .withLabelSelector(label))
+                .toList());
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 record SilentNodes(KubernetesClient client) {
     /** A node that reports NotReady is not among them: its pod network may be the very component that fails. */
     Set<String> names() {
-        return client.nodes().list().getItems().stream()
+        return Pages.of(client.nodes())
                 .filter(node -> node.getStatus().getConditions().stream()
                         .anyMatch(condition -> condition.getType().equals("Ready")
                                 && condition.getStatus().equals("Unknown")))

@@ -90,7 +90,7 @@ final class StaleLeases {
                 .filter(pod -> owner(pod).isPresent())
                 .map(pod -> pod.getMetadata().getNamespace())
                 .distinct()
-                .flatMap(namespace -> client.pods().inNamespace(namespace).list().getItems().stream())
+                .flatMap(namespace -> Pages.of(client.pods().inNamespace(namespace)))
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .filter(pod -> owner(pod).filter(owners::contains).isPresent())
                 .flatMap(pod -> Stream.ofNullable(pod.getSpec().getNodeName()))

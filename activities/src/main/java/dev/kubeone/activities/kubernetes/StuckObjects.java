@@ -36,7 +36,7 @@ final class StuckObjects {
 
     List<Symptom> all() {
         var services = client.apiServices().list().getItems().stream().flatMap(each -> unserved(each).stream());
-        var namespaces = client.namespaces().list().getItems().stream().flatMap(each -> terminating(each).stream());
+        var namespaces = Pages.of(client.namespaces()).flatMap(each -> terminating(each).stream());
         return Stream.concat(services, namespaces).toList();
     }
 

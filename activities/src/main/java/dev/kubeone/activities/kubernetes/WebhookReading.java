@@ -127,14 +127,13 @@ final class WebhookReading {
                 .toList();
         var nodes = servers.stream().map(Endpoint::getNodeName).distinct().toList();
         if (nodes.size() != 1
-                || client.namespaces().withLabelSelector(webhook.namespaces()).list().getItems().stream()
+                || Pages.of(client.namespaces().withLabelSelector(webhook.namespaces()))
                         .noneMatch(each -> each.getMetadata().getName().equals(namespace))) {
             return Optional.empty();
         }
-        var checked =
-                client.pods().inNamespace(namespace).withLabelSelector(webhook.objects()).list().getItems().stream()
-                        .map(pod -> pod.getMetadata().getName())
-                        .toList();
+        var checked = Pages.of(client.pods().inNamespace(namespace).withLabelSelector(webhook.objects()))
+                .map(pod -> pod.getMetadata().getName())
+                .toList();
         return servers.stream()
                         .allMatch(endpoint ->
                                 checked.contains(endpoint.getTargetRef().getName()))

@@ -30,13 +30,13 @@ final class WorkloadReading {
     }
 
     List<Workload> workloads() {
-        var deployments = client.apps().deployments().inAnyNamespace().list().getItems().stream()
+        var deployments = Pages.of(client.apps().deployments().inAnyNamespace())
                 .map(each -> workload(
                         each,
                         each.getSpec().getReplicas(),
                         each.getStatus() == null ? null : each.getStatus().getAvailableReplicas(),
                         refused(each)));
-        var sets = client.apps().statefulSets().inAnyNamespace().list().getItems().stream()
+        var sets = Pages.of(client.apps().statefulSets().inAnyNamespace())
                 .map(each -> workload(
                         each,
                         each.getSpec().getReplicas(),
@@ -47,10 +47,10 @@ final class WorkloadReading {
 
     /** Returns the Deployments and DaemonSets in a namespace. */
     Stream<Workload> workloads(String namespace) {
-        var deployments = client.apps().deployments().inNamespace(namespace).list().getItems().stream()
+        var deployments = Pages.of(client.apps().deployments().inNamespace(namespace))
                 .map(each ->
                         workload(each, available(each).wanted(), available(each).is(), refused(each)));
-        var sets = client.apps().daemonSets().inNamespace(namespace).list().getItems().stream()
+        var sets = Pages.of(client.apps().daemonSets().inNamespace(namespace))
                 .map(each ->
                         workload(each, available(each).wanted(), available(each).is(), ""));
         return Stream.concat(deployments, sets);
@@ -58,10 +58,10 @@ final class WorkloadReading {
 
     /** Returns the unavailable workloads in a namespace for which a cause is known. */
     List<Symptom> symptoms(String namespace) {
-        var deployments = client.apps().deployments().inNamespace(namespace).list().getItems().stream()
+        var deployments = Pages.of(client.apps().deployments().inNamespace(namespace))
                 .flatMap(each -> symptom(
                         each, available(each), () -> Optional.of(refused(each)).filter(why -> !why.isEmpty())));
-        var sets = client.apps().daemonSets().inNamespace(namespace).list().getItems().stream()
+        var sets = Pages.of(client.apps().daemonSets().inNamespace(namespace))
                 .flatMap(each -> symptom(each, available(each), () -> refused(each)));
         return Stream.concat(deployments, sets).toList();
     }

@@ -52,8 +52,7 @@ public final class SafetyObserver {
             etcd.add(state.etcd());
             deprecated.addAll(state.deprecatedApis());
         }
-        var pods = new TreeMap<String, List<NodePod>>();
-        nodes.forEach(node -> pods.put(node.name(), api.drains().podsOn(node.name())));
+        var pods = api.drains().podsOn(nodes.stream().map(NodeFacts::name).toList());
         var budgets = api.drains().budgets();
         return new SafetyFacts(
                 budgets(budgets),

@@ -3,11 +3,17 @@ package dev.kubeone.steps.kubernetes.pods;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The API operations used to drain a node. */
 public interface Drains {
 
     List<NodePod> podsOn(String node);
+
+    /** The pods of these nodes, by node. */
+    default Map<String, List<NodePod>> podsOn(List<String> nodes) {
+        return nodes.stream().collect(Collectors.toMap(node -> node, this::podsOn));
+    }
 
     /** All PodDisruptionBudgets. */
     List<Budget> budgets();

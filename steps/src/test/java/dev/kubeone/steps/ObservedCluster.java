@@ -18,6 +18,7 @@ import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.check.Collected;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
@@ -128,7 +129,10 @@ public final class ObservedCluster {
                 .map(file -> file.getKey() + " "
                         + Base64.getEncoder().encodeToString(file.getValue().getBytes(UTF_8)))
                 .toList();
-        add(host, check.derived(lines).toArray(CheckFact[]::new));
+        var collected = new Collected("");
+        lines.forEach(line -> collected.put("report." + check.name(), line));
+        check.interpret(collected);
+        add(host, collected.facts().toArray(CheckFact[]::new));
     }
 
     public void contents(SafetyFacts.Contents contents, SafetyFacts.BudgetFacts... budgets) {

@@ -8,8 +8,10 @@ api_server_file() { pod_file kube-apiserver "$1"; }
 
 # pod_flag <component> <flag>: prints its value, if any
 pod_flag() {
-  local manifest=/etc/kubernetes/manifests/$1.yaml
-  if [[ -e $manifest ]]; then sed -nE "s/^ *- ['\"]?--$2=([^'\"]*).*/\1/p" "$manifest" | tail -1; fi
+  local manifest=/etc/kubernetes/manifests/$1.yaml text='' line=$'\n'
+  if [[ -e $manifest ]]; then IFS= read -rd '' text <"$manifest" || true; fi
+  # The leading ".*" selects the last occurrence.
+  if [[ $line$text =~ .*$line\ *-\ [\'\"]?--$2=([^\'\"$line]*) ]]; then echo "${BASH_REMATCH[1]}"; fi
 }
 
 # pod_file <component> <flag>: like api_server_file

@@ -5,6 +5,7 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.steps.check.Collected;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
@@ -68,12 +69,15 @@ public final class AdoptionCheck extends HostCheck<AdoptionCheck.Facts> {
 
     @Override
     public Script collector() {
-        return super.collector().with("settings/report.sh");
+        return super.collector().with("settings/report.sh", "kubelet/record.sh");
     }
 
     @Override
-    public List<CheckFact> derived(List<String> lines) {
-        var report = new SettingsReport(lines);
+    public void interpret(Collected collected) {
+        derived(new SettingsReport(collected.all("report.adoption"))).forEach(collected::add);
+    }
+
+    private static List<CheckFact> derived(SettingsReport report) {
         var entries = report.text("inherited").lines().toList();
         Predicate<String> inherited = entry -> !report.has("inherited") || entries.contains(entry);
         var facts = new ArrayList<CheckFact>();

@@ -12,7 +12,7 @@ kubelet=/var/lib/kubelet
 report() { if [[ -e $2 ]]; then say report.adoption "$1 $(base64 -w 0 "$2")"; fi; }
 
 while read -r name path; do
-  if [[ -e $state/record/files$path ]] && ! cmp -s "$state/record/files$path" "$path"; then
+  if [[ -e $state/record/files$path ]] && ! same_file "$state/record/files$path" "$path"; then
     report "recorded/$name" "$state/record/files$path"
     report "edited/$name" "$path"
   fi

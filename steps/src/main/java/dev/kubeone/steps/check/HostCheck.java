@@ -1,6 +1,5 @@
 package dev.kubeone.steps.check;
 
-import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -56,14 +55,8 @@ public abstract class HostCheck<F extends Record> {
         return Script.file(Script.directory(getClass()) + "collect.sh").with("check/functions.sh");
     }
 
-    /**
-     * Derives more facts from raw output, which is not stored.
-     *
-     * @param report the lines that the collector printed with {@code say report.<name>}; at least one
-     */
-    public List<CheckFact> derived(List<String> report) {
-        return List.of();
-    }
+    /** Parses the collector's raw output, which is not stored, and adds the resulting facts. */
+    public void interpret(Collected collected) {}
 
     /** The collector's inputs. */
     public Map<String, String> environment(KubeOneCluster manifest, HostConfig host) {
@@ -97,7 +90,7 @@ public abstract class HostCheck<F extends Record> {
     /** The line for {@code observe/run-collectors.sh}. */
     public final String invocation() {
         return "collect " + name + " \"" + title + "\" " + limitSeconds + " "
-                + collector().quoted();
+                + collector().compact();
     }
 
     public final String name() {

@@ -8,20 +8,18 @@
 free=
 while read -r _ _ _ available _; do
   if [[ $available == [0-9]* && (-z $free || $available -lt $free) ]]; then free=$available; fi
-done < <(df -Pm /var /var/lib/containerd /var/lib/kubelet 2>/dev/null || true)
+done <<<"$(df -Pm /var /var/lib/containerd /var/lib/kubelet 2>/dev/null)"
 say machine.freeDiskMb "$free"
 
-while read -r mount; do fact readOnly "$mount"; done < <(
-  for directory in /etc /tmp /run /var/lib /var/log /var/lib/{containerd,kubelet,etcd}; do
-    if [[ -d $directory && ! -w $directory ]]; then findmnt -nfo TARGET -T "$directory"; fi
-  done | sort -u
-)
+for directory in /etc /run /tmp /var/lib /var/lib/{containerd,etcd,kubelet} /var/log; do
+  if [[ -d $directory && ! -w $directory ]]; then fact readOnly "$(findmnt -nfo TARGET -T "$directory")"; fi
+done
 
 if is_node; then
   # The kubelet reports disk pressure only for nodefs and imagefs.
   while read -r _ _ _ free _ mount; do
     if [[ $free == [0-9]* ]] && ((free < 1024)); then fact full "$mount" "$free KB"; fi
-  done < <(df -Pk /run /tmp /etc /var/log /var/lib/{containerd,kubelet,etcd} 2>/dev/null | sort -u || true)
+  done <<<"$(df -Pk /run /tmp /etc /var/log /var/lib/{containerd,kubelet,etcd} 2>/dev/null)"
   exit 0
 fi
 

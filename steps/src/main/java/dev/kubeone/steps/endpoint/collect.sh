@@ -7,6 +7,7 @@
 
 # ask_endpoint: a load balancer may refuse connections until it has a backend. A guard interprets the result.
 ask_endpoint() {
+  # shellcheck disable=SC2153 # an input
   local host=${SERVER#https://} said
   local port=${host##*:}
   host=${host%:*}
@@ -28,7 +29,7 @@ if [[ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]]; then
   if ((code == 28)); then unknown "the API server" "$(curl_reason "$response")"; fi
 fi
 if ! is_node; then ask_endpoint; fi
-if ! is_node || [[ $(kubelet_version) != "$WANTED" ]]; then
+if ! is_node || ! kubelet_is "$WANTED"; then
   # One empty line if the name does not resolve.
   addresses=$(getent ahosts "$ENDPOINT" | awk '{print $1}' | sort -u || true)
   while read -r address; do fact addresses "$address"; done <<<"$addresses"

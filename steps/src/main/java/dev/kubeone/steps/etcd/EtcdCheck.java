@@ -1,9 +1,9 @@
 package dev.kubeone.steps.etcd;
 
 import dev.kubeone.model.etcd.EtcdStatus;
-import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.network.IpAddress;
 import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.steps.check.Collected;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.etcd.report.MemberReport;
@@ -117,8 +117,11 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
     }
 
     @Override
-    public List<CheckFact> derived(List<String> report) {
-        return ObservedMember.facts(MemberReport.of(String.join("\n", report)));
+    public void interpret(Collected collected) {
+        var report = collected.all("report.etcd");
+        if (!report.isEmpty()) {
+            ObservedMember.facts(MemberReport.of(String.join("\n", report))).forEach(collected::add);
+        }
     }
 
     /** With an alarm etcd is read-only, and so is the API. */

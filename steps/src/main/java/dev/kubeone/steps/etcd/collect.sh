@@ -28,13 +28,14 @@ damage() {
 for path in /var/lib/etcd/*; do
   if [[ -e $path && $path != */@(member|lost+found) ]]; then fact otherFiles "$path"; fi
 done
-if [[ $(cat /var/lib/kubeone/etcd-generation 2>/dev/null || true) =~ ^[0-9]{1,18}$ ]]; then fact generation "${BASH_REMATCH[0]}"; fi
+# shellcheck disable=SC2154 # of check/functions.sh
+if load /var/lib/kubeone/etcd-generation && [[ $content =~ ^([0-9]{1,18})$'\n'*$ ]]; then fact generation "${BASH_REMATCH[1]}"; fi
 if [[ ! -e $manifest ]]; then exit 0; fi
 
 state=$(report_etcd without-health)
 report <<<"$state"
 # A refused connection (7) is a result: etcd is stopped or starting.
-if grep -qE '^etcd\.failed\.[a-z]+=([^7]|7[0-9])' <<<"$state"; then retry; fi
+if [[ $state =~ etcd\.failed\.[a-z]+=([^7]|7[0-9]) ]]; then retry; fi
 if [[ $state != *'"members":'* ]]; then
   damage
   # A member that starts without a quorum serves no requests.

@@ -30,7 +30,7 @@ refused_by() {
 
 if has ufw && [[ $(ufw status 2>/dev/null || true) == *'Status: active'* ]]; then fact active ufw; fi
 if unit_active firewalld; then fact active firewalld; fi
-rules=$(iptables -S INPUT 2>/dev/null || true)
+rules=$(iptables -S INPUT 2>/dev/null) || true
 if [[ $rules == *@(REJECT|DROP)* ]]; then
   for port in $PORTS; do
     rule=$(refused_by "$port" <<<"$rules")
@@ -44,10 +44,12 @@ for unit in /sys/fs/cgroup/{,systemd/}system.slice/kubeone-listen.service; do
   if [[ -e $unit ]]; then trying=true; fi
 done
 # If the host is not a node yet, also report ports that could conflict with host-network pods: wildcard listeners, and loopback
-# listeners other than DNS servers, which can share their port. The kernel prints ports in hex; state 0A is LISTEN.
+# listeners other than DNS servers, which can share their port. The kernel prints ports in hex; state 0A is LISTEN,
+# and those sockets come first.
 taken=
 while read -r port address; do
-  port=$((16#${port:-0}))
+  if [[ -z $port ]]; then continue; fi
+  port=$((16#$port))
   if [[ " $PORTS " == *" $port "* ]]; then
     if [[ $trying == true ]]; then continue; fi
   elif is_node || [[ $port -ge 32768 || ! $address =~ ^(0+|0100007F)$ ||
@@ -58,7 +60,7 @@ while read -r port address; do
     say machine.listening "$port"
     taken+="$port "
   fi
-done < <(cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "0A" {split($2, a, ":"); print a[2], a[1]}')
+done <<<"$(awk '$4 == "0A" {split($2, a, ":"); print a[2], a[1]; next} FNR > 1 {nextfile}' /proc/net/tcp{,6} 2>/dev/null)"
 
 if is_node; then exit 0; fi
 while read -r rule; do fact forwardingRules "$rule"; done < <(forwarding_rules)

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,23 +86,19 @@ public final class ComponentFlags {
                         TreeMap::new));
     }
 
-    /** Returns the query for a host: one line per component, with its flag names as a regular expression. */
-    public static String asked(KubeOneCluster manifest) {
-        return PARTS.stream()
-                .map(part -> part + " " + String.join("|", names(part, wanted(manifest, part))))
-                .collect(Collectors.joining("\n"));
-    }
-
-    private static List<String> names(String part, Map<String, String> wanted) {
+    /** Returns patterns for the names of the flags that are observed. */
+    public static List<String> observed(KubeOneCluster manifest, String part) {
         var features = part.equals(API_SERVER)
                 ? Stream.concat(
                                 Stream.of("admission-control-", "enable-admission-"),
                                 ApiServerFeatures.ALL.stream().flatMap(feature -> feature.flagPrefixes().stream()))
-                        .map(prefix -> prefix + "[^=]*")
+                        .map(prefix -> prefix + "[^=\\n]*")
                 : part.equals(ETCD)
-                        ? Stream.of("cipher-suites", "auto-compaction-[^=]*", "quota-backend-bytes")
+                        ? Stream.of("cipher-suites", "auto-compaction-[^=\\n]*", "quota-backend-bytes")
                         : Stream.<String>empty();
-        return Stream.concat(features, wanted.keySet().stream()).distinct().toList();
+        return Stream.concat(features, wanted(manifest, part).keySet().stream().map(Pattern::quote))
+                .distinct()
+                .toList();
     }
 
     /** Compares the observed flags and other settings of a component with the manifest. */

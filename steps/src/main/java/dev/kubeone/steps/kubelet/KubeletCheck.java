@@ -1,7 +1,7 @@
 package dev.kubeone.steps.kubelet;
 
-import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.steps.check.Collected;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.ClusterView;
@@ -60,8 +60,11 @@ public final class KubeletCheck extends HostCheck<KubeletCheck.Facts> {
     }
 
     @Override
-    public List<CheckFact> derived(List<String> report) {
-        return ResourceManagers.facts(report);
+    public void interpret(Collected collected) {
+        var report = collected.all("report.kubelet");
+        if (!report.isEmpty()) {
+            ResourceManagers.facts(report).forEach(collected::add);
+        }
     }
 
     private Optional<Problem> duplicate(ClusterView view, HostView host) {

@@ -38,13 +38,15 @@ if grep -qs ManagerPolicy "${configuration[@]}"; then
 fi
 
 manifests=/etc/kubernetes/manifests
-# shellcheck disable=SC2154 # of kubelet/static-pods.sh
-for name in "${control_plane[@]}"; do
-  # The kernel truncates a process name to 15 characters.
-  if [[ -e $manifests/$name.yaml ]] && no_process "${name:0:15}"; then fact stoppedPods "$name" "$(last_error "$name")"; fi
-done
+# The kernel truncates a process name to 15 characters. pgrep exits with 1 if it finds nothing, and higher if it fails.
+if has_control_plane && { processes=$(pgrep -lx 'etcd|kube-apiserver|kube-controller|kube-scheduler' 2>/dev/null) || (($? == 1)); }; then
+  # shellcheck disable=SC2154 # of kubelet/static-pods.sh
+  for name in "${control_plane[@]}"; do
+    if [[ -e $manifests/$name.yaml && $processes != *" ${name:0:15}"* ]]; then fact stoppedPods "$name" "$(last_error "$name")"; fi
+  done
+fi
 # The kubelet reads every file in the directory whose name does not start with a dot.
 while IFS=: read -r path _ name; do
   original=$manifests/${name# }.yaml
   if [[ $path != "$original" && -e $original ]]; then fact duplicatePods "$path" "$original"; fi
-done < <(grep -Hsm 1 '^  name:' $manifests/* || true)
+done < <(exec grep -Hsm 1 '^  name:' $manifests/*)

@@ -39,11 +39,14 @@ asked_version() {
 # recorded are executed, because each takes 0.1 s.
 # shellcheck disable=SC2120 # the argument is optional
 program_versions() {
-  local program path file known
-  known=$(cat "$record/programs" 2>/dev/null || true)
+  local program file known='' programs=() paths=() at=0
+  if [[ -f $record/programs ]]; then IFS= read -rd '' known <"$record/programs" || true; fi
   for program in ${1:-containerd kubelet kubeadm kubectl}; do
-    path=$(command -v "$program") || continue
-    file=$(stat -Lc '%d:%i:%s:%Y:%Z' "$path")
+    if hash "$program" 2>/dev/null; then programs+=("$program") paths+=("${BASH_CMDS[$program]}"); fi
+  done
+  if ((${#paths[@]} == 0)); then return 0; fi
+  for file in $(stat -Lc '%d:%i:%s:%Y:%Z' "${paths[@]}"); do
+    program=${programs[at++]}
     if [[ $'\n'$known$'\n' =~ $'\n'"$program $file "([^$'\n']+)$'\n' ]]; then
       echo "$program $file ${BASH_REMATCH[1]}"
     else
@@ -52,7 +55,8 @@ program_versions() {
   done
 }
 
-kubelet_version() { program_versions kubelet | cut -d' ' -f3; }
+# kubelet_is <version>
+kubelet_is() { [[ $(program_versions kubelet) == *" $1" ]]; }
 
 # record_files <version>: records the current state of all tracked files.
 record_files() {
@@ -88,14 +92,24 @@ put_back() {
 # first_line <sign> <diff>: prints the first line that only one side of the diff has.
 first_line() { sed -nE "s/^$1 +(.*[^ ]) *$/\1/p" <<<"$2" | head -1 | cut -c 1-120; }
 
-# compare_files: prints one line per difference: kind|path|current|recorded.
+# same_file <path> <path>: like "cmp -s", which only files with a NUL byte need
+same_file() {
+  local one='' other=''
+  if [[ ! -f $1 || ! -f $2 ]]; then return 1; fi
+  if IFS= read -rd '' one <"$1" || IFS= read -rd '' other <"$2"; then cmp -s "$1" "$2"; else [[ $one == "$other" ]]; fi
+}
+
+# compare_files: prints one line per difference: kind|path|current|recorded. Call it in a subshell.
 compare_files() {
-  local path difference mode is was modes=() paths=()
+  local path difference mode is was modes=() paths=() at=0
   if [[ ! -d $record ]]; then return; fi
-  while read -r path; do
+  shopt -s globstar
+  for path in "$record"/files/**; do
+    if [[ ! -f $path ]]; then continue; fi
+    path=${path#"$record/files"}
     if [[ ! -f $path ]]; then
       echo "missing|$path||"
-    elif ! cmp -s "$record/files$path" "$path"; then
+    elif ! same_file "$record/files$path" "$path"; then
       is='' was=''
       # Drop-ins may contain a proxy password.
       if [[ $path == /etc/kubernetes/manifests/* || $path == /var/lib/kubelet/* ]]; then
@@ -104,17 +118,16 @@ compare_files() {
       fi
       echo "changed|$path|${is//|/ }|${was//|/ }"
     fi
-  done < <(cd "$record/files" && find . -type f | sed 's/^\.//' | sort)
+  done
   while read -r path; do
     if [[ ! -e $record/files$path ]]; then echo "extra|$path||"; fi
   done < <(kubernetes_files)
   while read -r mode path; do
     if [[ -f $path ]]; then modes+=("$mode") paths+=("$path"); fi
   done <"$record/modes"
-  if [[ ${#paths[@]} != 0 ]]; then
-    stat -c %a "${paths[@]}" | paste -d '|' - <(printf '%s\n' "${modes[@]}") <(printf '%s\n' "${paths[@]}") |
-      while IFS='|' read -r is was path; do
-        if [[ $is != "$was" ]]; then echo "mode|$path|$is|$was"; fi
-      done
-  fi
+  if [[ ${#paths[@]} == 0 ]]; then return; fi
+  for is in $(stat -c %a "${paths[@]}"); do
+    if [[ $is != "${modes[at]}" ]]; then echo "mode|${paths[at]}|$is|${modes[at]}"; fi
+    at=$((at + 1))
+  done
 }

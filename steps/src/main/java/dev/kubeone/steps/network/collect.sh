@@ -37,7 +37,7 @@ own_node() {
   local node server response is range
   node=$(node_name)
   if [[ -z $node ]]; then return 0; fi
-  server=$(server_of /etc/kubernetes/kubelet.conf)
+  server_of /etc/kubernetes/kubelet.conf
   if ! response=$(curl -sS --noproxy '*' --max-time 4 --cacert /etc/kubernetes/pki/ca.crt \
     --cert /var/lib/kubelet/pki/kubelet-client-current.pem "$server/api/v1/nodes/$node" 2>&1); then
     fact apiUnreachable "$server" "$(curl_reason "$response")"
@@ -51,9 +51,9 @@ own_node() {
 
 # isolated_pods <configuration>: pods that were created with another CNI configuration, according to libcni's cache
 isolated_pods() {
-  local file own result pod
-  own=$(sed -nE '/^ *"name": *"([^"]+)".*/ {s//\1/p; q}' "/etc/cni/net.d/$1")
-  if [[ -z $own ]]; then return 0; fi
+  local file own result pod content
+  load "/etc/cni/net.d/$1" && [[ $content =~ $'\n'\ *\"name\":\ *\"([^\"]+)\" ]] || return 0
+  own=${BASH_REMATCH[1]}
   for file in /var/lib/cni/results/*-eth0; do
     if [[ ! -e $file || $file == */@("$own"|cni-loopback)-* ]]; then continue; fi
     result=$(<"$file")
@@ -66,10 +66,10 @@ isolated_pods() {
 }
 
 lost_address() {
-  local joined own
-  joined=$(grep -hsoE -m 1 -e '--(node-ip|advertise-address)=[0-9a-fA-F.:]+' /var/lib/kubelet/kubeadm-flags.env \
-    /etc/kubernetes/manifests/kube-apiserver.yaml | head -n 1 || true)
-  joined=${joined#*=}
+  local joined='' own file content
+  for file in /var/lib/kubelet/kubeadm-flags.env /etc/kubernetes/manifests/kube-apiserver.yaml; do
+    if [[ -z $joined ]] && load "$file" && [[ $content =~ --(node-ip|advertise-address)=([0-9a-fA-F.:]+) ]]; then joined=${BASH_REMATCH[2]}; fi
+  done
   if [[ -z $joined || $joined == @("$ADDRESS"|0.0.0.0|::) ]]; then return 0; fi
   if own=$(ip -o address show to "$joined" 2>/dev/null) && [[ -z $own && -n $(ip -o address show to "$ADDRESS" 2>/dev/null) ]]; then
     fact lostAddress "$joined"

@@ -4,12 +4,13 @@
 # Effect:  none by itself
 
 # bridge: prints the bridge address, if any
-bridge() { ip -4 -o address show cni0 2>/dev/null | awk '{print $4; exit}' || true; }
+bridge() { if [[ $(ip -4 -o address show cni0 2>/dev/null) =~ inet\ ([^ ]+) ]]; then echo "${BASH_REMATCH[1]}"; fi; }
 
 # routed: whether the flannel routes to pods on other nodes exist. flannel creates them when it starts and when a node joins, and
 # does not notice if a network restart removes them. Returns 2 if the routes cannot be read.
 routed() {
-  local name network family routes
+  local name network family routes route found
+  if [[ ! -f /run/flannel/subnet.env ]]; then return 0; fi
   while IFS='=' read -r name network; do
     case $name in
       FLANNEL_NETWORK) family=-4 ;;
@@ -18,8 +19,12 @@ routed() {
     esac
     if [[ -z $network ]]; then continue; fi
     routes=$(ip "$family" route show root "$network") || return 2
-    if ! grep -qvE ' dev (cni0|cali)|^$' <<<"$routes"; then return 1; fi
-  done < <(cat /run/flannel/subnet.env 2>/dev/null || true)
+    found=false
+    while read -r route; do
+      if [[ -n $route && ! $route =~ \ dev\ (cni0|cali) ]]; then found=true; fi
+    done <<<"$routes"
+    if [[ $found == false ]]; then return 1; fi
+  done </run/flannel/subnet.env
 }
 
 # announced <annotations>: whether the Node has current annotations from which other nodes build their routes to it. flannel
@@ -40,7 +45,13 @@ bridge_in() {
 # plugins <file>: prints the plugins that a CNI configuration references. Calico and Canal also have a type in their policy
 # section.
 plugins() {
-  tr -d '\n' <"$1" | sed -E 's/"policy": *\{[^}]*\}//g' | { grep -oE '"type": *"[a-z0-9_-]+"' || true; } | sed 's/.*"\([^"]*\)"$/\1/'
+  local text=''
+  IFS= read -rd '' text <"$1" || true
+  while [[ $text =~ \"policy\":[[:space:]]*\{[^}]*\} ]]; do text=${text/"${BASH_REMATCH[0]}"/}; done
+  while [[ $text =~ \"type\":[[:space:]]*\"([a-z0-9_-]+)\"(.*) ]]; do
+    echo "${BASH_REMATCH[1]}"
+    text=${BASH_REMATCH[2]}
+  done
 }
 
 # missing_plugin <CNI configuration name>: prints the first referenced plugin that is not installed, or the path of the

@@ -1,6 +1,5 @@
 package dev.kubeone.steps.observe;
 
-import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ComponentFacts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
@@ -9,32 +8,31 @@ import dev.kubeone.model.facts.HostFacts.Os;
 import dev.kubeone.model.facts.HostFacts.Software;
 import dev.kubeone.model.facts.RecordFacts;
 import dev.kubeone.model.facts.RecordFacts.FileDrift;
+import dev.kubeone.steps.check.Collected;
 import dev.kubeone.steps.index.HostChecks;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Parses the {@code key=value} lines of the observation script. A key can occur more than once. */
+/** Builds the facts of a host from the lines of its observation. */
 public final class HostFactsParser {
-    private static final String CHECK = "check.";
+    private final Collected values;
 
-    private final Map<String, List<String>> values;
+    private HostFactsParser(Collected values) {
+        this.values = values;
+    }
 
-    private HostFactsParser(String output) {
-        values = output.lines()
-                .filter(line -> line.contains("="))
-                .map(line -> line.split("=", 2))
-                .collect(Collectors.groupingBy(
-                        pair -> pair[0], TreeMap::new, Collectors.mapping(pair -> pair[1], Collectors.toList())));
+    public static HostFacts parse(String host, String output, long askedMs, long answeredMs) {
+        return parse(host, new Collected(output), askedMs, answeredMs);
     }
 
     /** @param askedMs, answeredMs the local time before and after the command, for comparison with the host's clock */
-    public static HostFacts parse(String host, String output, long askedMs, long answeredMs) {
-        var parser = new HostFactsParser(output);
+    static HostFacts parse(String host, Collected values, long askedMs, long answeredMs) {
+        HostChecks.ALL.forEach(check -> check.interpret(values));
+        var parser = new HostFactsParser(values);
         return new HostFacts(
                 host,
                 null,
@@ -46,7 +44,7 @@ public final class HostFactsParser {
                 parser.all("unreachable"),
                 parser.components(),
                 parser.record(),
-                parser.checks());
+                values.facts());
     }
 
     private Os os() {
@@ -139,38 +137,17 @@ public final class HostFactsParser {
                 all("record.drift").stream().map(HostFactsParser::drift).toList());
     }
 
-    /** Sorted by check: collectors finish in any order, and a plan's digest must not depend on that. */
-    private List<CheckFact> checks() {
-        var facts = new ArrayList<CheckFact>();
-        values.forEach((key, lines) -> {
-            if (key.startsWith(CHECK)) {
-                lines.stream()
-                        .distinct()
-                        .map(line -> List.of(line.split("\t", -1)))
-                        .forEach(parts -> facts.add(new CheckFact(
-                                key.substring(CHECK.length()) + "." + parts.get(0), parts.subList(1, parts.size()))));
-            }
-        });
-        for (var check : HostChecks.ALL) {
-            var report = all("report." + check.name());
-            if (!report.isEmpty()) {
-                facts.addAll(check.derived(report));
-            }
-        }
-        return facts;
-    }
-
     private static FileDrift drift(String line) {
         var parts = line.split("\\|", -1);
         return new FileDrift(FileDrift.Kind.valueOf(parts[0]), parts[1], parts[2], parts[3]);
     }
 
     private List<String> all(String key) {
-        return values.getOrDefault(key, List.of());
+        return values.all(key);
     }
 
     private String text(String key) {
-        return all(key).isEmpty() ? "" : all(key).get(0).strip();
+        return values.text(key);
     }
 
     private long number(String key) {
@@ -184,13 +161,9 @@ public final class HostFactsParser {
 
     private Map<String, String> withPrefix(String prefix) {
         var map = new TreeMap<String, String>();
-        values.forEach((key, list) -> {
-            if (key.startsWith(prefix)) {
-                var all = prefix.startsWith("flag.") ? list : list.subList(0, 1);
-                map.put(
-                        key.substring(prefix.length()),
-                        String.join(ComponentFlags.THEN, all).strip());
-            }
+        values.withPrefix(prefix).forEach((key, list) -> {
+            var all = prefix.startsWith("flag.") ? list : list.subList(0, 1);
+            map.put(key, String.join(ComponentFlags.THEN, all).strip());
         });
         return map;
     }

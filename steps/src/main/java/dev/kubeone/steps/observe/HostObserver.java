@@ -11,6 +11,7 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.steps.check.Collected;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.firewall.ConnectionObserver;
@@ -18,7 +19,6 @@ import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.index.HostChecks;
-import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.network.PodObserver;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.os.HostFiles;
@@ -36,17 +36,17 @@ public final class HostObserver {
     /** The script enforces the collectors' limits. This one only covers a host that stops responding. */
     private static final Duration LIMIT = Duration.ofSeconds(250);
 
-    private static final Script BASE = Script.file("observe/host.sh")
-            .with(
-                    "check/functions.sh",
-                    "access/api-server-files.sh",
-                    "kubelet/record.sh",
-                    "pki/certificates.sh",
-                    "kubelet/static-pods.sh");
+    static final String BASE = "collect host \"the host\" 60 "
+            + Script.file("observe/host.sh")
+                    .with(
+                            "check/functions.sh",
+                            "access/api-server-files.sh",
+                            "kubelet/record.sh",
+                            "kubelet/static-pods.sh")
+                    .compact();
 
-    private static final String SCRIPT = script(Stream.concat(
-            Stream.of("collect host \"the host\" 60 " + BASE.quoted()),
-            HostChecks.ALL.stream().map(HostCheck::invocation)));
+    private static final String SCRIPT =
+            script(Stream.concat(Stream.of(BASE), HostChecks.ALL.stream().map(HostCheck::invocation)));
 
     private final Hosts hosts;
     private final OsCatalog catalog;
@@ -63,13 +63,10 @@ public final class HostObserver {
         this.catalog = catalog;
     }
 
-    /** Runs the invocations in parallel, and fails if one of them cannot report its result. */
+    /** Runs the invocations in parallel. */
     public static String script(Stream<String> invocations) {
         return Script.file("observe/run-collectors.sh").withoutPrelude()
-                + invocations
-                        .map(line -> "await_processor\n" + line + " &\nstarted+=($!)\n")
-                        .collect(Collectors.joining())
-                + "for pid in \"${started[@]}\"; do wait \"$pid\"; done\n";
+                + invocations.collect(Collectors.joining("\n", "", "\nrun_collectors\n"));
     }
 
     /** Reports an unreachable host as a result and does not throw. */
@@ -86,7 +83,7 @@ public final class HostObserver {
                         "the script exited with code " + result.exitCode() + ": "
                                 + result.stderr().strip().replaceFirst("(?s)^.*\n", ""));
             }
-            var facts = HostFactsParser.parse(name, result.stdout() + tunnel(manifest, host, session), asked, answered);
+            var facts = facts(manifest, name, result.stdout() + tunnel(manifest, host, session), asked, answered);
             return facts.checks().stream()
                     .filter(fact -> fact.key().equals("host." + CheckFact.INCOMPLETE))
                     .findFirst()
@@ -95,6 +92,13 @@ public final class HostObserver {
         } catch (HostException e) {
             return HostFacts.unreachable(name, HostFailures.of("observe the host", e));
         }
+    }
+
+    /** Parses the script's output; see {@link HostFactsParser} for the times. */
+    public static HostFacts facts(KubeOneCluster manifest, String host, String output, long askedMs, long answeredMs) {
+        var collected = new Collected(output);
+        new NodeFiles(collected).read(manifest);
+        return HostFactsParser.parse(host, collected, askedMs, answeredMs);
     }
 
     /**
@@ -131,7 +135,6 @@ public final class HostObserver {
         var shared = Map.of(
                 "BRINGS_CA", String.valueOf(TrustedCertificates.wanted(manifest)),
                 "FILES", lines(feature -> feature.files(manifest, catalog)) + "\n" + Completion.paths(),
-                "FLAGS", ComponentFlags.asked(manifest),
                 "SOURCES", lines(feature -> feature.sources(manifest)),
                 "WANTED", manifest.versions().kubernetes(),
                 "HTTP_PROXY", manifest.proxy().http(),

@@ -1,58 +1,87 @@
 #!/usr/bin/env bash
-# Purpose: functions that run collectors in parallel, each in its own shell and with its own time limit.
+# Purpose: functions that run collectors in parallel, each in its own process group and with its own time limit.
 # Inputs:  none
-# Effect:  none. No temporary file is used: the disk may be full or read-only.
+# Effect:  none. No temporary file is used: the disk may be full or read-only. Collected.java describes the output.
 set -euo pipefail
 
-# attempt <seconds> <script>: sets lines, status (empty on a timeout), error and again.
-# Reading stops at the deadline, because a process that hangs in the kernel survives SIGKILL and keeps the pipe open.
+readonly again=75
+names=() titles=() limits=() scripts=() running=() attempts=() deadlines=()
+
+incomplete() { printf '@%s fact=incomplete\t%s\t%s\n' "${names[$1]}" "${titles[$1]}" "${2//$'\t'/ }" >&9; }
+
+# attempt <index>: exits with the code "again" if the collector fails or is inconclusive
 attempt() {
-  local deadline=$((SECONDS + $1 + 2)) line
-  lines=() status='' error='' again=false
-  while ((SECONDS < deadline)) && IFS= read -rt $((deadline - SECONDS)) line; do
-    case $line in
-      @retry) again=true ;;
-      @exit=124 | @exit=137) break ;;
-      @exit=*) status=${line#*=} && break ;;
-      @*) lines+=("${line#@}") ;;
-      ?*) error=$line ;;
-    esac
-  done < <(
+  local collector=${names[$1]} said status
+  printf '@%s\n' "$collector" >&9
+  set +e
+  said=$(
     exec 2>&1
-    # bash -s would read the pipe one byte at a time.
-    # shellcheck disable=SC2016 # expands in the collector's shell
-    printf '{\n%s\n} </dev/null' "$2" | timeout -k 1 "$1" bash -c 'eval "$(cat)"' && code=0 || code=$?
-    printf '\n@exit=%s\n' "$code"
+    eval "${scripts[$1]}"
   )
+  status=$?
+  if ((status == 0)) && [[ $said != *@retry* ]]; then exit 0; fi
+  if ((status != 0)); then
+    said=${said//$'\n'@retry/}
+    said=${said##*$'\n'}
+    incomplete "$1" "the script exited with code $status${said:+: ${said:0:300}}"
+  fi
+  exit "$again"
 }
 
-# collect <check> <title> <seconds> <script>: a collector that fails or is inconclusive runs once more, unless it timed out
-collect() {
-  local line lines status error again reason="timed out after $3 s"
-  attempt "$3" "$4"
-  if [[ -n $status && ($status != 0 || $again == true) ]]; then attempt "$3" "$4"; fi
-  if [[ -n $status ]]; then reason="the script exited with code $status${error:+: ${error:0:300}}"; fi
-  if [[ $status != 0 ]]; then lines+=("fact=incomplete"$'\t'"$2"$'\t'"${reason//$'\t'/ }"); fi
-  # One write for each line, so that the lines of collectors do not mix.
-  for line in ${lines[@]+"${lines[@]}"}; do printf '%s\n' "${line/#fact=/check.$1=}"; done
+start() {
+  set -m
+  attempt "$1" </dev/null >/dev/null 2>&1 &
+  set +m
+  running[$1]=$! deadlines[$1]=$((SECONDS + limits[$1])) attempts[$1]=$((${attempts[$1]:-0} + 1))
 }
 
-# await_processor: delays the next collector while earlier ones saturate the processors, for two minutes in total. Otherwise
-# the collectors of a slow host would use up each other's time limits. Collectors that hang use no processor and delay nothing.
-await_processor() {
-  local pid runnable active
-  while ((SECONDS < 120)) && [[ -r /proc/loadavg ]]; do
-    active=0
-    for pid in ${started[@]+"${started[@]}"}; do
-      if kill -0 "$pid" 2>/dev/null; then active=$((active + 1)); fi
+stop() { kill -KILL -- "-${running[$1]}" "${running[$1]}" || true; }
+
+# supervise: waits briefly, then handles the collectors that have finished or timed out. A collector runs a second time, unless it
+# timed out. One that hangs in the kernel survives SIGKILL and is abandoned.
+supervise() {
+  local index status
+  read -rt 0.02 -u "$never" || true
+  for index in "${!running[@]}"; do
+    if ! kill -0 "${running[index]}"; then
+      wait "${running[index]}" && status=0 || status=$?
+      unset 'running[index]'
+      if ((status != 0 && attempts[index] == 1)); then
+        start "$index"
+      elif ((status != 0 && status != again)); then
+        incomplete "$index" "the script exited with code $status"
+      fi
+    elif ((SECONDS > deadlines[index])); then
+      stop "$index"
+      unset 'running[index]'
+      incomplete "$index" "timed out after ${limits[index]} s"
+    fi
+  done 2>/dev/null
+}
+
+# saturated: whether earlier collectors use all processors. Otherwise the collectors of a slow host would use up each other's time
+# limits. Collectors that hang use no processor, and after two minutes nothing is delayed.
+saturated() {
+  local runnable
+  ((SECONDS < 120 && ${#running[@]} > 2 * processors)) && [[ -r /proc/loadavg ]] &&
+    IFS=' /' read -r _ _ _ runnable _ </proc/loadavg && ((runnable > processors))
+}
+
+# collect <check> <title> <seconds> <script>: registers a collector
+collect() { names+=("$1") titles+=("$2") limits+=("$3") scripts+=("$4"); }
+
+# run_collectors: sed stops at the marker, because an abandoned process keeps the pipe open.
+run_collectors() {
+  processors=$(getconf _NPROCESSORS_ONLN)
+  now=$(date +%s%N)
+  echo "clock.ms=$((now / 1000000))"
+  {
+    exec 9>&1 {never}<> <(:)
+    trap 'for index in "${!running[@]}"; do stop "$index"; done; echo @' EXIT
+    for next in "${!names[@]}"; do
+      while saturated; do supervise; done
+      start "$next"
     done
-    IFS=' /' read -r _ _ _ runnable _ </proc/loadavg
-    if ((active <= 2 * processors || runnable <= processors)); then return; fi
-    if [[ -z ${never:-} ]]; then exec {never}<> <(:); fi
-    read -rt 0.02 -u "$never" || true
-  done
+    while ((${#running[@]})); do supervise; done
+  } | sed '/^@$/q'
 }
-
-started=()
-processors=$(getconf _NPROCESSORS_ONLN)
-echo "clock.ms=$(($(date +%s%N) / 1000000))"

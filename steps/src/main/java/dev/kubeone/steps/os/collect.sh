@@ -12,11 +12,13 @@ done
 if has NetworkManager; then fact networkManager; fi
 
 swap=false
+load /proc/swaps || true
+# shellcheck disable=SC2154 # of check/functions.sh
 while read -r device _; do
-  if [[ $device == Filename ]]; then continue; fi
+  if [[ $device == @(Filename|) ]]; then continue; fi
   swap=true
   fact swap "$device" "$(swap_services | paste -sd ' ')"
-done < <(cat /proc/swaps 2>/dev/null || true)
+done <<<"$content"
 if [[ $swap == false ]] && ! is_node; then
   services=$(swap_services | paste -sd ' ')
   if [[ -n $services ]] || grep -qsE '^[^#].*\sswap\s' /etc/fstab; then fact swap "the next boot" "$services"; fi
@@ -39,7 +41,7 @@ done
 for name in $SYSCTLS; do
   path=/proc/sys/${name//.//}
   if [[ -r $path ]]; then
-    value=$(<"$path")
+    IFS= read -r value <"$path" || true
     say "sysctl.$name" "${value//$'\t'/ }"
   fi
 done

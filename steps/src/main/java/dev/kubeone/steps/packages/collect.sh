@@ -54,7 +54,7 @@ shadowing() {
   done
 }
 
-if [[ $(kubelet_version) != "$WANTED" ]] && has curl; then ask_sources & fi
+if ! kubelet_is "$WANTED" && has curl; then ask_sources & fi
 if declare -F held_packages >/dev/null; then
   held=$(held_packages)
   for package in $held; do say software.held "$package"; done

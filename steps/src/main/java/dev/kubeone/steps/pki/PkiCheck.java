@@ -1,6 +1,7 @@
 package dev.kubeone.steps.pki;
 
 import dev.kubeone.steps.adoption.Ownership;
+import dev.kubeone.steps.check.Collected;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.ClusterView;
@@ -53,6 +54,11 @@ public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
     @Override
     public Script collector() {
         return super.collector().with("pki/certificates.sh", "kubelet/static-pods.sh");
+    }
+
+    @Override
+    public void interpret(Collected collected) {
+        new PkiReading(collected).read();
     }
 
     /** A running component does not notice that its key is gone, but cannot restart. */

@@ -13,8 +13,9 @@ certificates() {
 # node_name: the name in the kubelet's client certificate; nothing on a host that is not a node
 node_name() {
   if [[ ! -e /etc/kubernetes/kubelet.conf ]]; then return 0; fi
-  certificates /var/lib/kubelet/pki/kubelet-client-current.pem 2>/dev/null |
-    sed -nE 's/^ *Subject:.*CN ?= ?system:node:([^ ,]+).*/\1/p' || true
+  if [[ $(openssl asn1parse -in /var/lib/kubelet/pki/kubelet-client-current.pem 2>/dev/null) =~ :system:node:([^[:space:]]+) ]]; then
+    echo "${BASH_REMATCH[1]}"
+  fi
 }
 
 # serves_on: whether the kubelet has a serving certificate that is not due for rotation. The kubelet rotates a one-year
@@ -29,18 +30,24 @@ serves_on() {
   ((until - $(date +%s) > 36 * 86400))
 }
 
-# key_ids <file>: prints the ID of each public or private key in the file, as the headers of service account tokens have it
-key_ids() {
+# each_key <file> <command…>: runs the command for each public or private key in the file, with its public key as input
+each_key() {
   local line key=''
   while IFS= read -r line || [[ -n $line ]]; do
     key+=$line$'\n'
     if [[ $line == -----END*KEY-----* ]]; then
-      { openssl pkey -pubin -outform DER <<<"$key" || openssl pkey -pubout -outform DER <<<"$key"; } 2>/dev/null |
-        openssl dgst -sha256 -binary | base64 | tr '/+' '_-' | tr -d = || return 1
+      { openssl pkey -pubin <<<"$key" || openssl pkey -pubout <<<"$key"; } 2>/dev/null | "${@:2}" || return 1
       key=''
     fi
   done <"$1"
 }
+
+public_keys() { each_key "$1" cat; }
+
+key_id() { openssl pkey -pubin -outform DER | openssl dgst -sha256 -binary | base64 | tr '/+' '_-' | tr -d =; }
+
+# key_ids <file>: prints the ID of each key in the file, as the headers of service account tokens have it
+key_ids() { each_key "$1" key_id; }
 
 # token_of_other_key <key IDs>: whether a pod on this host has a service account token that none of these keys signed
 token_of_other_key() {

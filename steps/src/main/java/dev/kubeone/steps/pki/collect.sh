@@ -1,30 +1,48 @@
 #!/usr/bin/env bash
-# Purpose: collects the state of keys and certificates from files, without the Kubernetes API.
+# Purpose: collects the state of keys and certificates from files, without the Kubernetes API. PkiReading.java parses them.
 # Inputs:  none
 # Effect:  none
+# shellcheck disable=SC2154 # of check/functions.sh
 
-# token_key: whether the API server still has the key that signed the tokens of pods
-token_key() {
-  local file keys known=''
-  while read -r file; do
-    if [[ ! -e $file ]]; then return 0; fi # reported in missingKeys
-    if ! keys=$(key_ids "$file") || [[ -z $keys ]]; then
-      unknown "service account tokens" "openssl cannot read $file"
-      return 0
-    fi
-    known+=" $keys"
-  done < <(sed -nE 's/^ *- --service-account-key-file=//p' "$manifest")
-  if token_of_other_key "$known"; then fact replacedTokenKey /etc/kubernetes/pki/sa.pub; fi
+# show_embedded <kubeconfig>: its client certificate
+show_embedded() {
+  local content
+  if load "$1" && [[ $content =~ client-certificate-data:\ ([^$'\n']+) ]]; then
+    raw "$1" "$(base64 -d <<<"${BASH_REMATCH[1]}" 2>/dev/null)"
+  fi
+}
+
+# token_keys: the API server's keys for service account tokens, and the headers of the tokens of pods
+token_keys() {
+  local line lines file content header signature
+  mapfile -t lines <"$manifest"
+  for line in ${lines[@]+"${lines[@]}"}; do
+    if [[ $line != *'- --service-account-key-file='* ]]; then continue; fi
+    file=${line#*=}
+    if ! load "$file"; then return 0; fi # reported in missingKeys; without the headers, nothing is compared
+    if [[ $content == *@(PRIVATE|RSA\ PUBLIC)\ KEY* ]]; then content=$(public_keys "$file") || content=''; fi
+    raw token-key "$file"$'\n'"$content"
+  done
+  for file in /var/lib/kubelet/pods/*/volumes/kubernetes.io~projected/*/token; do
+    if [[ ! -s $file ]]; then continue; fi
+    IFS=. read -r header _ signature <"$file" || true
+    # Another kind of file would be a secret as a whole.
+    if [[ $header == eyJ* && -n $signature ]]; then raw token-header "$header"; fi
+  done
 }
 
 kubernetes=/etc/kubernetes
 manifest=$kubernetes/manifests/kube-apiserver.yaml
 
 # CA and service account keys cannot be generated again.
+missing=
 while IFS=: read -r pod path; do
   pod=${pod##*/}
-  if [[ ! -e $path ]]; then fact missingKeys "$path" "${pod%.yaml}"; fi
-done < <(grep -HsoE '/etc/kubernetes/pki/(etcd/)?(ca|front-proxy-ca|sa)\.(crt|key|pub)' $kubernetes/manifests/*.yaml | sort -ut: -k2)
+  if [[ ! -e $path && $missing != *"$path "* ]]; then
+    fact missingKeys "$path" "${pod%.yaml}"
+    missing+="$path "
+  fi
+done < <(exec grep -HsoE '/etc/kubernetes/pki/(etcd/)?(ca|front-proxy-ca|sa)\.(crt|key|pub)' $kubernetes/manifests/*.yaml)
 if [[ -e $manifest ]]; then
   if [[ -s $kubernetes/pki/kubeone/rotation/state ]]; then
     read -r credential state <$kubernetes/pki/kubeone/rotation/state
@@ -35,46 +53,23 @@ if [[ -e $manifest ]]; then
   done
 fi
 
-if grep -qs '^serverTLSBootstrap: true' /var/lib/kubelet/config.yaml $kubernetes/kubelet.conf.d/*.conf && ! serves_on; then
-  say cluster.awaitsCertificate true
-fi
+for path in /var/lib/kubelet/config.yaml "$kubernetes"/kubelet.conf.d/*.conf; do
+  if load "$path" && [[ $'\n'$content == *$'\nserverTLSBootstrap: true'* ]]; then raw serving-requested true; fi
+done
 # The paths must agree with pki/user-pods.sh.
 while read -r path; do
   if grep -qsE 'path"?: *"?/etc/kubernetes(/?|/[a-z-]+\.conf|/pki(/[^", ]*)?)([", }]|$)' "$path"; then fact credentialPods "$path"; fi
 done < <(other_static_pods)
 
-if ! has openssl; then exit 0; fi
-
-certificate=/var/lib/kubelet/pki/kubelet-client-current.pem
-if grep -qs "$certificate" $kubernetes/kubelet.conf && ! openssl x509 -noout -checkend 0 -in "$certificate" >/dev/null 2>&1; then
-  say cluster.expired true
+show /var/lib/kubelet/pki/kubelet-{client,server}-current.pem \
+  $kubernetes/pki/{ca,front-proxy-ca,front-proxy-client,etcd/{ca,server,peer,healthcheck-client}}.crt $kubernetes/pki/apiserver*.crt
+for name in admin super-admin controller-manager scheduler; do show_embedded "$kubernetes/$name.conf"; done
+if load $kubernetes/kubelet.conf; then
+  if [[ $content == */var/lib/kubelet/pki/kubelet-client-current.pem* ]]; then raw kubelet-rotates true; fi
+  if [[ $content == *'client-certificate-data: '* ]]; then raw kubelet-embeds true; fi
+  if [[ $content != *'client-certificate: '* ]]; then show_embedded $kubernetes/kubelet.conf; fi
 fi
-user=$(kubelet_user)
-if [[ -n $user ]]; then fact kubeletUser "$user"; elif kubelet_embeds_certificate; then fact embeddedKubeletCertificate; fi
 if [[ -e $manifest ]]; then
-  while read -r path; do fact untrusted "$path"; done < <(other_authorities)
-  token_key
-fi
-
-# CAs are valid for ten years and are not renewed. The other certificates expire together, after one year.
-ending=()
-for certificate in "$kubernetes"/pki/apiserver*.crt "$kubernetes"/pki/front-proxy-client.crt "$kubernetes"/pki/etcd/{server,peer,healthcheck-client}.crt; do
-  if [[ -s $certificate ]]; then ending+=("$certificate"); fi
-done
-if [[ ${#ending[@]} != 0 ]]; then
-  for config in "$kubernetes"/{admin,super-admin,controller-manager,scheduler}.conf; do
-    text=$(embedded certificate "$config")
-    if [[ $text == -----BEGIN*END*----- ]]; then
-      exec {pipe}< <(echo "$text")
-      ending+=("/dev/fd/$pipe")
-    fi
-  done
-  text=$(certificates "${ending[@]}")
-  paste -d ' ' <(sed -n 's/^ *Not After *: *//p' <<<"$text" | date -f - +%s) <(sed -n 's/^ *Not Before *: *//p' <<<"$text" | date -f - +%s) |
-    sort -n | head -1 | while read -r until from; do
-      say certificates.hold $((until - $(date +%s)))
-      say certificates.life $((until - from))
-    done
-  awk '/^ *Subject:/ {server = /CN ?= ?kube-apiserver$/} server && /(DNS|IP Address):/ {print}' <<<"$text" |
-    { grep -oE '(DNS|IP Address):[^, ]+' || true; } | while IFS= read -r name; do say apiserver.name "${name#*:}"; done
+  raw api-server true
+  token_keys
 fi

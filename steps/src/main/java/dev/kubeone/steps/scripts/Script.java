@@ -85,9 +85,9 @@ public record Script(List<String> functions, List<String> files) {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** {@link #withoutPrelude} as one shell word. */
-    public String quoted() {
-        return FamilyScripts.quoted(withoutPrelude());
+    /** {@link #withoutPrelude} as one shell word, without comments and the functions that it does not call. */
+    public String compact() {
+        return FamilyScripts.quoted(UnusedCode.removed(withoutPrelude()));
     }
 
     private static List<String> joined(List<String> some, List<String> others) {

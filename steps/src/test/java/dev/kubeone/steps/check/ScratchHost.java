@@ -9,7 +9,6 @@ import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
-import dev.kubeone.steps.observe.HostFactsParser;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.scripts.Script;
@@ -83,10 +82,7 @@ public final class ScratchHost {
     }
 
     public <F extends Record> F observe(HostCheck<F> check) {
-        var script = HOST_PATH
-                .matcher(HostObserver.script(Stream.of(check.invocation())))
-                .replaceAll(root + "/");
-        var observed = run(functions + script);
+        var observed = observeAll(check.invocation());
         facts = facts.toBuilder()
                 .checks(observed.checks())
                 .unreachableSources(observed.unreachableSources())
@@ -95,13 +91,27 @@ public final class ScratchHost {
         return check.of(facts);
     }
 
+    /** Returns everything that the collector reports. */
+    public HostFacts observeAll(String invocation) {
+        return run(functions + relocated(HostObserver.script(Stream.of(invocation))));
+    }
+
+    public String relocated(String script) {
+        return HOST_PATH.matcher(script).replaceAll(root + "/");
+    }
+
     /** Runs a step's script, which must succeed. */
     public void runJob(Script script) {
-        run(functions + "(\n" + HOST_PATH.matcher(script.text()).replaceAll(root + "/") + "\n) >" + root + "/job.log");
+        run(functions + "(\n" + relocated(script.text()) + "\n) >" + root + "/job.log");
     }
 
     /** Runs the script and parses its output. */
     public HostFacts run(String script) {
+        return HostObserver.facts(Example.manifest(), "cp-1", output(script), 0, Long.MAX_VALUE);
+    }
+
+    /** Runs the script and returns its lines, without the temporary directory in paths. */
+    public String output(String script) {
         try {
             var builder = new ProcessBuilder(
                             "bash",
@@ -113,7 +123,7 @@ public final class ScratchHost {
             var process = builder.start();
             var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(process.waitFor()).as(output).isZero();
-            return HostFactsParser.parse("cp-1", output.replace(root.toString(), ""), 0, Long.MAX_VALUE);
+            return String.join("\n", Collected.lines(output)).replace(root.toString(), "");
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }

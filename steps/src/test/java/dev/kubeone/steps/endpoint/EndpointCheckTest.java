@@ -19,8 +19,7 @@ class EndpointCheckTest {
 
     @Test
     void theApiOfAnotherClusterAndAnUnresolvedNameBlock() {
-        host.command("timeout", "if [[ $1 == -k ]]; then command timeout \"$@\"; fi")
-                .command("curl", "echo '{\"gitVersion\": \"v1.34.4\"}'");
+        host.command("timeout", "true").command("curl", "echo '{\"gitVersion\": \"v1.34.4\"}'");
 
         assertThat(host.observe(ENDPOINT).apiResponds()).isTrue();
         assertThat(host.messages())

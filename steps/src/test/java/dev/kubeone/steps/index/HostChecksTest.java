@@ -42,7 +42,11 @@ class HostChecksTest {
             "edited",
             "ofOtherTool",
             "fromKubeOne",
-            "managers");
+            "managers",
+            "untrusted",
+            "kubeletUser",
+            "replacedTokenKey",
+            "embeddedKubeletCertificate");
 
     static List<HostCheck<?>> checks() {
         return HostChecks.ALL;

@@ -44,7 +44,7 @@ class NetworkCheckTest {
 
     private NetworkCheck.Facts node(String curl) {
         return host.node()
-                .command("openssl", "if [[ $1 == pkcs7 ]]; then cat; echo 'Subject: CN=system:node:cp-1'; fi")
+                .command("openssl", "echo '9:d=5 hl=2 l=16 prim: UTF8STRING :system:node:cp-1'")
                 .command("ip", "echo '4: cni0 inet 10.244.1.1/24'")
                 .command("curl", curl)
                 .observe(NETWORK);

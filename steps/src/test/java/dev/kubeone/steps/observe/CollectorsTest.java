@@ -3,11 +3,14 @@ package dev.kubeone.steps.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.CheckFact;
+import dev.kubeone.steps.check.Collected;
 import dev.kubeone.steps.check.ScratchHost;
 import dev.kubeone.steps.scripts.Script;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,14 +61,54 @@ class CollectorsTest {
         assertThat(facts).isEqualTo(second ? List.of(CheckFact.of("a.second")) : List.of());
     }
 
+    @Test
+    void longLinesOfParallelCollectorsStayWhole() {
+        var script = "for _ in {1..20}; do raw $collector \"$(printf 'é€%s\\n' {1..3000})\"; done";
+        var output =
+                host().output(HostObserver.script(Stream.of(collector("a", 60, script), collector("b", 60, script))));
+
+        var expected = IntStream.rangeClosed(1, 3000).mapToObj(n -> "é€" + n).collect(Collectors.joining("\n"));
+        assertThat(new Collected(output).allRaw("a")).hasSize(20).containsOnly(expected);
+        assertThat(new Collected(output).allRaw("b")).hasSize(20).containsOnly(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PRIVATE KEY, true", "EC PRIVATE KEY, true", "RSA PRIVATE KEY, false"})
+    void privateKeysStayOnTheHost(String type, boolean complete) {
+        var key = "-----BEGIN " + type + "-----\nmarker\n" + (complete ? "-----END " + type + "-----" : "");
+        var output = host().file("/etc/both.pem", "before\n" + key + (complete ? "between" + key : ""))
+                .output(HostObserver.script(Stream.of(collector("a", 60, "show " + directory + "/etc/both.pem"))));
+
+        assertThat(output).doesNotContain("marker");
+        assertThat(new Collected(output).raw("/etc/both.pem")).contains(complete ? "before\nbetween" : "before\n");
+    }
+
+    @Test
+    void aCollectorThatTimesOutLeavesNoProcess() throws Exception {
+        var pid = directory.resolve("pid");
+
+        collect(collector("a", 1, "sleep 600 & echo $! >" + pid + "; wait"));
+
+        var child = ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()));
+        // An unreaped process has no command line.
+        assertThat(child.flatMap(process -> process.info().commandLine())).isEmpty();
+    }
+
+    private ScratchHost host() {
+        return new ScratchHost(directory);
+    }
+
     private static String collector(String name, int limit, String script) {
         return "collect %s %s %d %s\"$(cat <<'END'\n%s\nEND\n)\""
-                .formatted(name, name, limit, Script.file("check/functions.sh").quoted(), script);
+                .formatted(
+                        name,
+                        name,
+                        limit,
+                        "'" + Script.file("check/functions.sh").withoutPrelude().replace("'", "'\\''") + "'",
+                        script);
     }
 
     private List<CheckFact> collect(String... collectors) {
-        return new ScratchHost(directory)
-                .run(HostObserver.script(Stream.of(collectors)))
-                .checks();
+        return host().run(HostObserver.script(Stream.of(collectors))).checks();
     }
 }

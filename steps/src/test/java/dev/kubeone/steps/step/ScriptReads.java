@@ -29,6 +29,7 @@ record ScriptReads(Set<String> required, Set<String> optional, Set<String> famil
 
     /** Variables provided by the shell or by awk. */
     private static final Set<String> GIVEN = Set.of(
+            "BASH_CMDS",
             "BASH_REMATCH",
             "EUID",
             "HOME",

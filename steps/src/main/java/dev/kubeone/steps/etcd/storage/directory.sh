@@ -34,11 +34,12 @@ data_elsewhere() {
 
 # copy_space: prints the MiB that a copy of the data needs, with a reserve, and the MiB that are free without earlier copies
 copy_space() {
-  local target=${etcd_copies%/*} size free earlier
+  local target=${etcd_copies%/*} size available free='' earlier=0
   if [[ ! -d $target ]]; then target=/etc/kubernetes; fi
   # du also fails if etcd removes a file meanwhile.
-  read -r size _ < <(du -sm "$etcd_directory/member" 2>/dev/null || true) || return 1
-  read -r earlier _ < <(du -csm "$etcd_copies"* 2>/dev/null | tail -1 || true)
-  read -r _ _ _ free _ < <(df -Pm "$target" | tail -1) || return 1
+  read -r size _ < <(exec du -sm "$etcd_directory/member" 2>/dev/null) || return 1
+  if compgen -G "$etcd_copies*" >/dev/null; then read -r earlier _ < <(du -csm "$etcd_copies"* 2>/dev/null | tail -1 || true); fi
+  while read -r _ _ _ available _; do free=$available; done <<<"$(df -Pm "$target")"
+  if [[ $free != [0-9]* ]]; then return 1; fi
   echo "$((size + 100)) $((free + earlier))"
 }

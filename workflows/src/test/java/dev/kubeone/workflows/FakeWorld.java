@@ -73,6 +73,15 @@ public final class FakeWorld implements ObservationActivities {
     public final List<StepInput> inputs = new CopyOnWriteArrayList<>();
     public final List<HostRequest> looks = new CopyOnWriteArrayList<>();
     public final List<ApiRequest> apiRequests = new CopyOnWriteArrayList<>();
+
+    /** Whether all hosts are nodes of a running cluster. */
+    public volatile boolean installed;
+
+    /** The control plane whose API server is not healthy. */
+    public volatile String withoutApi = "";
+
+    public volatile boolean briefFails;
+
     public final List<RunNotice> told = new CopyOnWriteArrayList<>();
 
     /** The IDs of the workflows that sent the notifications. */
@@ -170,7 +179,25 @@ public final class FakeWorld implements ObservationActivities {
                     host, new Failure(FailureKind.HOST_UNREACHABLE, "connect", host, "no route to host", "check it"));
         }
         waitAtGate(host);
-        return Example.facts(request.host());
+        var facts = Example.facts(request.host());
+        return !installed
+                ? facts
+                : facts.toBuilder()
+                        .cluster(HostFacts.ClusterState.NONE.toBuilder()
+                                .complete(true)
+                                .adminConf(true)
+                                .apiHealthy(!host.equals(withoutApi))
+                                .build())
+                        .software(new HostFacts.Software(
+                                "",
+                                request.manifest().versions().kubernetes(),
+                                "",
+                                "",
+                                true,
+                                List.of(),
+                                List.of(),
+                                List.of()))
+                        .build();
     }
 
     @Override
@@ -181,7 +208,10 @@ public final class FakeWorld implements ObservationActivities {
     @Override
     public ApiFacts observeApi(ApiRequest request) {
         apiRequests.add(request);
-        return ApiFacts.NONE;
+        if (briefFails && request.hosts().isEmpty()) {
+            throw ApplicationFailure.newNonRetryableFailure("the brief observation failed", "test");
+        }
+        return ApiFacts.NONE.toBuilder().reachable(installed).build();
     }
 
     @Override

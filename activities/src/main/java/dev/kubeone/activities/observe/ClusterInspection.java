@@ -28,17 +28,22 @@ record ClusterInspection(
         if (!request.kind().needs(Facts.OBJECTS)) {
             return withSafety(facts, holders);
         }
-        // The probe pods take seconds to start, so the other queries run meanwhile.
-        var parts = inParallel(
-                () -> withSafety(drift(), holders),
-                () -> facts.toBuilder().symptoms(foreign ? List.of() : probed()).build());
         var ready = facts.nodes().stream()
                 .filter(NodeFacts::ready)
                 .map(NodeFacts::name)
                 .toList();
+        var parts = inParallel(List.of(
+                this::drift,
+                () -> withSafety(facts, holders),
+                () -> facts.toBuilder()
+                        .symptoms(api.workloads().symptoms(ready))
+                        .adoptedImages(api.workloads().imagesOfKubeOne())
+                        .build(),
+                () -> facts.toBuilder().symptoms(foreign ? List.of() : probed()).build()));
         return parts.get(0).toBuilder()
-                .adoptedImages(api.workloads().imagesOfKubeOne())
-                .symptoms(Stream.concat(api.workloads().symptoms(ready).stream(), parts.get(1).symptoms().stream())
+                .safety(parts.get(1).safety())
+                .adoptedImages(parts.get(2).adoptedImages())
+                .symptoms(Stream.concat(parts.get(2).symptoms().stream(), parts.get(3).symptoms().stream())
                         .toList())
                 .build();
     }
@@ -48,21 +53,19 @@ record ClusterInspection(
     }
 
     private List<Symptom> probed() {
-        return request.kind().needs(Facts.PROBE_PODS) && !request.withoutProbePods()
-                ? observer.pods().observe(api, facts.nodes(), request)
-                : List.of();
+        return request.needs(Facts.PROBE_PODS) ? observer.pods().observe(api, facts.nodes(), request) : List.of();
     }
 
     private ApiFacts withSafety(ApiFacts found, List<HostConfig> holders) {
-        return request.kind().needs(Facts.SAFETY)
+        return request.needs(Facts.SAFETY)
                 ? found.with(observer.safety()
                         .observe(api, facts.nodes(), holders, request.manifest().drain()))
                 : found;
     }
 
-    private static List<ApiFacts> inParallel(Supplier<ApiFacts> first, Supplier<ApiFacts> second) {
+    private static List<ApiFacts> inParallel(List<Supplier<ApiFacts>> parts) {
         try {
-            return Parallel.map(2, List.of(first, second), Supplier::get);
+            return Parallel.map(parts.size(), parts, Supplier::get);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new HostException(

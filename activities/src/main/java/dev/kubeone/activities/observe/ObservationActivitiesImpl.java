@@ -102,9 +102,11 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
                 .flatMap(host -> facts(request, host))
                 .toList());
         var holders = request.manifest().controlPlane().hosts().stream()
-                .filter(host -> facts(request, host)
-                        .map(HostFacts::cluster)
-                        .anyMatch(cluster -> cluster.adminConf() && (cluster.complete() || foreign)))
+                .filter(host -> request.hosts().isEmpty()
+                        || facts(request, host)
+                                .map(HostFacts::cluster)
+                                .anyMatch(cluster -> cluster.adminConf() && (cluster.complete() || foreign)))
+                .limit(request.hosts().isEmpty() ? 1 : Long.MAX_VALUE)
                 .toList();
         // These runs expect the API to be down and do not need it, so they do not wait for its timeouts.
         var expectedDown = (request.kind().needs(Facts.BACKUP) || request.kind().needs(Facts.ETCD_DATA))
@@ -128,9 +130,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
             }
             // An unavailable API is reported as a fact, which a guard evaluates.
             var down = ApiFacts.NONE.toBuilder().problem(e.failure().sentence()).build();
-            return request.kind().needs(Facts.SAFETY)
-                    ? down.with(observer.safety().withoutApi(holders))
-                    : down;
+            return request.needs(Facts.SAFETY) ? down.with(observer.safety().withoutApi(holders)) : down;
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 /**
  * Requests the Kubernetes API facts, given the host facts.
  *
+ * @param hosts empty in a {@link #brief} request
  * @param kind the kind of run, which determines what is observed; null in older histories
  * @param files for a reconcile, the addons to compare the cluster's objects with; null in older histories
  * @param allDifferences whether to report all object differences instead of only the first few
@@ -28,5 +29,23 @@ public record ApiRequest(
     /** Requests only the first few differences. */
     public ApiRequest(KubeOneCluster manifest, List<HostFacts> hosts, RunKind kind, FileBundle files) {
         this(manifest, hosts, kind, files, false, false);
+    }
+
+    /**
+     * A request that runs while the hosts are still being observed. It queries the first control plane, and omits probe pods
+     * and safety facts. Its result is valid only if all control planes turn out to be healthy members.
+     */
+    public static ApiRequest brief(KubeOneCluster manifest, RunKind kind, FileBundle files, boolean allDifferences) {
+        return new ApiRequest(manifest, List.of(), kind, files, allDifferences, true);
+    }
+
+    /** Whether the facts are to be observed. */
+    public boolean needs(RunKind.Facts facts) {
+        return kind.needs(facts)
+                && switch (facts) {
+                    case PROBE_PODS -> !withoutProbePods;
+                    case SAFETY -> !hosts.isEmpty();
+                    default -> true;
+                };
     }
 }

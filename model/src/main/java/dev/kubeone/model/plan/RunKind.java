@@ -53,6 +53,7 @@ public enum RunKind {
             Facts.OBJECTS,
             Facts.PROBE_PODS,
             Facts.SAFETY,
+            Facts.BRIEF_FIRST,
             Facts.CONNECTIONS,
             Facts.LEAVING_HOSTS),
     ADOPT(
@@ -202,6 +203,8 @@ public enum RunKind {
         PROBE_PODS,
         /** The state of etcd, read over SSH even if the API is down; disruption budgets, webhooks and deprecated APIs. */
         SAFETY,
+        /** {@link #PROBE_PODS} and {@link #SAFETY} are omitted if the plan without them has no step, blocker or finding. */
+        BRIEF_FIRST,
         /** Whether hosts that are not nodes yet can connect to the others. */
         CONNECTIONS,
         /** Hosts of nodes that are not in the manifest, if the request removes them. */

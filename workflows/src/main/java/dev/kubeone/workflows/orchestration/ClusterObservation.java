@@ -1,5 +1,6 @@
 package dev.kubeone.workflows.orchestration;
 
+import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClosedPorts;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.HostFacts;
@@ -44,24 +45,66 @@ final class ClusterObservation {
                 .get();
     }
 
-    ClusterFacts cluster() {
-        return cluster(false);
+    /** A plan and the facts that it is based on. */
+    private record Observed(ClusterFacts facts, Plan plan) {}
+
+    /** @param planning called when the facts are complete */
+    Plan plan(Runnable planning) {
+        // A plan that awaited approval is not empty.
+        return observe(false, run.shown().isEmpty(), planning).plan();
     }
 
-    private ClusterFacts cluster(boolean withoutProbePods) {
-        var facts = hosts.at(run.request().manifest().hosts(), this::awaited);
-        var request = new ApiRequest(
-                run.request().manifest(),
-                facts,
-                run.kind(),
-                run.kind().needs(RunKind.Facts.OBJECTS) ? run.request().files() : FileBundle.EMPTY,
-                run.request().options().allDifferences(),
-                withoutProbePods);
+    /** @param mayBeEmpty whether to try a brief observation, if the kind of run has one */
+    private Observed observe(boolean withoutProbePods, boolean mayBeEmpty, Runnable planning) {
+        var manifest = run.request().manifest();
+        var files = run.kind().needs(RunKind.Facts.OBJECTS) ? run.request().files() : FileBundle.EMPTY;
+        var all = run.request().options().allDifferences();
+        var tryBrief = mayBeEmpty
+                && run.kind().needs(RunKind.Facts.BRIEF_FIRST)
+                // Histories of older versions observe the API after the hosts.
+                && Workflow.getVersion("brief-observation", Workflow.DEFAULT_VERSION, 1) == 1;
+        // The full observation reports a failure. It does not wait for this one, which may hang on a broken host.
+        var brief = tryBrief
+                ? api("cluster: observe API briefly", ApiRequest.brief(manifest, run.kind(), files, all))
+                        .exceptionally(failure -> ApiFacts.NONE)
+                : Workflow.newPromise(ApiFacts.NONE);
+        var facts = hosts.at(manifest.hosts(), this::awaited);
         var closed = closedPorts(facts);
-        var api = HostObservations.begin(
-                        "cluster: observe API", activities -> Async.function(activities::observeApi, request))
+        if (tryBrief && settled(facts) && brief.get().reachable()) {
+            var seen = withLeaving(new ClusterFacts(closed.get().addedTo(facts), brief.get()));
+            var plan = plan(seen);
+            if (plan.nothingToDo()
+                    && plan.findings().isEmpty()
+                    && plan.quarantined().isEmpty()) {
+                return new Observed(seen, plan);
+            }
+        }
+        var api = api("cluster: observe API", new ApiRequest(manifest, facts, run.kind(), files, all, withoutProbePods))
                 .get();
-        return withLeaving(new ClusterFacts(closed.get().addedTo(facts), api));
+        var seen = withLeaving(new ClusterFacts(closed.get().addedTo(facts), api));
+        planning.run();
+        return new Observed(seen, plan(seen));
+    }
+
+    private static Promise<ApiFacts> api(String summary, ApiRequest request) {
+        return HostObservations.begin(summary, activities -> Async.function(activities::observeApi, request));
+    }
+
+    /** Whether every host is a node of the wanted version, and every control plane's API server is healthy. */
+    private boolean settled(List<HostFacts> facts) {
+        var manifest = run.request().manifest();
+        var controlPlanes = manifest.controlPlane().hosts();
+        return facts.stream()
+                        .allMatch(host -> host.cluster().complete()
+                                && host.software()
+                                        .kubelet()
+                                        .equals(manifest.versions().kubernetes()))
+                && named(
+                                controlPlanes,
+                                facts,
+                                host -> host.cluster().adminConf()
+                                        && host.cluster().apiHealthy())
+                        .equals(controlPlanes);
     }
 
     /** Reports the last few hosts that have not responded, to explain a slow observation. */
@@ -104,16 +147,15 @@ final class ClusterObservation {
     Plan whatIsLeft() {
         // The result keeps only those system findings that the plan had, so probe pods can only confirm a repair.
         var withoutProbePods = run.plan().findings().stream().noneMatch(Finding::fromProbePods);
-        var facts = cluster(withoutProbePods);
-        var left = plan(facts);
+        var left = observe(withoutProbePods, withoutProbePods, () -> {});
         for (var more = 0;
-                more < MORE_OBSERVATIONS && ((!left.nothingToDo() && silent(facts)) || notReady(left));
+                more < MORE_OBSERVATIONS
+                        && ((!left.plan().nothingToDo() && silent(left.facts())) || notReady(left.plan()));
                 more++) {
             Workflow.sleep(BETWEEN_OBSERVATIONS);
-            facts = cluster(withoutProbePods);
-            left = plan(facts);
+            left = observe(withoutProbePods, false, () -> {});
         }
-        return left;
+        return left.plan();
     }
 
     /** Returns whether a host that the run changed is unreachable. */
@@ -157,7 +199,7 @@ final class ClusterObservation {
                 facts.api());
     }
 
-    Plan plan(ClusterFacts facts) {
+    private Plan plan(ClusterFacts facts) {
         var kind = run.kind();
         var request = new PlanRequest(
                 kind,

@@ -88,9 +88,7 @@ final class RunLifecycle {
         enter(
                 RunState.OBSERVING,
                 "facts from " + Count.of(run.request().manifest().hosts().size(), "host"));
-        var facts = observation.cluster();
-        enter(RunState.PLANNING, "the plan");
-        return observation.plan(facts);
+        return observation.plan(() -> enter(RunState.PLANNING, "the plan"));
     }
 
     private boolean ended(Plan plan) {

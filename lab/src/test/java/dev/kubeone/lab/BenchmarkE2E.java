@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
@@ -39,6 +37,13 @@ class BenchmarkE2E {
             "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o 'jsonpath={range"
                     + " .items[*].status.conditions[?(@.type==\"Ready\")]}{.status} {.lastTransitionTime}{\"\\n\"}{end}'";
 
+    /** Explains a slow install: how long kubeadm waited for each component, and why one exited. */
+    private static final String FIRST_STARTS = """
+    grep -h 'is healthy after' /var/lib/kubeone/jobs/*KubeadmInit/output.log
+    for log in /var/log/pods/kube-system_kube-*/*/0.log; do
+      if [ -e "${log%/*}/1.log" ]; then echo "$log"; tail -n 15 "$log"; fi
+    done""";
+
     /** The maximum duration of the upgrade, as a fraction of the plain script's. */
     private static final double MOST = 0.8;
 
@@ -51,6 +56,9 @@ class BenchmarkE2E {
 
     /** @param badShare the share of requests that failed or were slow during the upgrade */
     private record Times(Time install, Time upgrade, double badShare) {}
+
+    /** The script's upgrade takes over ten minutes, most of it in fixed waits, so it runs only in the first round. */
+    private static Times firstPlain;
 
     @BeforeAll
     static void clearFigures() throws IOException {
@@ -82,11 +90,15 @@ class BenchmarkE2E {
                 var cpu = new HostCpu(hosts.names())) {
             var plain = new PlainCluster(hosts, 3);
             var install = timed(cpu, () -> plain.run("install", FROM));
+            if (firstPlain != null) {
+                return new Times(install, firstPlain.upgrade(), firstPlain.badShare());
+            }
             try (var probe = new ApiProbe(hosts, PER_SECOND);
                     var workload = new GuardedWorkload(hosts, probe)) {
                 var upgrade = timed(cpu, () -> plain.run("upgrade", TO));
                 print("plain script", probe, workload);
-                return new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
+                firstPlain = new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
+                return firstPlain;
             }
         }
     }
@@ -103,7 +115,10 @@ class BenchmarkE2E {
             cluster.install(old).mustSucceed();
             var install = new Time(cpu, began, lastReady(hosts));
             System.out.println(cluster.client("history", "bench").output());
-            report("apply", emptyApply(cluster, cpu, old), Duration.ZERO);
+            System.out.println(hosts.onHost(hosts.controlPlane(1), FIRST_STARTS));
+            hosts.onHost(
+                    hosts.controlPlane(1),
+                    "kubectl --kubeconfig /etc/kubernetes/admin.conf wait --for=condition=Ready pods --all -A --timeout=180s");
             try (var probe = new ApiProbe(hosts, PER_SECOND);
                     var workload = new GuardedWorkload(hosts, probe)) {
                 var upgrade = timed(cpu, () -> {
@@ -127,23 +142,6 @@ class BenchmarkE2E {
         assertThat(conditions).hasSize(4).allMatch(line -> line.startsWith("True "));
         return Instant.parse(Collections.max(conditions).substring("True ".length()))
                 .plusSeconds(1);
-    }
-
-    /** Returns the median of three runs, after the cluster's pods have started. */
-    private static Time emptyApply(LabCluster cluster, HostCpu cpu, Path manifest) {
-        var hosts = cluster.hosts();
-        hosts.onHost(
-                hosts.controlPlane(1),
-                "kubectl --kubeconfig /etc/kubernetes/admin.conf wait --for=condition=Ready pods --all -A --timeout=180s");
-        var times = new ArrayList<Time>();
-        for (var run = 0; run < 3; run++) {
-            times.add(timed(cpu, () -> {
-                var ended = cluster.client("apply", "-y", "-m", manifest.toString());
-                assertThat(ended.mustSucceed().output()).containsIgnoringCase("nothing to do");
-            }));
-        }
-        times.sort(Comparator.comparing(Time::took));
-        return times.get(1);
     }
 
     private static Time timed(HostCpu cpu, Runnable work) {

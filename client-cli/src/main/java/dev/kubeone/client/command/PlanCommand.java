@@ -16,7 +16,7 @@ import picocli.CommandLine.ParentCommand;
         description = {
             "Show the steps that an install, upgrade or reset would run.",
             "Includes a time estimate if most steps have run on this cluster before. Does not lock or "
-                    + "change the cluster, except that --upgrade runs a probe pod on each node."
+                    + "change the cluster, except that it may run a probe pod on each node."
         },
         footer = {
             "",

@@ -4,12 +4,12 @@
 # Effect:  none. No temporary file is used: the disk may be full or read-only. Collected.java describes the output.
 set -euo pipefail
 
-readonly again=75
+inconclusive=75
 names=() titles=() limits=() scripts=() running=() attempts=() deadlines=()
 
 incomplete() { printf '@%s fact=incomplete\t%s\t%s\n' "${names[$1]}" "${titles[$1]}" "${2//$'\t'/ }" >&9; }
 
-# attempt <index>: exits with the code "again" if the collector fails or is inconclusive
+# attempt <index>: exits with the code "inconclusive" if the collector fails or is inconclusive
 attempt() {
   local collector=${names[$1]} said status
   printf '@%s\n' "$collector" >&9
@@ -25,7 +25,7 @@ attempt() {
     said=${said##*$'\n'}
     incomplete "$1" "the script exited with code $status${said:+: ${said:0:300}}"
   fi
-  exit "$again"
+  exit "$inconclusive"
 }
 
 start() {
@@ -48,7 +48,7 @@ supervise() {
       unset 'running[index]'
       if ((status != 0 && attempts[index] == 1)); then
         start "$index"
-      elif ((status != 0 && status != again)); then
+      elif ((status != 0 && status != inconclusive)); then
         incomplete "$index" "the script exited with code $status"
       fi
     elif ((SECONDS > deadlines[index])); then

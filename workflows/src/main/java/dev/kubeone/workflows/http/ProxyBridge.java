@@ -99,10 +99,13 @@ final class ProxyBridge {
         var credentials = login.find() ? new String(Base64.getDecoder().decode(login.group(1)), UTF_8) : "";
         if (credentials.isEmpty() && !server.user().isEmpty()) {
             // HttpURLConnection sends credentials only when it is challenged.
-            send(
-                    client,
-                    "HTTP/1.1 407 Proxy Authentication Required\r\nProxy-Authenticate: Basic realm=\"SOCKS\"\r\n"
-                            + "Connection: close\r\nContent-Length: 0\r\n\r\n");
+            send(client, """
+                    HTTP/1.1 407 Proxy Authentication Required\r
+                    Proxy-Authenticate: Basic realm="SOCKS"\r
+                    Connection: close\r
+                    Content-Length: 0\r
+                    \r
+                    """);
             throw new IOException("the request has no credentials for the proxy");
         }
         var request = head.split(" ", 3);

@@ -54,7 +54,7 @@ report_raft_snapshot() {
   for file in "$1"/member/snap/*.snap; do
     if [[ -s $file ]]; then newest=$file; fi
   done
-  if [[ -n $newest ]] && (($(stat -c %s "$newest") < 100000)); then echo "etcd.snapshot=$(base64 -w 0 "$newest")"; fi
+  if [[ -n $newest ]] && (($(stat -c %s "$newest") < 100000)); then base64 -w 2000 "$newest" | sed 's/^/etcd.snapshot=/'; fi
 }
 
 # report_etcd <with-health|without-health>: a member that has just lost quorum takes seven seconds to report its health.

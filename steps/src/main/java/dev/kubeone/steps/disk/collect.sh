@@ -8,7 +8,7 @@
 free=
 while read -r _ _ _ available _; do
   if [[ $available == [0-9]* && (-z $free || $available -lt $free) ]]; then free=$available; fi
-done <<<"$(df -Pm /var /var/lib/containerd /var/lib/kubelet 2>/dev/null)"
+done < <(df -Pm /var /var/lib/containerd /var/lib/kubelet 2>/dev/null || true)
 say machine.freeDiskMb "$free"
 
 for directory in /etc /run /tmp /var/lib /var/lib/{containerd,etcd,kubelet} /var/log; do
@@ -19,7 +19,7 @@ if is_node; then
   # The kubelet reports disk pressure only for nodefs and imagefs.
   while read -r _ _ _ free _ mount; do
     if [[ $free == [0-9]* ]] && ((free < 1024)); then fact full "$mount" "$free KB"; fi
-  done <<<"$(df -Pk /run /tmp /etc /var/log /var/lib/{containerd,kubelet,etcd} 2>/dev/null)"
+  done < <(df -Pk /run /tmp /etc /var/log /var/lib/{containerd,kubelet,etcd} 2>/dev/null || true)
   exit 0
 fi
 

@@ -7,13 +7,11 @@
 file=/etc/resolv.conf
 if unit_active systemd-resolved; then file=/run/systemd/resolve/resolv.conf; fi
 any=false
-load "$file" || true
-# shellcheck disable=SC2154 # of check/functions.sh
-while read -r keyword address _; do
+while read -r keyword address _ || [[ -n $keyword ]]; do
   if [[ $keyword != nameserver || -z $address ]]; then continue; fi
   any=true
   if [[ $address == 127.* || $address == ::1 ]]; then fact unusableServers "$address" "$file"; fi
-done <<<"$content"
+done < <(cat "$file" 2>/dev/null || true)
 if [[ $any == false ]]; then fact unusableServers "" "$file"; fi
 
 if ! is_node && ! grep -qsE '^[^#]*\slocalhost(\s|#|$)' /etc/hosts; then fact withoutLocalhost /etc/hosts; fi

@@ -60,7 +60,7 @@ while read -r port address; do
     say machine.listening "$port"
     taken+="$port "
   fi
-done <<<"$(awk '$4 == "0A" {split($2, a, ":"); print a[2], a[1]; next} FNR > 1 {nextfile}' /proc/net/tcp{,6} 2>/dev/null)"
+done < <(awk '$4 == "0A" {split($2, a, ":"); print a[2], a[1]; next} FNR > 1 {nextfile}' /proc/net/tcp{,6} 2>/dev/null || true)
 
 if is_node; then exit 0; fi
 while read -r rule; do fact forwardingRules "$rule"; done < <(forwarding_rules)

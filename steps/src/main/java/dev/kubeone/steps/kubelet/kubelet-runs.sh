@@ -13,7 +13,7 @@ kubelet_runs() {
       NRestarts) restarts=$value ;;
       ActiveEnterTimestampMonotonic) since=$value ;;
     esac
-  done <<<"$(systemctl show kubelet -p ActiveState -p NRestarts -p ActiveEnterTimestampMonotonic 2>/dev/null)"
+  done < <(systemctl show kubelet -p ActiveState -p NRestarts -p ActiveEnterTimestampMonotonic 2>/dev/null || true)
   read -r up _ </proc/uptime
   if [[ -z $state ]]; then return 2; fi
   if [[ $state != active ]]; then return 1; fi

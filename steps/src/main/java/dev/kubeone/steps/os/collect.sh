@@ -12,13 +12,11 @@ done
 if has NetworkManager; then fact networkManager; fi
 
 swap=false
-load /proc/swaps || true
-# shellcheck disable=SC2154 # of check/functions.sh
 while read -r device _; do
-  if [[ $device == @(Filename|) ]]; then continue; fi
+  if [[ $device == Filename ]]; then continue; fi
   swap=true
   fact swap "$device" "$(swap_services | paste -sd ' ')"
-done <<<"$content"
+done < <(cat /proc/swaps 2>/dev/null || true)
 if [[ $swap == false ]] && ! is_node; then
   services=$(swap_services | paste -sd ' ')
   if [[ -n $services ]] || grep -qsE '^[^#].*\sswap\s' /etc/fstab; then fact swap "the next boot" "$services"; fi

@@ -39,7 +39,7 @@ copy_space() {
   # du also fails if etcd removes a file meanwhile.
   read -r size _ < <(exec du -sm "$etcd_directory/member" 2>/dev/null) || return 1
   if compgen -G "$etcd_copies*" >/dev/null; then read -r earlier _ < <(du -csm "$etcd_copies"* 2>/dev/null | tail -1 || true); fi
-  while read -r _ _ _ available _; do free=$available; done <<<"$(df -Pm "$target")"
+  while read -r _ _ _ available _; do free=$available; done < <(df -Pm "$target")
   if [[ $free != [0-9]* ]]; then return 1; fi
   echo "$((size + 100)) $((free + earlier))"
 }

@@ -31,7 +31,7 @@ raw() {
   say "raw.$1" "${text//$'\n'/$'\x1f'}"
 }
 
-# load <path>: sets "content" without starting a process, and fails if there is no such file
+# load <path>: sets "content" without starting a process, and fails if the file does not exist
 load() {
   content=''
   [[ -f $1 ]] && { IFS= read -rd '' content <"$1" || true; }

@@ -77,8 +77,8 @@ record PkiReading(Collected host) {
     }
 
     /** Must agree with {@code other_authorities} in {@code certificates.sh}, which has the reasons. */
-    private void untrusted(String authority, String... paths) {
-        var trusted = readable(PKI + authority);
+    private void untrusted(String caFile, String... paths) {
+        var trusted = readable(PKI + caFile);
         var issuers = Stream.of(paths).flatMap(path -> readable(path).stream()).toList();
         var bySignature = Stream.of(paths)
                 .filter(path -> !readable(path).isEmpty())

@@ -70,11 +70,27 @@ record ControlPlaneSymptoms(KubernetesClient client) {
         try {
             resource.waitUntilCondition(
                     now -> now == null || !renewed.equals(now.getSpec().getRenewTime()),
-                    RENEWED_SECONDS,
+                    secondsToWatch(component),
                     TimeUnit.SECONDS);
             return true;
         } catch (KubernetesClientTimeoutException e) {
             return false;
         }
+    }
+
+    /** A candidate that has just started waits for the whole duration of the Lease, however old that is. */
+    private long secondsToWatch(String component) {
+        var pods = client.pods()
+                .inNamespace(Fabric8ClusterApi.SYSTEM)
+                .withLabel("component", component)
+                .list();
+        return pods.getItems().stream()
+                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+                .flatMap(container -> Stream.ofNullable(container.getState().getRunning()))
+                .flatMap(running -> Stream.ofNullable(running.getStartedAt()))
+                .map(started ->
+                        Duration.between(Instant.now(), Instant.parse(started).plus(STALE)))
+                .mapToLong(left -> Math.min(left.toSeconds(), STALE.toSeconds()))
+                .reduce(RENEWED_SECONDS, Math::max);
     }
 }

@@ -26,10 +26,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -191,6 +194,37 @@ class PodDiagnosisIT {
         assertThat(new ControlPlaneSymptoms(client).all())
                 .extracting(Symptom::what)
                 .containsExactly("kube-scheduler has no leader, so new pods stay Pending");
+    }
+
+    @Test
+    void aControllerManagerThatHasJustRestartedGetsTimeToAcquireItsLease() {
+        var lease = client.resource(yaml(
+                "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: kube-controller-manager, namespace: kube-system},"
+                        + " spec: {holderIdentity: cp-1, renewTime: '2020-01-01T00:00:00.000000Z'}}",
+                Lease.class));
+        lease.create();
+        var pod = client.resource(yaml(
+                        "{metadata: {name: restarted, namespace: kube-system, labels: {component: kube-controller-manager}},"
+                                + " spec: {containers: [{name: main, image: x}]}}",
+                        Pod.class))
+                .create();
+        pod.setStatus(yaml(
+                "{containerStatuses: [{name: main, image: x, imageID: x, ready: true, restartCount: 1, state: {running: {startedAt: '"
+                        + Instant.now() + "'}}}]}",
+                PodStatus.class));
+        client.resource(pod).updateStatus();
+        var acquired = CompletableFuture.supplyAsync(
+                () -> lease.edit(held -> held.edit()
+                        .editSpec()
+                        .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
+                        .endSpec()
+                        .build()),
+                CompletableFuture.delayedExecutor(9, TimeUnit.SECONDS));
+
+        var symptoms = new ControlPlaneSymptoms(client).all();
+
+        client.resource(acquired.join()).delete();
+        assertThat(symptoms).noneMatch(symptom -> symptom.what().startsWith("kube-controller-manager"));
     }
 
     @Test

@@ -21,7 +21,7 @@ unlocked() {
     if ((code == 0 || SECONDS >= deadline)) || [[ -z $lock ]]; then break; fi
     if [[ $lock != "$told" ]]; then echo "kubeone: waiting up to five minutes for the package manager lock: $lock" >&"$progress"; fi
     told=$lock
-    read -rt 1 <> <(:) || true
+    sleep 1
   done
   cat "$errors" >&2
   rm -f "$errors"

@@ -45,6 +45,17 @@ class ScriptsTest {
         }
     }
 
+    /** Ubuntu 22.04 and RHEL 9 have Bash 5.1, whose read can miss its timeout. Only input can then end it. */
+    @Test
+    void noScriptPausesWithReadOnOldBash() throws IOException {
+        for (var script : scripts()) {
+            assertThat(Files.readAllLines(script))
+                    .as(script.toString())
+                    .filteredOn(line -> line.matches(".*\\bread -r? ?-?t (0\\.|.*<> ).*"))
+                    .allMatch(line -> line.contains("BASH_VERSINFO"));
+        }
+    }
+
     private static boolean shellcheckIsThere() {
         return Program.run(Map.of(), "sh", "-c", "command -v shellcheck").code() == 0;
     }

@@ -44,6 +44,6 @@ elif [[ $(etcd_field leader "$state") == 0 ]]; then
   damage
   # An election takes about a second.
   deadline=$((SECONDS + 3))
-  until ((SECONDS >= deadline)) || etcd_has_leader; do read -rt 0.3 <> <(:) || true; done
+  until ((SECONDS >= deadline)) || etcd_has_leader; do sleep 0.3; done
   retry
 fi

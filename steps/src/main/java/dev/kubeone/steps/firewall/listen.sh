@@ -31,5 +31,5 @@ until all_listen; do
     echo "systemd-socket-activate cannot listen on ports $PORTS" >&2
     exit 1
   fi
-  read -rt 0.05 <> <(:) || true
+  sleep 0.05
 done

@@ -65,7 +65,7 @@ if ! wait "$joining"; then
   why_kubeadm_failed "$said" ${API_SERVER:+server_ready}
   # The old node stays Ready, and blocks its name, for 50 seconds after its kubelet stops. A worker is not authorized to check
   # that, so wait and let the next attempt find out.
-  if [[ -e $KUBEONE_STATE/joins-again ]]; then read -rt 20 <> <(:) || true; fi
+  if [[ -e $KUBEONE_STATE/joins-again ]]; then sleep 20; fi
   exit 1
 fi
 if [[ -n $API_SERVER ]]; then follow_bundle; fi

@@ -43,7 +43,7 @@ kubelet_stays() {
       why=$(kubelet_why)
       fail --decision "the kubelet keeps exiting${why:+: $why}" "fix the error on the host (journalctl -u kubelet), then retry"
     fi
-    read -rt 0.5 <> <(:) || true
+    sleep 0.5
   done
 }
 

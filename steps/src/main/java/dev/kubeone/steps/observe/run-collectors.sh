@@ -41,7 +41,8 @@ stop() { kill -KILL -- "-${running[$1]}" "${running[$1]}" || true; }
 # timed out. One that hangs in the kernel survives SIGKILL and is abandoned.
 supervise() {
   local index status
-  read -rt 0.02 -u "$never" || true
+  # Before Bash 5.2, read can miss its timeout and wait forever. Later versions are spared a process.
+  if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 502)); then sleep 0.02; else read -rt 0.02 -u "$never" || true; fi
   for index in "${!running[@]}"; do
     if ! kill -0 "${running[index]}"; then
       wait "${running[index]}" && status=0 || status=$?

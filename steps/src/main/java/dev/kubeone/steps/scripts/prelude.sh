@@ -103,7 +103,7 @@ wait_until() {
       echo "kubeone: timed out waiting for $what" >&2
       return 1
     fi
-    read -rt 0.3 <> <(:) || true
+    sleep 0.3
   done
 }
 

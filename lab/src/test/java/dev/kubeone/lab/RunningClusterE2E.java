@@ -84,10 +84,11 @@ class RunningClusterE2E {
         kubectl("expose pod web --port 80 --name=front");
         kubectl("wait --for=condition=Ready --timeout=60s pod web");
 
-        // The output is streamed through the kubelet, whose certificate the API server verifies.
-        assertThat(kubectl("run ask --rm -i --restart=Never "
-                        + on(cluster.hosts().controlPlane(1)) + " -- sh -c '" + ASK_BY_NAME + "'"))
-                .contains("1 packets received");
+        kubectl("run ask --restart=Never " + on(cluster.hosts().controlPlane(1)) + " -- sh -c '" + ASK_BY_NAME + "'");
+        kubectl("wait --for=jsonpath={.status.phase}=Succeeded --timeout=60s pod ask");
+
+        // The log comes from the kubelet, whose certificate the API server verifies.
+        assertThat(kubectl("logs ask")).contains("1 packets received");
         assertThat(cluster.hosts()
                         .onHost(
                                 cluster.hosts().controlPlane(1),
@@ -98,7 +99,7 @@ class RunningClusterE2E {
                         .split(" "))
                 .hasSize(2)
                 .doesNotHaveDuplicates();
-        kubectl("delete pod/web service/web service/front --now");
+        kubectl("delete pod/ask pod/web service/web service/front --now");
     }
 
     @Test

@@ -11,11 +11,20 @@ public final class ClusterExists implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         var api = view.facts().api();
-        return api.reachable() || !api.problem().isEmpty() || AdminCredentials.missing(view)
-                ? List.of()
-                : List.of(blocker(
+        if (api.reachable() || !api.problem().isEmpty() || AdminCredentials.missing(view)) {
+            return List.of();
+        }
+        return List.of(view.controlPlanes().stream()
+                .filter(host -> !host.facts().reachable())
+                .findFirst()
+                .map(host -> blocker(
+                        host.name(),
+                        "it is unknown whether a cluster is installed; "
+                                + host.facts().whyUnobserved(),
+                        host.facts().silence().next()))
+                .orElseGet(() -> blocker(
                         "",
                         "no cluster is installed on the hosts",
-                        "install it: kubeone-client start-install -m FILE"));
+                        "install it: kubeone-client start-install -m FILE")));
     }
 }

@@ -40,7 +40,7 @@ stop() { kill -KILL -- "-${running[$1]}" "${running[$1]}" || true; }
 # supervise: waits briefly, then handles the collectors that have finished or timed out. A collector runs a second time, unless it
 # timed out. One that hangs in the kernel survives SIGKILL and is abandoned.
 supervise() {
-  local index status
+  local index status program
   # Before Bash 5.2, read can miss its timeout and wait forever. Later versions are spared a process.
   if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 502)); then sleep 0.02; else read -rt 0.02 -u "$never" || true; fi
   for index in "${!running[@]}"; do
@@ -53,9 +53,10 @@ supervise() {
         incomplete "$index" "the script exited with code $status"
       fi
     elif ((SECONDS > deadlines[index])); then
+      program=$(timeout 2 pgrep -ln -g "${running[index]}") || true
       stop "$index"
       unset 'running[index]'
-      incomplete "$index" "timed out after ${limits[index]} s"
+      incomplete "$index" "timed out after ${limits[index]} s${program:+ in ${program#* }}"
     fi
   done 2>/dev/null
 }

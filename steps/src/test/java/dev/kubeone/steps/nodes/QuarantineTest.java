@@ -2,6 +2,7 @@ package dev.kubeone.steps.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.StaticWorkers;
@@ -56,6 +57,19 @@ class QuarantineTest {
 
         assertThat(plan.blockers()).extracting(Blocker::where).contains("cp-2");
         assertThat(plan.quarantined()).isEmpty();
+    }
+
+    @Test
+    void controlPlanesThatCannotBeObservedAreNotReportedAsAMissingCluster() {
+        var cluster = new ObservedCluster();
+        var silent = UpgradeExample.at("1.34.4").silent("cp-1").silent("cp-2").silent("cp-3");
+        silent.wanted().facts().hosts().forEach(cluster::put);
+        cluster.api = ApiFacts.NONE;
+
+        assertThat(ObservedCluster.blockers(cluster.plan(RunKind.RECONCILE)))
+                .singleElement()
+                .asString()
+                .startsWith("ClusterExists: it is unknown whether a cluster is installed; the host is unreachable");
     }
 
     @Test

@@ -32,7 +32,7 @@ class CollectorsTest {
         assertThat(facts)
                 .containsExactly(
                         CheckFact.of("a.first", "1"),
-                        CheckFact.of("a.incomplete", "a", "timed out after 1 s"),
+                        CheckFact.of("a.incomplete", "a", "timed out after 1 s in sleep"),
                         CheckFact.of("b.incomplete", "b", "the script exited with code 1: no such file"),
                         CheckFact.of("c.pair", "x y z", ""));
     }
@@ -45,7 +45,7 @@ class CollectorsTest {
 
         var child = ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()));
         assertThat(child.map(ProcessHandle::destroyForcibly)).contains(true);
-        assertThat(facts).containsExactly(CheckFact.of("a.incomplete", "a", "timed out after 1 s"));
+        assertThat(facts).containsExactly(CheckFact.of("a.incomplete", "a", "timed out after 1 s in bash"));
     }
 
     @ParameterizedTest

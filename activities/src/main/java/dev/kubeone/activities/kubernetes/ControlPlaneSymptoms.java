@@ -85,9 +85,7 @@ record ControlPlaneSymptoms(KubernetesClient client) {
                 .withLabel("component", component)
                 .list();
         return pods.getItems().stream()
-                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-                .flatMap(container -> Stream.ofNullable(container.getState().getRunning()))
-                .flatMap(running -> Stream.ofNullable(running.getStartedAt()))
+                .flatMap(pod -> PodDiagnosis.lastStart(pod).stream())
                 .map(started ->
                         Duration.between(Instant.now(), Instant.parse(started).plus(STALE)))
                 .mapToLong(left -> Math.min(left.toSeconds(), STALE.toSeconds()))

@@ -189,13 +189,16 @@ final class PodDiagnosis {
      * predate the latest container start are ignored.
      */
     private Optional<Event> lastWarning(Pod pod) {
-        var started = statuses(pod)
+        return lastWarning(pod, lastStart(pod).orElse(""));
+    }
+
+    /** Returns when the newest of a pod's running containers started, as an API timestamp. */
+    static Optional<String> lastStart(Pod pod) {
+        return statuses(pod)
                 .map(ContainerStatus::getState)
                 .filter(state -> state != null && state.getRunning() != null)
                 .map(state -> state.getRunning().getStartedAt())
-                .max(Comparator.naturalOrder())
-                .orElse("");
-        return lastWarning(pod, started);
+                .max(Comparator.naturalOrder());
     }
 
     /** @param since an API timestamp, or "" */

@@ -7,12 +7,15 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Starts and stops test processes. */
 public final class Processes {
+    private static final int LONGEST_WORD = 120;
+
     private Processes() {}
 
     public static Process start(Path log, Map<String, String> environment, String... command) {
@@ -39,8 +42,12 @@ public final class Processes {
     public static String run(Path log, Map<String, String> environment, String... command) {
         var process = start(log, environment, command);
         try {
-            if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new AssertionError(List.of(command) + " failed: " + Files.readString(log));
+            if (!process.waitFor(60, TimeUnit.SECONDS)) {
+                kill(process);
+                throw failure("did not finish within a minute", log, command);
+            }
+            if (process.exitValue() != 0) {
+                throw failure("exited with " + process.exitValue(), log, command);
             }
             return Files.readString(log);
         } catch (IOException e) {
@@ -49,6 +56,15 @@ public final class Processes {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Long arguments, such as a class path, are cut so that the output fits into the end of a build's log. */
+    private static AssertionError failure(String outcome, Path log, String... command) throws IOException {
+        var brief = Stream.of(command)
+                .map(word -> word.length() > LONGEST_WORD ? word.substring(0, LONGEST_WORD) + "..." : word)
+                .collect(Collectors.joining(" "));
+        return new AssertionError(
+                "the command " + outcome + ":\n" + Files.readString(log).strip() + "\ncommand: " + brief);
     }
 
     /**

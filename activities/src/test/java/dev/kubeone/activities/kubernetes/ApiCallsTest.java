@@ -3,8 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
+import dev.kubeone.activities.fixtures.PrivateCa;
 import dev.kubeone.hosts.Tunnel;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.OperatorException;
@@ -13,15 +12,10 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateExpiredException;
 import java.util.function.Function;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,9 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ApiCallsTest {
     @Test
     void reportsACertificateOfAnotherCa(@TempDir Path folder) throws Exception {
-        var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(ofAnotherAuthority(folder.resolve("server.p12"))));
-        server.start();
+        var server = new PrivateCa(folder).server();
         var config = new ConfigBuilder(Config.empty())
                 .withMasterUrl("https://127.0.0.1:" + server.getAddress().getPort() + "/")
                 .withRequestRetryBackoffLimit(0)
@@ -66,17 +58,5 @@ class ApiCallsTest {
     private record NoTunnel(int localPort) implements Tunnel {
         @Override
         public void close() {}
-    }
-
-    private static SSLContext ofAnotherAuthority(Path store) throws Exception {
-        var keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
-        var command = keytool + " -genkeypair -alias server -keyalg EC -dname CN=corporate -ext san=ip:127.0.0.1"
-                + " -storetype PKCS12 -storepass secret -keystore " + store;
-        assertThat(new ProcessBuilder(command.split(" ")).start().waitFor()).isZero();
-        var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(KeyStore.getInstance(store.toFile(), "secret".toCharArray()), "secret".toCharArray());
-        var context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), null, null);
-        return context;
     }
 }

@@ -16,7 +16,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -330,7 +329,7 @@ class HelmReleasesIT {
     }
 
     @Test
-    void aFailedHookIsReportedWithItsLogButNotWithItsSecrets() throws IOException, GeneralSecurityException {
+    void aFailedHookIsReportedWithItsLogButNotWithItsSecrets() throws Exception {
         try (var kubelet =
                 new LogServer(folder, "connecting with s3cr3t-value\nrelation \"orders\" does not exist\n")) {
             var node = object("v1", "Node", "", "w-1", "");

@@ -95,9 +95,10 @@ final class LabCluster implements AutoCloseable {
 
     static Path write(Path file, String text) {
         try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
             return Files.writeString(file, text);
         } catch (IOException e) {
-            throw new UncheckedIOException("writing a manifest", e);
+            throw new UncheckedIOException("could not write " + file, e);
         }
     }
 
@@ -268,13 +269,16 @@ final class LabCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        Optional.ofNullable(System.getenv("KUBEONE_RECORD_HISTORIES"))
-                .map(Path::of)
-                .ifPresent(this::keepHistories);
-        workers.forEach(Program::close);
-        server.close();
-        try (hosts) {
-            hosts.keepJournals(folder);
+        try {
+            Optional.ofNullable(System.getenv("KUBEONE_RECORD_HISTORIES"))
+                    .map(Path::of)
+                    .ifPresent(this::keepHistories);
+        } finally {
+            workers.forEach(Program::close);
+            server.close();
+            try (hosts) {
+                hosts.keepJournals(folder);
+            }
         }
     }
 }

@@ -8,10 +8,12 @@ import dev.kubeone.steps.check.ScratchHost;
 import dev.kubeone.steps.scripts.Script;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,8 +92,11 @@ class CollectorsTest {
         collect(collector("a", 1, "sleep 600 & echo $! >" + pid + "; wait"));
 
         var child = ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()));
-        // An unreaped process has no command line.
-        assertThat(child.flatMap(process -> process.info().commandLine())).isEmpty();
+        // A killed process exits when it is next scheduled. An unreaped one has no command line.
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(child.flatMap(process -> process.info().commandLine()))
+                        .isEmpty());
     }
 
     private ScratchHost host() {

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.sequence;
 
 import dev.kubeone.model.messages.AddonScope;
+import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
@@ -68,8 +69,29 @@ public final class Drift {
     private void hosts(String which, List<HostView> hosts) {
         var stage = outline.stage("Reconcile " + which);
         var oneByOne = stage.lane(which + ", one by one");
-        hosts.stream().filter(Drift::isNode).forEach(host -> host(oneByOne, host));
+        for (var host : hosts.stream().filter(Drift::isNode).toList()) {
+            awaitedUpgrade(host).ifPresentOrElse(outline::found, () -> host(oneByOne, host));
+        }
         oneByOne.end().end();
+    }
+
+    /** An upgrade has omitted this worker. Repairing its packages would replace its kubelet without a drain. */
+    private Optional<Finding> awaitedUpgrade(HostView host) {
+        var recorded = host.facts().record().version();
+        if (host.controlPlane()
+                || recorded.isEmpty()
+                || recorded.equals(view.version())
+                || host.facts().software().kubelet().equals(view.version())) {
+            return Optional.empty();
+        }
+        var id = host.name() + "/upgrade";
+        return Optional.of(Finding.of(
+                id,
+                DriftKind.packages,
+                host.name(),
+                List.of(Difference.because("the node runs Kubernetes " + recorded + ", not " + view.version())),
+                "run kubeone-client start-upgrade",
+                FindingTimes.since(view, id)));
     }
 
     private void host(OutlineBuilder.LaneBuilder oneByOne, HostView host) {

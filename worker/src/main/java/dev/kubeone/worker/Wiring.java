@@ -12,6 +12,7 @@ import dev.kubeone.activities.run.ObservationHeartbeats;
 import dev.kubeone.activities.run.RunLogs;
 import dev.kubeone.activities.run.StepActivity;
 import dev.kubeone.activities.secrets.KeyedValues;
+import dev.kubeone.activities.support.SupportActivitiesImpl;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
@@ -120,7 +121,8 @@ final class Wiring implements AutoCloseable {
                 services,
                 catalog,
                 notices);
-        var steps = new StepActivity(services, new RunLogs(config.state().resolve("runs")), StepTime.REAL);
+        var logs = new RunLogs(config.state().resolve("runs"));
+        var steps = new StepActivity(services, logs, StepTime.REAL);
         var rehearsals = new Rehearsals(config.state().resolve("rehearsals"), secrets, components);
         var monitoring = config.monitoring().map(Monitoring::new);
         var connection = TemporalConnection.open(
@@ -152,6 +154,7 @@ final class Wiring implements AutoCloseable {
                 new AccessActivitiesImpl(services.hosts(), services.apis(), backups, Clock.systemUTC()),
                 new BackupActivitiesImpl(services.hosts(), backups, key),
                 new EtcdActivitiesImpl(services.hosts()),
+                new SupportActivitiesImpl(services.hosts(), logs, secrets),
                 defragmentLock,
                 new HostKeyActivitiesImpl(world.firstContact(), config.forbidNewHostKeys()),
                 rehearsals,

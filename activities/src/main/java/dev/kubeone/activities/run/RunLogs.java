@@ -2,6 +2,7 @@ package dev.kubeone.activities.run;
 
 import dev.kubeone.hosts.Redactor;
 import dev.kubeone.model.messages.StepInput;
+import dev.kubeone.model.support.SupportFiles;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +25,10 @@ import java.util.stream.Stream;
 public final class RunLogs {
     private static final int KEPT_RUNS = 30;
     private static final long MAX_BYTES = 10_000_000;
+    private static final int TAIL = 100_000;
+
+    /** Keeps a response below the size of a Temporal payload, even if it does not compress. */
+    private static final int ALL_TAILS = 1_200_000;
 
     private final Path folder;
     private final long maxBytes;
@@ -52,6 +59,43 @@ public final class RunLogs {
             return new Log(run.resolve(safe(step) + ".log"), maxBytes);
         } catch (IOException e) {
             throw new UncheckedIOException("run log " + run, e);
+        }
+    }
+
+    /**
+     * Returns the end of each step's log, the most recently written first, until their total reaches a limit.
+     *
+     * @return the paths start with {@code steps/}
+     */
+    public SupportFiles tails(String cluster, String runId) {
+        var run = folder.resolve(safe(cluster)).resolve(safe(runId));
+        if (!runId.matches("\\w+") || !Files.isDirectory(run)) {
+            return SupportFiles.lacking("steps/", "the worker that responded has no logs of run " + runId);
+        }
+        var texts = new TreeMap<String, String>();
+        try (var files = Files.list(run)) {
+            var logs =
+                    files.sorted(Comparator.comparing(RunLogs::age).reversed()).toList();
+            var total = 0;
+            for (var log = logs.iterator(); log.hasNext() && total < ALL_TAILS; ) {
+                var file = log.next();
+                var text = tail(file);
+                texts.put("steps/" + file.getFileName(), text);
+                total += text.length();
+            }
+            var omitted = logs.size() - texts.size();
+            return new SupportFiles(
+                    texts, omitted == 0 ? Map.of() : Map.of("steps/", omitted + " older logs exceed the size limit"));
+        } catch (IOException e) {
+            return new SupportFiles(texts, Map.of("steps/", "could not read " + run + " on the worker: " + e));
+        }
+    }
+
+    private static String tail(Path file) throws IOException {
+        try (var input = Files.newInputStream(file)) {
+            var skipped = input.skip(Math.max(0, Files.size(file) - TAIL));
+            var text = new String(input.readNBytes(TAIL), StandardCharsets.UTF_8);
+            return skipped == 0 ? text : text.substring(text.indexOf('\n') + 1);
         }
     }
 

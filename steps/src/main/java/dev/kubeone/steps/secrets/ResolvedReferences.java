@@ -114,6 +114,11 @@ public final class ResolvedReferences {
         return !redactor.redact(text).equals(text);
     }
 
+    /** Removes the resolved values, and the usual forms of tokens and keys. */
+    public String redacted(String text) {
+        return redactor.redact(text);
+    }
+
     /** Removes the resolved values from a failure. The result has no cause, which could quote them. */
     public OperatorException redacted(OperatorException e) {
         var failure = e.failure();

@@ -17,7 +17,12 @@ final class AccessCall {
      * @param what the action, as a verb phrase
      */
     static <R> R result(String what, Func1<AccessActivities, Promise<R>> call) {
-        var activities = Workflow.newActivityStub(AccessActivities.class, StepOptions.observation("cluster: " + what));
+        return result(AccessActivities.class, what, call);
+    }
+
+    /** The same for other activities that only read. */
+    static <A, R> R result(Class<A> type, String what, Func1<A, Promise<R>> call) {
+        var activities = Workflow.newActivityStub(type, StepOptions.observation("cluster: " + what));
         try {
             return WorkerLoss.survived(() -> call.apply(activities)).get();
         } catch (ActivityFailure failed) {

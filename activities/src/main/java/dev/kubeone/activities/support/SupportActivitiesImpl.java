@@ -1,0 +1,59 @@
+package dev.kubeone.activities.support;
+
+import dev.kubeone.activities.run.RunLogs;
+import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.secret.LogMask;
+import dev.kubeone.model.support.SupportAnswer;
+import dev.kubeone.model.support.SupportFiles;
+import dev.kubeone.model.support.SupportRequest;
+import dev.kubeone.sealing.Sealer;
+import dev.kubeone.steps.secrets.ResolvedReferences;
+import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.support.HostLogs;
+import dev.kubeone.workflows.contract.SupportActivities;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Implements {@link SupportActivities}. */
+public final class SupportActivitiesImpl implements SupportActivities {
+    private final HostLogs hosts;
+    private final RunLogs steps;
+    private final Secrets secrets;
+
+    public SupportActivitiesImpl(Hosts hosts, RunLogs steps, Secrets secrets) {
+        this.hosts = new HostLogs(hosts);
+        this.steps = steps;
+        this.secrets = secrets;
+    }
+
+    @Override
+    public SupportAnswer collectLogs(SupportRequest request) {
+        var manifest = request.manifest();
+        var known = ResolvedReferences.of(manifest, FileBundle.EMPTY, secrets);
+        var files = known.unresolved().stream()
+                .findFirst()
+                .map(secret -> SupportFiles.lacking(
+                        request.host().isEmpty() ? "steps/" : SupportFiles.directoryOf(request.host()),
+                        "the logs cannot be redacted without the value of "
+                                + secret.found().path() + ": "
+                                + secret.failure().why()))
+                .orElseGet(() -> read(request));
+        var clean = new SupportFiles(redacted(files.texts(), known), redacted(files.missing(), known));
+        return new SupportAnswer(Sealer.seal(request.publicKeyset(), clean.packed(), manifest.name()));
+    }
+
+    private SupportFiles read(SupportRequest request) {
+        return request.manifest().hosts().stream()
+                .filter(host -> host.displayName().equals(request.host()))
+                .findFirst()
+                .map(hosts::read)
+                .orElseGet(() -> steps.tails(request.manifest().name(), request.runId()));
+    }
+
+    private static Map<String, String> redacted(Map<String, String> texts, ResolvedReferences known) {
+        var clean = new TreeMap<>(texts);
+        clean.replaceAll((path, text) -> LogMask.applied(known.redacted(text)));
+        return clean;
+    }
+}

@@ -1,0 +1,4 @@
+package dev.kubeone.model.support;
+
+/** {@link SupportFiles#packed}, sealed for the requesting client. */
+public record SupportAnswer(String sealed) {}

@@ -54,3 +54,7 @@ pinned_away() {
     tolower($1) == "pin-priority:" && $2 < 0 && packages ~ /^(kube|containerd|cri-tools|\*$)/ {print FILENAME, packages}
   ' "${files[@]}"
 }
+
+automatic_reboots() {
+  grep -qsiE '^ *Unattended-Upgrade::Automatic-Reboot +"(true|1|yes)"' /etc/apt/apt.conf.d/* && echo unattended-upgrades
+}

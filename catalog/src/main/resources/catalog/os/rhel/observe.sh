@@ -27,3 +27,11 @@ package_facts() {
 
 # Cloud images of version 10 lack this package, which contains br_netfilter. Without the version, dnf may pick a newer kernel's.
 install_extra_modules() { echo "dnf install kernel-modules-extra-$(uname -r)"; }
+
+# updated_since <epoch seconds>: prints the packages that were installed later and take effect only after a reboot
+updated_since() {
+  { rpm -q --qf '%{INSTALLTIME} %{NAME}\n' glibc systemd dbus dbus-broker linux-firmware microcode_ctl 2>/dev/null || true; } |
+    awk -v since="$1" 'NF == 2 && $1 > since {print $2}'
+}
+
+automatic_reboots() { grep -qsE '^ *reboot *= *when-' /etc/dnf/automatic.conf && echo dnf-automatic; }

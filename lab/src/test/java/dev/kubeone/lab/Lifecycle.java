@@ -41,6 +41,7 @@ final class Lifecycle implements AutoCloseable {
     private int newestHost = 3;
     private boolean virtualIp;
     private int killEvery;
+    private int patches;
 
     Lifecycle(LabCluster lab) {
         this.lab = lab;
@@ -171,6 +172,34 @@ final class Lifecycle implements AutoCloseable {
     void reboot(int number) {
         hosts.lab("reboot", controlPlane(number));
         faults.awaitRecovery(controlPlane(number));
+    }
+
+    void patch() {
+        patches++;
+        nodes().forEach(host ->
+                UpdateSource.on(hosts, host).installed("libexample").offer("libexample", 1 + patches));
+        assertAllBoot(() -> run("patch", "-y"));
+        assertThat(nodes().map(host -> UpdateSource.on(hosts, host).version("libexample")))
+                .containsOnly(String.valueOf(1 + patches));
+    }
+
+    void rebootAll() {
+        assertAllBoot(() -> run("reboot", "-y"));
+    }
+
+    private void assertAllBoot(Runnable operation) {
+        var before = bootIds();
+        operation.run();
+        assertThat(bootIds()).doesNotContainAnyElementsOf(before);
+    }
+
+    private List<String> bootIds() {
+        return nodes().map(host -> hosts.onHost(host, "cat /proc/sys/kernel/random/boot_id"))
+                .toList();
+    }
+
+    private Stream<String> nodes() {
+        return Stream.concat(cluster.controlPlanes.stream(), cluster.workers.stream());
     }
 
     void cutPower(int number) {

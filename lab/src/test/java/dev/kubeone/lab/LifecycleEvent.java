@@ -32,6 +32,8 @@ record LifecycleEvent(
             operation("lose-disk", 3, Lifecycle::loseDisk),
             operation("reinstall", 3, Lifecycle::reinstall),
             operation("worker-down", Lifecycle::loseWorker).weighted(past -> 2 * workers(past)),
+            operation("patch", Lifecycle::patch),
+            operation("rolling-reboot", Lifecycle::rebootAll),
             withoutRun("reboot", 3, Lifecycle::reboot),
             withoutRun("power-cut", 3, Lifecycle::cutPower),
             withoutRun("partition", 3, Lifecycle::partition));

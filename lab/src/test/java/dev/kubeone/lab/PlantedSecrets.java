@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Gives an install recognizable secrets, and searches histories, logs and process lists for them. */
 record PlantedSecrets(LabCluster cluster) {
-    private static final String MARKER = "mark3r-of-a-registry-password";
+    static final String MARKER = "mark3r-of-a-registry-password";
 
     private static final String WEBHOOK_MARKER = "mark3r-of-a-webhook";
 

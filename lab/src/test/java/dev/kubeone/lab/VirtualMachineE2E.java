@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.testing.Tier;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Tests what containers cannot show: cgroup v2, modules, AppArmor, swap, a power cut and a reboot, all on a slow host. */
+/** Tests what containers cannot show: cgroup v2, modules, AppArmor, swap, a power cut and a patch with a reboot, all on a slow host. */
 @OnLabHosts
 @Isolated("emulation needs both cores")
 @Tag(Tier.RELEASE)
@@ -24,7 +25,7 @@ class VirtualMachineE2E {
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void itJoinsDespiteAPowerCutAndHasNoDriftAfterAReboot() {
+    void itJoinsDespiteAPowerCutAndHasNoDriftAfterAPatch() {
         try (var started = new LabCluster(1, 0, Map.of())) {
             lab = started;
             cluster = new ChangingCluster(lab, "emulated", lab.hosts().manifest("emulated"), "");
@@ -36,7 +37,7 @@ class VirtualMachineE2E {
                     .doesNotContain("br_netfilter");
 
             joinWithAPowerCut();
-            reboot();
+            patch();
 
             assertThat(onVm("cat /proc/swaps /proc/modules"))
                     .doesNotContain("/dev/vdb")
@@ -65,11 +66,22 @@ class VirtualMachineE2E {
         assertThat(lab.client("history", "emulated").output()).contains(VM + ": check the pod network done");
     }
 
-    private void reboot() {
+    private void patch() {
         var containers = "get pods -A --field-selector spec.nodeName=" + VM
                 + " -o 'jsonpath={range .items[*].status.containerStatuses[*]}{.containerID} {.ready}{\"\\n\"}{end}'";
         var before = cluster.kubectl(containers).lines().toList();
-        lab.hosts().lab("vm", "reboot", VM);
+        var source = new UpdateSource(line -> onVm("bash -c '" + line.replace("'", "'\\''") + "'"));
+        source.installed("libexample").offer("libexample", 2);
+        var bootId = onVm("cat /proc/sys/kernel/random/boot_id");
+
+        try (var client = lab.startClient(
+                List.of("patch", "-y", "--hosts", VM, "-m", cluster.manifest().toString()))) {
+            System.out.println(
+                    client.await(Duration.ofMinutes(20)).mustSucceed().output());
+        }
+
+        assertThat(source.version("libexample")).isEqualTo("2");
+        assertThat(onVm("cat /proc/sys/kernel/random/boot_id")).isNotEqualTo(bootId);
         Awaitility.await("the pods to restart")
                 .atMost(Duration.ofMinutes(10))
                 .pollInterval(Duration.ofSeconds(5))

@@ -262,6 +262,11 @@ record JobModel(
                         JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed node " + environment.get("NODE") + " reset"),
                         HostModel::resetNode));
+        BY_NAME.put("FetchUpdates", unmodeled(8, "packages downloaded"));
+        BY_NAME.put("InstallUpdates", unmodeled(20, "packages installed"));
+        BY_NAME.put("RebootHost", unmodeled(45, "rebooted"));
+        BY_NAME.put("CheckBoot", unmodeled(1, "nothing"));
+        BY_NAME.put("RunHook", unmodeled(1, "the hook succeeded"));
         BY_NAME.put("PrepareRestore", unmodeled(2, "snapshot restored"));
         BY_NAME.put("PrepareSurvivor", unmodeled(3, "single-member cluster prepared"));
         BY_NAME.put("PruneKeptData", unmodeled(1, "old copies deleted"));
@@ -326,7 +331,7 @@ record JobModel(
                         HostModel::upgradeKubelet));
     }
 
-    /** The data in etcd, keys and certificates are not simulated. */
+    /** The data in etcd, keys, certificates and the effects of reboots and hooks are not simulated. */
     private static JobModel unmodeled(int seconds, String change) {
         return new JobModel(
                 Duration.ofSeconds(seconds),

@@ -39,6 +39,8 @@ final class SimulatedCommand {
                         host.model().controlPlane()
                                 ? SimulatedKeys.output(command.environment().getOrDefault("FILES", ""))
                                 : "");
+            case "list-updates" -> updates();
+            case "host-logs" -> success("missing kubelet.log a simulated host has no journal\n");
             case "host-health" -> health();
             case "etcd-state", "control-plane-state" -> etcdState();
             case "etcd-activity" -> success(host.model().controlPlane() ? "serving" : "");
@@ -82,6 +84,14 @@ final class SimulatedCommand {
                     DrainRecord.change(world.folder(), scope, record -> DrainRecord.EMPTY);
                 });
         return success("");
+    }
+
+    /** Every simulated host has one update. */
+    private CommandResult updates() {
+        var installed = host.jobs().stream()
+                .anyMatch(job -> job.name().equals("InstallUpdates")
+                        && job.succeeded(world.clock().nowMs()));
+        return success(installed ? "" : "update openssl 3.0.17-1 3.0.18-1\n");
     }
 
     private CommandResult health() {

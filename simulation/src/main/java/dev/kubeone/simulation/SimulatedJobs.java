@@ -49,6 +49,22 @@ record SimulatedJobs(ClusterStore store) implements GateJobs {
     }
 
     @Override
+    public JobRun startHook(String namespace, String cronJob, String name, Map<String, String> variables) {
+        return start(namespace, cronJob, name);
+    }
+
+    @Override
+    public void delete(String namespace, String name) {
+        var home = home();
+        new DirectoryLock(home).locked(() -> {
+            var others = new TreeMap<>(read().jobs());
+            others.remove(namespace + "/" + name);
+            StateDirectory.write(home.resolve("jobs.json"), new Jobs(others));
+            return name;
+        });
+    }
+
+    @Override
     public JobRun find(String namespace, String name) {
         var job = read().jobs().get(namespace + "/" + name);
         if (job == null) {

@@ -87,6 +87,13 @@ final class StepHarness {
         });
     }
 
+    /** Runs a plan without verifying its steps. */
+    void runAll(KubeOneCluster manifest, Plan plan) {
+        assertThat(plan.blockers()).isEmpty();
+        var fence = ++runs;
+        plan.steps().forEach(step -> run(manifest, step, FIRST + fence, fence));
+    }
+
     private void prove(RunKind kind, KubeOneCluster manifest, PlannedStep step, String run, int fence) {
         var scripted = Operations.step(step.name()) instanceof ScriptStep;
         if (scripted && !step.gate()) {
@@ -117,7 +124,7 @@ final class StepHarness {
         time.pause(BOOT);
     }
 
-    private void fault(String host, String yaml) {
+    void fault(String host, String yaml) {
         var file = folder.resolve("faults/" + host + ".yaml");
         try {
             Files.createDirectories(file.getParent());
@@ -128,6 +135,10 @@ final class StepHarness {
     }
 
     private Plan plan(RunKind kind, KubeOneCluster manifest) {
+        return plan(kind, manifest, RunOptions.NONE);
+    }
+
+    Plan plan(RunKind kind, KubeOneCluster manifest, RunOptions options) {
         var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time)),
@@ -138,8 +149,8 @@ final class StepHarness {
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
         var api = look.observeApi(new ApiRequest(manifest, hosts, kind, ExampleCluster.addons()));
-        return look.plan(new PlanRequest(
-                kind, manifest, ExampleCluster.addons(), new ClusterFacts(hosts, api), RunOptions.NONE));
+        return look.plan(
+                new PlanRequest(kind, manifest, ExampleCluster.addons(), new ClusterFacts(hosts, api), options));
     }
 
     private StepResult run(KubeOneCluster manifest, PlannedStep step, String run, int fence) {

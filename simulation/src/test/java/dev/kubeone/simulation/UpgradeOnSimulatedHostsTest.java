@@ -63,6 +63,8 @@ class UpgradeOnSimulatedHostsTest {
                         .steps()
                         .map(Step::name)
                         .filter(name -> Features.steps().map(Step::name).noneMatch(name::equals))
+                        .filter(name ->
+                                !name.matches("FetchUpdates|InstallUpdates|RebootHost|CheckBoot|CheckPodNetwork"))
                         .filter(name -> !List.of("FindVersion", "CheckHttp", "CheckJob", "CheckNetworkPolicy")
                                 .contains(name))
                         .toList());

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Creates Jobs from CronJob templates, like {@code kubectl create job --from}. */
 final class JobsFromCronJobs {
@@ -26,11 +27,12 @@ final class JobsFromCronJobs {
     }
 
     /** Attaches to the first Job in a numbered sequence that has not failed, and creates it if it does not exist. */
-    JobRun start(String cronJob, String name) {
+    JobRun start(String cronJob, String name, UnaryOperator<Job> change) {
         for (var n = 1; n <= MOST; n++) {
             var found = find(name + "-" + n);
             if (found.isEmpty()) {
-                return run(make(cronJob, name + "-" + n));
+                return run(client.resource(change.apply(fromTemplate(cronJob, name + "-" + n)))
+                        .create());
             }
             var run = run(found.get());
             if (run.state() != JobRun.State.FAILED) {
@@ -47,9 +49,7 @@ final class JobsFromCronJobs {
 
     /** Returns the Job's state. A deleted Job counts as failed. */
     JobRun check(String name) {
-        return find(name)
-                .map(JobsFromCronJobs::run)
-                .orElseGet(() -> new JobRun(name, JobRun.State.FAILED, "it was deleted"));
+        return find(name).map(this::run).orElseGet(() -> new JobRun(name, JobRun.State.FAILED, "it was deleted"));
     }
 
     private Optional<Job> find(String name) {
@@ -57,27 +57,24 @@ final class JobsFromCronJobs {
                 client.batch().v1().jobs().inNamespace(namespace).withName(name).get());
     }
 
-    private Job make(String cronJob, String name) {
+    private Job fromTemplate(String cronJob, String name) {
         var template = template(cronJob).getSpec().getJobTemplate();
         var metadata = template.getMetadata();
         var spec = template.getSpec();
-        return client.resource(new JobBuilder()
-                        .withNewMetadata()
-                        .withName(name)
-                        .withNamespace(namespace)
-                        .withLabels(metadata == null ? null : metadata.getLabels())
-                        .withAnnotations(metadata == null ? null : metadata.getAnnotations())
-                        .addToLabels("app.kubernetes.io/managed-by", "kubeone")
-                        .addToAnnotations("cronjob.kubernetes.io/instantiate", "manual")
-                        .endMetadata()
-                        .withNewSpecLike(spec)
-                        .withTtlSecondsAfterFinished(
-                                spec.getTtlSecondsAfterFinished() == null
-                                        ? KEPT_SECONDS
-                                        : spec.getTtlSecondsAfterFinished())
-                        .endSpec()
-                        .build())
-                .create();
+        return new JobBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace(namespace)
+                .withLabels(metadata == null ? null : metadata.getLabels())
+                .withAnnotations(metadata == null ? null : metadata.getAnnotations())
+                .addToLabels("app.kubernetes.io/managed-by", "kubeone")
+                .addToAnnotations("cronjob.kubernetes.io/instantiate", "manual")
+                .endMetadata()
+                .withNewSpecLike(spec)
+                .withTtlSecondsAfterFinished(
+                        spec.getTtlSecondsAfterFinished() == null ? KEPT_SECONDS : spec.getTtlSecondsAfterFinished())
+                .endSpec()
+                .build();
     }
 
     private CronJob template(String name) {
@@ -98,14 +95,15 @@ final class JobsFromCronJobs {
         return found;
     }
 
-    private static JobRun run(Job job) {
+    private JobRun run(Job job) {
         var name = job.getMetadata().getName();
         var failed = condition(job, "Failed");
         if (failed.isPresent()) {
-            return new JobRun(
-                    name,
-                    JobRun.State.FAILED,
-                    failed.get().getReason() + ": " + failed.get().getMessage());
+            return HookJobs.exit(client, job)
+                    .orElseGet(() -> new JobRun(
+                            name,
+                            JobRun.State.FAILED,
+                            failed.get().getReason() + ": " + failed.get().getMessage()));
         }
         var status = job.getStatus();
         var active = status == null || status.getActive() == null ? 0 : status.getActive();

@@ -35,6 +35,8 @@ final class Commands {
         heading("Cluster maintenance");
         ALL.put("drift", DriftCommand::new);
         ALL.put("reconcile", ReconcileCommand::new);
+        ALL.put("patch", PatchCommand::new);
+        ALL.put("reboot", RebootCommand::new);
         ALL.put("schedule", ScheduleCommand::new);
         ALL.put("etcd", EtcdCommand::new);
         ALL.put("backup", BackupCommand::new);
@@ -51,6 +53,7 @@ final class Commands {
         ALL.put("watch", WatchCommand::new);
         ALL.put("history", HistoryCommand::new);
         ALL.put("ui", UiCommand::new);
+        ALL.put("support-bundle", SupportBundleCommand::new);
 
         heading("Controlling runs");
         ALL.put("approve", ApproveCommand::new);

@@ -54,10 +54,16 @@ final class ScheduleCommand implements Runnable {
             @Mixin ManifestOption manifest,
             @Mixin HostKeysOption hostKeys,
             @Mixin FixOption fix,
+            @Mixin SchedulePatchOption patch,
             @Mixin TimesOption times,
             @Mixin OutputOption output) {
         var when = times.complete();
-        return withManifest(manifest, hostKeys, fix, output, (dialogue, run) -> dialogue.create(run, when));
+        return withManifest(
+                manifest,
+                hostKeys,
+                fix,
+                output,
+                (dialogue, run) -> dialogue.create(run.with(patch.addTo(run.options())), when));
     }
 
     @Command(
@@ -72,11 +78,20 @@ final class ScheduleCommand implements Runnable {
             @Mixin ManifestOption manifest,
             @Mixin HostKeysOption hostKeys,
             @Mixin FixOption fix,
+            @Mixin SchedulePatchOption patch,
             @Mixin TimesOption times,
             @Mixin OutputOption output) {
         var when = times.changes();
         return withManifest(
-                manifest, hostKeys, fix, output, (dialogue, run) -> dialogue.update(run, !fix.given(), when));
+                manifest,
+                hostKeys,
+                fix,
+                output,
+                (dialogue, run) -> dialogue.update(
+                        run,
+                        stored -> patch.addTo(
+                                fix.given() ? stored.withFix(run.options().fix()) : stored),
+                        when));
     }
 
     private int withManifest(

@@ -8,12 +8,14 @@ import dev.kubeone.client.text.Durations;
 import dev.kubeone.client.text.Table;
 import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.OutdatedSchedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /** Creates, shows, updates, pauses and deletes schedules. */
 public final class ScheduleDialogue {
@@ -29,10 +31,10 @@ public final class ScheduleDialogue {
         return show(schedules.create(run, times, screen.around().clock().instant()));
     }
 
-    /** @param keepOptions whether to keep the kinds of drift that the schedule fixes */
-    public int update(RunRequest run, boolean keepOptions, ScheduleTimes times) {
-        return show(schedules.update(
-                run, keepOptions, times, screen.around().clock().instant()));
+    /** @param options returns the new options for the stored ones */
+    public int update(RunRequest run, UnaryOperator<RunOptions> options, ScheduleTimes times) {
+        return show(
+                schedules.update(run, options, times, screen.around().clock().instant()));
     }
 
     public int show(String cluster) {
@@ -110,6 +112,9 @@ public final class ScheduleDialogue {
             lines.add("  note: " + view.note());
         }
         lines.add("  fixes " + view.fix() + "; other drift is only reported");
+        if (!view.patch().equals(ScheduleView.NO_PATCH)) {
+            lines.add("  installs " + view.patch() + " updates within the manifest's maintenance windows");
+        }
         var manifest = view.manifest();
         lines.add("  manifest from " + UtcTime.text(manifest.setAtMs()) + ", "
                 + (manifest.signedBy().isEmpty() ? "unsigned" : "signed by " + manifest.signedBy())

@@ -49,12 +49,9 @@ public record Firing(
             case EVENT_TYPE_WORKFLOW_EXECUTION_COMPLETED -> {
                 var result = last.getWorkflowExecutionCompletedEventAttributes().getResult();
                 var run = runOf(events, converter);
-                var plain = run.filter(status -> status.failure() == null).isPresent();
-                yield new Firing(
-                        id,
-                        run.map(status -> status.state().name()).orElse("SKIPPED"),
-                        plain ? "" : first(result, String.class, converter),
-                        null);
+                var outcome = run.map(status -> status.state().name()).orElse("SKIPPED");
+                var message = first(result, String.class, converter);
+                yield new Firing(id, outcome, message.equalsIgnoreCase(outcome.replace('_', ' ')) ? "" : message, null);
             }
             case EVENT_TYPE_WORKFLOW_EXECUTION_FAILED ->
                 failed(
@@ -69,13 +66,15 @@ public record Firing(
         };
     }
 
+    /** Returns the last run, unless only an earlier one has something to report. */
     private static Optional<RunStatus> runOf(List<HistoryEvent> events, DataConverter converter) {
         return events.stream()
                 .filter(HistoryEvent::hasChildWorkflowExecutionCompletedEventAttributes)
                 .map(event -> event.getChildWorkflowExecutionCompletedEventAttributes()
                         .getResult())
                 .map(result -> first(result, RunStatus.class, converter))
-                .findFirst();
+                .reduce((reconcile, patch) ->
+                        reconcile.failure() != null && patch.failure() == null ? reconcile : patch);
     }
 
     private static Firing failed(String id, RuntimeException thrown) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param nextAtMs the time of the next firing, or 0
  * @param lastFiring null if the schedule has not fired yet
  * @param attention why firings are refused and how to fix that, or ""
+ * @param patch the updates that it installs: "all", "security" or "none"
  */
 public record ScheduleView(
         String cluster,
@@ -29,7 +30,10 @@ public record ScheduleView(
         long nextAtMs,
         @Nullable Firing lastFiring,
         Manifest manifest,
-        String attention) {
+        String attention,
+        String patch) {
+
+    public static final String NO_PATCH = "none";
 
     /**
      * The manifest that the schedule reconciles the cluster with.

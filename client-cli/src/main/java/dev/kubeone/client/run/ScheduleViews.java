@@ -3,6 +3,8 @@ package dev.kubeone.client.run;
 import com.google.protobuf.Timestamp;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.messages.ScheduledRequest;
+import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.OutdatedSchedule;
 import dev.kubeone.workflows.schedules.ScheduleStore;
 import dev.kubeone.workflows.schedules.StoredSchedule;
@@ -43,7 +45,8 @@ final class ScheduleViews {
                 info.getFutureActionTimesCount() == 0 ? 0 : millis(info.getFutureActionTimes(0)),
                 firing.orElse(null),
                 manifest,
-                attention(schedule, manifest.outdated(), firing));
+                attention(schedule, manifest.outdated(), firing),
+                patch(schedule));
     }
 
     /** Returns whether the schedule is unsigned or a worker has rejected its current signature. */
@@ -93,6 +96,14 @@ final class ScheduleViews {
                 .filter(kinds -> !kinds.isEmpty())
                 .map(kinds -> kinds.stream().map(Enum::name).collect(Collectors.joining(", ")))
                 .orElse("nothing");
+    }
+
+    private static String patch(StoredSchedule schedule) {
+        return schedule.request()
+                .filter(ScheduledRequest::patches)
+                .map(request ->
+                        request.run().options().as(RunKind.PatchOptions.class).securityOnly() ? "security" : "all")
+                .orElse(ScheduleView.NO_PATCH);
     }
 
     private static long millis(Timestamp time) {

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Manages schedules. Each cluster has at most one, with an ID derived from the cluster name. */
@@ -42,14 +43,14 @@ public final class Schedules {
     /**
      * Replaces the manifest of a cluster's schedule and signs the schedule with this user's key.
      *
-     * @param keepOptions whether to keep the stored options instead of using those in the request
+     * @param change returns the new options for the stored ones
      */
-    public ScheduleView update(RunRequest run, boolean keepOptions, ScheduleTimes times, Instant now) {
+    public ScheduleView update(RunRequest run, UnaryOperator<RunOptions> change, ScheduleTimes times, Instant now) {
         var cluster = run.manifest().name();
         return calls.of(
                 cluster,
                 () -> views.of(store.change(calls.ofThisQueue(store.read(cluster)), current -> {
-                    var wanted = keepOptions ? run.with(options(current)) : run;
+                    var wanted = run.with(change.apply(options(current)));
                     return signed(times.appliedTo(current).withRun(wanted, now));
                 })));
     }

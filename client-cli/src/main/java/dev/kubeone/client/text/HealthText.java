@@ -35,6 +35,12 @@ public record HealthText(ClusterHealth health, long nowMs, boolean all) {
                 lines.addAll(table.lines());
             }
         }
+        if (!health.rebootRequired().isEmpty()) {
+            lines.addAll(List.of(
+                    "",
+                    ink.attention("Reboot required: ") + HostNames.text(health.rebootRequired())
+                            + " → kubeone-client reboot --if-required -m FILE"));
+        }
         var backups = health.backups();
         if (backups != null) {
             lines.addAll(List.of("", oneLine(BackupText.status(backups, nowMs))));

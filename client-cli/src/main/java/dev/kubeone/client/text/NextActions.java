@@ -1,6 +1,7 @@
 package dev.kubeone.client.text;
 
 import dev.kubeone.client.console.Colors;
+import dev.kubeone.model.run.HookSteps;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
@@ -22,6 +23,7 @@ public final class NextActions {
         }
         lines.addAll(change(status, ink));
         parked(status).forEach(step -> lines.addAll(step(status.cluster(), step, ink)));
+        lines.addAll(owedHooks(status, ink));
         if (status.state() == RunState.NEEDS_ATTENTION) {
             lines.add("  cancel the run:  " + PROGRAM + "cancel " + status.cluster());
         } else if (status.state() == RunState.AWAITING_APPROVAL) {
@@ -31,6 +33,16 @@ public final class NextActions {
             lines.add("  resume the run:  " + PROGRAM + "resume " + status.cluster());
         }
         return List.copyOf(lines);
+    }
+
+    private static List<String> owedHooks(RunStatus status, Colors ink) {
+        var lines = new ArrayList<String>();
+        HookSteps.owed(status.steps()).forEach(step -> lines.add("  " + step.host() + ": " + step.title()));
+        if (!lines.isEmpty()) {
+            lines.add(0, ink.attention("These hooks have not run, although the drain of their node had begun:"));
+            lines.add("  Run them yourself. The same command also runs them if their node is still cordoned.");
+        }
+        return lines;
     }
 
     private static List<String> approval(RunStatus status, Colors ink) {

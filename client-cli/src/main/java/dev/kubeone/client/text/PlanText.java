@@ -119,7 +119,7 @@ public final class PlanText {
         var entries = new ArrayList<>(
                 steps.stream().filter(this::shown).map(this::step).toList());
         // The counts differ by host, and would split the blocks that hosts share.
-        if (kept.containsKey(host) && (all || steps.isEmpty())) {
+        if (kept.containsKey(host) && (all || entries.isEmpty())) {
             entries.add(Entry.note(kept(kept.get(host))));
         } else if (steps.isEmpty()
                 && !plan.kind().isOneOff()
@@ -223,6 +223,10 @@ public final class PlanText {
             return "Nothing to do on the other hosts. Quarantined: "
                     + HostNames.text(
                             plan.quarantined().keySet().stream().sorted().toList()) + ".";
+        }
+        if (plan.nothingToDo() && plan.kind().maintainsHosts()) {
+            return "Nothing to do: no selected host of " + plan.cluster() + " needs a "
+                    + plan.kind().verb() + ".";
         }
         if (plan.nothingToDo() && plan.kind().isOneOff()) {
             return "Nothing to do: the " + plan.kind().verb() + " operation is complete for " + plan.cluster() + ".";

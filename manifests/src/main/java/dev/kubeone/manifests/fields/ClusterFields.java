@@ -213,8 +213,10 @@ public final class ClusterFields {
     static final Field<DrainPolicy> DRAIN = Field.of(
             "drain", DrainFields.SHAPE, "Controls how nodes are drained before maintenance. Not available in KubeOne.");
 
-    static final Field<UpgradePolicy> UPGRADE =
-            Field.of("upgrade", UpgradeFields.SHAPE, "Controls how upgrades are rolled out. Not available in KubeOne.");
+    static final Field<UpgradePolicy> UPGRADE = Field.of(
+            "upgrade",
+            UpgradeFields.SHAPE,
+            "Controls how upgrades, patches and reboots are rolled out. Not available in KubeOne.");
     static final Field<HostPolicy> HOST_POLICY = Field.of(
             "hostPolicy",
             HostPolicyFields.SHAPE,
@@ -256,7 +258,8 @@ public final class ClusterFields {
             HOST_POLICY,
             CustomizationFields.JOURNALD,
             CustomizationFields.KUBEADM,
-            CustomizationFields.FILES);
+            CustomizationFields.FILES,
+            HookFields.HOOKS);
 
     private ClusterFields() {}
 
@@ -293,6 +296,7 @@ public final class ClusterFields {
                 v.get(HOST_POLICY),
                 v.get(CustomizationFields.JOURNALD),
                 v.get(CustomizationFields.KUBEADM),
-                v.get(CustomizationFields.FILES));
+                v.get(CustomizationFields.FILES),
+                v.get(HookFields.HOOKS));
     }
 }

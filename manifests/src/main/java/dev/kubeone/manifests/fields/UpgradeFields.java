@@ -56,6 +56,10 @@ final class UpgradeFields {
                             + "if they come back. With 0, the run finishes immediately as done in part.")
             .or(UpgradePolicy.DEFAULT.returnMinutes())
             .like("240");
+    static final Field<Integer> REBOOT_MINUTES = number(
+                    "rebootMinutes", NumberCheck.POSITIVE_MINUTES, "How long a host may take to return from a reboot.")
+            .or(UpgradePolicy.DEFAULT.rebootMinutes());
+
     static final Field<Map<String, String>> MATCH_LABELS = map(
                     "matchLabels",
                     TextCheck.METADATA_KEY,
@@ -185,6 +189,7 @@ final class UpgradeFields {
                     .gates(v.get(GATES))
                     .returnMinutes(v.get(RETURN_MINUTES))
                     .controlPlane(v.get(CONTROL_PLANE))
+                    .rebootMinutes(v.get(REBOOT_MINUTES))
                     .build(),
             THROUGH,
             MAX_UNAVAILABLE,
@@ -194,7 +199,8 @@ final class UpgradeFields {
             WINDOWS,
             GATES,
             RETURN_MINUTES,
-            CONTROL_PLANE);
+            CONTROL_PLANE,
+            REBOOT_MINUTES);
 
     private UpgradeFields() {}
 }

@@ -18,7 +18,8 @@ public final class Rules {
                     FeatureRules.ALL,
                     AddonRules.ALL,
                     ComponentRules.ALL,
-                    NodeFileRules.ALL)
+                    NodeFileRules.ALL,
+                    HookRules.ALL)
             .flatMap(List::stream)
             .toList();
 

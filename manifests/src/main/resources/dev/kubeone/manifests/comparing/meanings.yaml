@@ -139,6 +139,9 @@
 - {path: upgrade.gates, effect: CLIENT, text: "Sets the checks that the next upgrade runs before upgrading workers and after each batch."}
 - {path: upgrade.returnMinutes, effect: CLIENT, text: "Sets how long the next upgrade waits at the end for unreachable workers."}
 
+- {path: upgrade.rebootMinutes, effect: CLIENT, text: "Sets how long the next patch or reboot waits for a host to return."}
+- {path: hooks, effect: CLIENT, text: "Sets the scripts and Jobs that run around the next drain."}
+
 - {path: hostPolicy, effect: CLIENT, text: "Applies when a host joins the cluster and when operating system drift is repaired."}
 
 - {path: drain.releasedBudgets, effect: CLIENT, text: "Sets which PodDisruptionBudgets may allow no eviction when an upgrade is planned."}

@@ -31,6 +31,7 @@ class FieldTablesTest {
             "dynamicWorkers[].clusterAPI.",
             "upgrade.",
             "hostPolicy.",
+            "hooks.",
             "features.podSecurity.",
             "features.cisHardening.",
             "controlPlaneComponents.etcd.version",

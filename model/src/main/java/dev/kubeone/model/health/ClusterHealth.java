@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param controlPlane the API server, controller manager and scheduler of each control plane host
  * @param components the Deployments and DaemonSets in the system namespaces; empty if the API is unavailable
  * @param backups does not affect {@link #health}; null from a worker of an earlier release
+ * @param rebootRequired the hosts whose updates take effect only after a reboot; does not affect {@link #health}
  */
 public record ClusterHealth(
         String cluster,
@@ -25,7 +26,8 @@ public record ClusterHealth(
         List<EtcdMember> etcd,
         List<Component> components,
         List<Certificate> certificates,
-        @Nullable BackupStatus backups) {
+        @Nullable BackupStatus backups,
+        List<String> rebootRequired) {
     public ClusterHealth {
         unreachable = List.copyOf(unreachable);
         nodes = List.copyOf(nodes);
@@ -33,9 +35,10 @@ public record ClusterHealth(
         etcd = List.copyOf(etcd);
         components = List.copyOf(components);
         certificates = List.copyOf(certificates);
+        rebootRequired = rebootRequired == null ? List.of() : List.copyOf(rebootRequired);
     }
 
-    /** Without the state of the backups. */
+    /** Without the state of the backups and of reboots. */
     public ClusterHealth(
             String cluster,
             Api api,
@@ -45,12 +48,17 @@ public record ClusterHealth(
             List<EtcdMember> etcd,
             List<Component> components,
             List<Certificate> certificates) {
-        this(cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, null);
+        this(cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, null, List.of());
     }
 
     public ClusterHealth withBackups(BackupStatus status) {
         return new ClusterHealth(
-                cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, status);
+                cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, status, rebootRequired);
+    }
+
+    public ClusterHealth withRebootRequired(List<String> hosts) {
+        return new ClusterHealth(
+                cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, backups, hosts);
     }
 
     /** Returns the worst result of all checks. */

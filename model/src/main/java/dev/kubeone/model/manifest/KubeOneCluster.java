@@ -41,7 +41,8 @@ public record KubeOneCluster(
         HostPolicy hostPolicy,
         Journald journald,
         Kubeadm kubeadm,
-        List<CustomFile> files) {
+        List<CustomFile> files,
+        Hooks hooks) {
     public KubeOneCluster {
         // These fields are absent in histories of older versions.
         kubeletConfig = kubeletConfig == null ? KubeletConfig.DEFAULTS : kubeletConfig;
@@ -62,6 +63,7 @@ public record KubeOneCluster(
         journald = journald == null ? Journald.DEFAULTS : journald;
         kubeadm = kubeadm == null ? Kubeadm.DEFAULTS : kubeadm;
         files = files == null ? List.of() : List.copyOf(files);
+        hooks = hooks == null ? Hooks.NONE : hooks;
     }
 
     public KubeOneCluster withHosts(ControlPlane controlPlane, StaticWorkers staticWorkers) {

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param gates additional checks after each batch; absent in histories of older versions
  * @param returnMinutes how long the run waits at the end to upgrade unreachable quarantined workers; 0 disables waiting
  * @param controlPlane {@link #FAST} or {@link #KUBEADM}
+ * @param rebootMinutes how long a host may take to return from a reboot
  */
 @RecordBuilder
 public record UpgradePolicy(
@@ -29,15 +30,19 @@ public record UpgradePolicy(
         List<MaintenanceWindow> windows,
         UpgradeGates gates,
         int returnMinutes,
-        String controlPlane) {
+        String controlPlane,
+        int rebootMinutes) {
     /** Replaces the static pods of a control plane together. */
     public static final String FAST = "fast";
 
     /** Lets kubeadm replace the static pods one at a time. */
     public static final String KUBEADM = "kubeadm";
 
-    public static final UpgradePolicy DEFAULT =
-            new UpgradePolicy(List.of(), "1", false, "1", List.of(), List.of(), UpgradeGates.NONE, 0, FAST);
+    /** The firmware of a server alone can take ten minutes. */
+    private static final int REBOOT_MINUTES = 20;
+
+    public static final UpgradePolicy DEFAULT = new UpgradePolicy(
+            List.of(), "1", false, "1", List.of(), List.of(), UpgradeGates.NONE, 0, FAST, REBOOT_MINUTES);
 
     public UpgradePolicy {
         through = through == null ? List.of() : List.copyOf(through);
@@ -47,6 +52,7 @@ public record UpgradePolicy(
         windows = windows == null ? List.of() : List.copyOf(windows);
         gates = gates == null ? UpgradeGates.NONE : gates;
         controlPlane = controlPlane == null ? FAST : controlPlane;
+        rebootMinutes = rebootMinutes == 0 ? REBOOT_MINUTES : rebootMinutes;
     }
 
     public UpgradePolicyBuilder toBuilder() {

@@ -28,7 +28,8 @@ public enum RunKind {
             Unreachable.AWAITED,
             Facts.OBJECTS,
             Facts.PROBE_PODS,
-            Facts.SAFETY),
+            Facts.SAFETY,
+            Facts.UPDATES_IF_REQUESTED),
     RECONCILE(
             new Names("reconcile", "Reconcile %s %s", "Check %s %s for drift", "drift"),
             Effect.REPAIRS_DRIFT,
@@ -99,7 +100,22 @@ public enum RunKind {
             Confirmation.YES,
             Unreachable.AWAITED,
             Facts.SAFETY,
-            Facts.CREDENTIAL_USERS);
+            Facts.CREDENTIAL_USERS),
+    PATCH(
+            new Names("patch", "Patch %s %s", "Plan to patch %s %s", "patch --dry-run"),
+            Effect.MAINTAINS_HOSTS,
+            Role.OPERATOR,
+            Confirmation.YES,
+            Unreachable.AWAITED,
+            Facts.SAFETY,
+            Facts.UPDATES),
+    REBOOT(
+            new Names("reboot", "Reboot %s %s", "Plan to reboot %s %s", "reboot --dry-run"),
+            Effect.MAINTAINS_HOSTS,
+            Role.OPERATOR,
+            Confirmation.YES,
+            Unreachable.AWAITED,
+            Facts.SAFETY);
 
     /** The components of an options record are JSON fields of the request; see {@code RunOptions}. */
     public record UpgradeOptions(List<ApproveEach> approveEach) {}
@@ -150,6 +166,15 @@ public enum RunKind {
         }
     }
 
+    /**
+     * @param patch whether an upgrade or a schedule also patches the hosts
+     * @param requestedAtMs identifies the request
+     */
+    public record PatchOptions(boolean patch, boolean securityOnly, long requestedAtMs) {}
+
+    /** @param requestedAtMs identifies the request */
+    public record RebootOptions(boolean ifRequired, long requestedAtMs) {}
+
     /** @param adoptKubeOne whether a cluster that KubeOne created is adopted in the first stages of the plan */
     public record ApplyOptions(Set<DriftKind> fix, boolean removeHosts, boolean adoptKubeOne) {
         public ApplyOptions(Set<DriftKind> fix, boolean removeHosts) {
@@ -174,7 +199,9 @@ public enum RunKind {
         /** The cluster no longer exists. Such a run may cancel another run to get the lock. */
         REMOVES_CLUSTER,
         /** An action that does not depend on differences from the manifest, such as a restore. */
-        ONE_OFF
+        ONE_OFF,
+        /** Like {@link #ONE_OFF}, but it changes nothing that a manifest describes, so a schedule stays valid. */
+        MAINTAINS_HOSTS
     }
 
     /** Who may start the run, if the worker requires signed requests. */
@@ -214,7 +241,11 @@ public enum RunKind {
         /** How recent each etcd member's data is, read from its files if it is stopped. */
         ETCD_DATA,
         /** What depends on the credential that the next phase of a rotation stops using. */
-        CREDENTIAL_USERS
+        CREDENTIAL_USERS,
+        /** The package updates that are available on each selected host. */
+        UPDATES,
+        /** {@link #UPDATES}, if the request has {@link PatchOptions#patch}. */
+        UPDATES_IF_REQUESTED
     }
 
     @SuppressWarnings("ImmutableEnumChecker") // a record of strings
@@ -263,7 +294,11 @@ public enum RunKind {
     }
 
     public boolean isOneOff() {
-        return effect == Effect.ONE_OFF;
+        return effect == Effect.ONE_OFF || maintainsHosts();
+    }
+
+    public boolean maintainsHosts() {
+        return effect == Effect.MAINTAINS_HOSTS;
     }
 
     public boolean needsAdmin() {

@@ -1,6 +1,7 @@
 package dev.kubeone.model.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.plan.RunKind;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -74,5 +75,12 @@ public record RunStatus(
     /** The percentage of steps that count as progress. */
     public int percent() {
         return steps.isEmpty() ? (state.over() ? 100 : 0) : (int) (100 * doneSteps() / steps.size());
+    }
+
+    /** The IDs of the hooks that a canceled run, or a quarantined host, still owes. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public List<String> owedHooks() {
+        return HookSteps.owed(steps).stream().map(StepStatus::id).toList();
     }
 }

@@ -37,6 +37,9 @@ public record StepStatus(
         Subject subject,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
 
+    /** How the message of a step starts that was skipped together with its host. */
+    public static final String QUARANTINED = "quarantined: ";
+
     public StepStatus {
         kind = kind == null ? StepKind.ofOlder(name) : kind;
         subject = subject == null ? Subject.ofHost(host) : subject;

@@ -44,7 +44,7 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
                 .planned();
     }
 
-    private static boolean cordonedByUs(HostView host) {
+    public static boolean cordonedByUs(HostView host) {
         return host.node() != null
                 && !host.node().schedulable()
                 && host.node().annotations().containsKey(Cordon.CORDONED);

@@ -23,6 +23,7 @@ import dev.kubeone.steps.kubernetes.pods.Workload;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Parallel;
 import dev.kubeone.steps.step.ScriptReport;
+import dev.kubeone.steps.updates.UpdatesCheck;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
@@ -32,7 +33,8 @@ import java.util.stream.Stream;
 
 /** Checks a cluster over SSH and its API. It writes nothing, and relies on no record of an earlier run. */
 public final class HealthObserver {
-    static final Script SCRIPT = MemberReport.printedBy(Script.file("health/host-health.sh"));
+    static final Script SCRIPT =
+            UpdatesCheck.withRebootReasons(MemberReport.printedBy(Script.file("health/host-health.sh")));
 
     /** More than the sum of the limits of the script's probes. */
     private static final Duration LIMIT = Duration.ofSeconds(40);
@@ -64,20 +66,26 @@ public final class HealthObserver {
         var controlPlanes = reports.stream().filter(HostReport::controlPlane).toList();
         var api = api(controlPlanes);
         return new ClusterHealth(
-                manifest.name(),
-                new Api(api.facts().version(), api.condition()),
-                reports.stream()
-                        .flatMap(host -> Stream.ofNullable(host.failure()))
-                        .toList(),
-                NodeHealth.of(reports, api.facts()),
-                controlPlanes.stream().flatMap(HealthObserver::staticPods).toList(),
-                etcd(manifest.name(), controlPlanes),
-                api.workloads().stream()
-                        .sorted(Comparator.comparing(Workload::key))
-                        .map(HealthObserver::component)
-                        .toList(),
-                reports.stream()
-                        .flatMap(host -> CertificateHealth.of(host, clock.instant()))
+                        manifest.name(),
+                        new Api(api.facts().version(), api.condition()),
+                        reports.stream()
+                                .flatMap(host -> Stream.ofNullable(host.failure()))
+                                .toList(),
+                        NodeHealth.of(reports, api.facts()),
+                        controlPlanes.stream()
+                                .flatMap(HealthObserver::staticPods)
+                                .toList(),
+                        etcd(manifest.name(), controlPlanes),
+                        api.workloads().stream()
+                                .sorted(Comparator.comparing(Workload::key))
+                                .map(HealthObserver::component)
+                                .toList(),
+                        reports.stream()
+                                .flatMap(host -> CertificateHealth.of(host, clock.instant()))
+                                .toList())
+                .withRebootRequired(reports.stream()
+                        .filter(HostReport::rebootRequired)
+                        .map(HostReport::name)
                         .toList());
     }
 

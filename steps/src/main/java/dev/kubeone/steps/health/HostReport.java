@@ -60,6 +60,10 @@ record HostReport(
         return values.containsKey("member");
     }
 
+    boolean rebootRequired() {
+        return values.containsKey("rebootRequired");
+    }
+
     boolean hasAdminConf() {
         return values.containsKey("adminConf");
     }

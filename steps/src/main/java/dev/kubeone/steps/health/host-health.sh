@@ -55,6 +55,7 @@ certificate() {
 }
 
 echo "hostname=$(uname -n)"
+if [[ -n $(reboot_reasons) ]]; then echo "rebootRequired=true"; fi
 if [[ -e $kubernetes/admin.conf ]]; then echo "adminConf=true"; fi
 if [[ -e $kubernetes/kubelet.conf ]]; then
   echo "member=true"

@@ -22,7 +22,8 @@ public final class HostChecks {
             dev.kubeone.steps.dns.DnsCheck.DNS,
             dev.kubeone.steps.files.CustomFilesCheck.FILES,
             dev.kubeone.steps.hardening.HardeningCheck.HARDENING,
-            dev.kubeone.steps.adoption.AdoptionCheck.ADOPTION);
+            dev.kubeone.steps.adoption.AdoptionCheck.ADOPTION,
+            dev.kubeone.steps.updates.UpdatesCheck.UPDATES);
 
     private HostChecks() {}
 }

@@ -18,8 +18,11 @@ import java.util.Optional;
 public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, ScriptStep {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    /** @param image the image of the probe pod */
-    public record Inputs(String node, String image, String dnsName) {}
+    /**
+     * @param image the image of the probe pod
+     * @param cordoned present if the node is cordoned during the check
+     */
+    public record Inputs(String node, String image, String dnsName, Optional<Boolean> cordoned) {}
 
     /**
      * The script's inputs, which are available once the pod is running.
@@ -42,12 +45,24 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        return planned(
+                Need.of(this, host, "verify cluster health at the end of the run"), view, host, Optional.empty());
+    }
+
+    /** Plans the check before a node gets pods again. */
+    public Optional<PlannedStep> afterMaintenance(ClusterView view, HostView host) {
+        var need = Need.of(this, host, "must work before the node gets pods").after("maintenance");
+        return planned(need, view, host, Optional.of(true));
+    }
+
+    private static Optional<PlannedStep> planned(
+            Need<Inputs> need, ClusterView view, HostView host, Optional<Boolean> cordoned) {
         var manifest = view.manifest();
-        return Need.of(this, host, "verify cluster health at the end of the run")
-                .inputs(new Inputs(
+        return need.inputs(new Inputs(
                         host.nodeName(),
                         manifest.containerRuntime().containerd().sandboxImage(),
-                        "kubernetes.default.svc." + manifest.clusterNetwork().serviceDomainName()))
+                        "kubernetes.default.svc." + manifest.clusterNetwork().serviceDomainName(),
+                        cordoned))
                 .timeoutSeconds(480)
                 .attempts(3)
                 .skippable()
@@ -104,7 +119,13 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
                     .await(
                             "CoreDNS",
                             LIMIT,
-                            () -> api.workloads().whyNotAvailable("kube-system", "Deployment/coredns"));
+                            () -> api.workloads()
+                                    .whyNotAvailable("kube-system", "Deployment/coredns")
+                                    // In a small cluster, one replica can be waiting for the cordoned node.
+                                    .filter(why -> inputs.cordoned().isEmpty()
+                                            || api.services()
+                                                    .podsElsewhere("kube-system", "kube-dns", node)
+                                                    .isEmpty()));
             var environment = new Environment(
                     api.probes().start(node, inputs.image()),
                     inputs.dnsName(),

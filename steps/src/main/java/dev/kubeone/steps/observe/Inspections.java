@@ -4,6 +4,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.data.MemberDataReader;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.operation.patch.Maintenance;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.recover.Survivors;
@@ -11,6 +12,7 @@ import dev.kubeone.steps.restore.RestorePointReader;
 import dev.kubeone.steps.rotation.Dependents;
 import dev.kubeone.steps.rotation.Route;
 import dev.kubeone.steps.step.StepServices;
+import dev.kubeone.steps.updates.UpdatesReader;
 
 /**
  * Reads the facts that depend on a request's options, immediately before planning. They are not stored in the history.
@@ -30,6 +32,11 @@ public final class Inspections {
         }
         if (kind.needs(RunKind.Facts.CREDENTIAL_USERS) && !Planner.isComplete(kind, view)) {
             return withDependents(view, services);
+        }
+        var patch = view.options(RunKind.PatchOptions.class);
+        if (kind.needs(RunKind.Facts.UPDATES) || (kind.needs(RunKind.Facts.UPDATES_IF_REQUESTED) && patch.patch())) {
+            return view.inspecting(new UpdatesReader(services.hosts())
+                    .read(Maintenance.toPatch(view).open(), patch.securityOnly()));
         }
         return view;
     }

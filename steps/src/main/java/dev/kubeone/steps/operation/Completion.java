@@ -1,11 +1,14 @@
 package dev.kubeone.steps.operation;
 
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ManagedFiles;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,12 +44,19 @@ public record Completion(String marker) {
         return "/var/lib/kubeone/completed/" + kind.verb();
     }
 
+    /** Whether a host has the marker. An operation that works on each host separately can record that on each. */
+    public boolean isOn(RunKind kind, HostView host) {
+        return ManagedFiles.differing(host, path(kind), marker).isEmpty();
+    }
+
+    /** Plans the step that writes the marker on a host. */
+    public Optional<PlannedStep> recordOn(RunKind kind, ClusterView view, HostView host) {
+        return new RecordCompletion(path(kind), marker).needed(view, host);
+    }
+
     /** One control plane is enough: all other steps precede the first marker. */
     boolean isRecorded(RunKind kind, ClusterView view) {
-        return !marker.isEmpty()
-                && view.controlPlanes().stream()
-                        .anyMatch(host ->
-                                ManagedFiles.differing(host, path(kind), marker).isEmpty());
+        return !marker.isEmpty() && view.controlPlanes().stream().anyMatch(host -> isOn(kind, host));
     }
 
     /** The sequence's stages, followed by the one that records the marker. */

@@ -4,6 +4,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.addons.DeployMetricsServer;
+import dev.kubeone.steps.hooks.DrainHooks;
 import dev.kubeone.steps.step.Step;
 import java.util.Arrays;
 import java.util.Map;
@@ -34,10 +35,12 @@ public final class Operations {
         }
     }
 
-    /** Every step of every sequence; shared steps appear more than once. */
+    /** Every step of every sequence, and the hooks; shared steps appear more than once. */
     public static Stream<Step<?>> steps() {
-        return Arrays.stream(RunKind.values())
-                .flatMap(kind -> of(kind).sequence().steps());
+        return Stream.concat(
+                Arrays.stream(RunKind.values())
+                        .flatMap(kind -> of(kind).sequence().steps()),
+                DrainHooks.steps());
     }
 
     /**

@@ -185,6 +185,11 @@ public final class OutlineBuilder {
             return this;
         }
 
+        public LaneBuilder planned(List<PlannedStep> all) {
+            all.forEach(this::add);
+            return this;
+        }
+
         private void add(Optional<PlannedStep> needed, String host, String stepTitle) {
             // A later part may still change what an intermediate part skips, so only the final part records up-to-date
             // steps.

@@ -23,6 +23,7 @@ final class PlanAction {
                         counted("repair", repaired),
                         hosts(steps, "RecordEndpoint").isEmpty() ? "" : "change the API endpoint",
                         kind == RunKind.UPGRADE ? "upgrade to Kubernetes " + version : "",
+                        counted("patch", hosts(steps, "RebootHost").size()),
                         counted("add", added.size() - repaired),
                         counted("remove", hosts(steps, "ResetHost").size()))
                 .filter(part -> !part.isEmpty())

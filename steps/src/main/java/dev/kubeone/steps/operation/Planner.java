@@ -6,6 +6,7 @@ import dev.kubeone.model.plan.PlanBuilder;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.etcd.storage.StorageCheck;
+import dev.kubeone.steps.hooks.DrainHooks;
 import dev.kubeone.steps.machines.MachineScope;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -60,7 +61,11 @@ public final class Planner {
                 .hosts(view.manifest().hosts().stream()
                         .map(HostConfig::displayName)
                         .toList())
-                .stages(proceeds ? completion.stages(requested, view, outline.stages()) : List.of())
+                .stages(
+                        proceeds
+                                ? completion.stages(
+                                        requested, view, new DrainHooks(view, kind).addedTo(outline.stages()))
+                                : List.of())
                 .kept(outline.kept())
                 .blockers(blockers)
                 .warnings(warnings)

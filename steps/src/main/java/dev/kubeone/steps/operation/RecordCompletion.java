@@ -10,7 +10,7 @@ import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
-/** Writes the marker of a {@link Completion} on a control plane. The components are used only for planning. */
+/** Writes the marker of a {@link Completion} on a host. The components are used only for planning. */
 record RecordCompletion(String file, String marker) implements HostStep<RecordCompletion.Inputs>, ScriptStep {
     public record Inputs(String file, String marker) {}
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: records on this control plane that a one-off operation is complete.
+# Purpose: records on this host that a one-off operation is complete.
 # Inputs:  FILE     where the marker is stored
 #          MARKER   identifies the operation
 # Effect:  the file contains the marker

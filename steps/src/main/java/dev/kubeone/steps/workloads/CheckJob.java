@@ -85,7 +85,7 @@ public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
         return switch (job.state()) {
             case SUCCEEDED -> Optional.empty();
             case RUNNING -> Optional.of(place + " has not finished, " + job.says());
-            case FAILED ->
+            case FAILED, NOT_YET ->
                 throw gate.shut(
                         place + " has failed (" + job.says() + ")",
                         "kubectl -n " + inputs.namespace() + " logs job/" + job.name());

@@ -95,8 +95,9 @@ class CollectorsTest {
         // A killed process exits when it is next scheduled. An unreaped one has no command line.
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(child.flatMap(process -> process.info().commandLine()))
-                        .isEmpty());
+                .untilAsserted(
+                        () -> assertThat(child.flatMap(process -> process.info().commandLine()))
+                                .isEmpty());
     }
 
     private ScratchHost host() {

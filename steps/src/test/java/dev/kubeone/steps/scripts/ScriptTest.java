@@ -54,7 +54,8 @@ class ScriptTest {
     @ParameterizedTest
     @MethodSource("families")
     void everyFamilyScriptBelongsToAStep(OsFamily family) throws IOException {
-        var known = Stream.concat(names(), Stream.of("functions", "observe")).map(name -> name + ".sh");
+        var known = Stream.concat(names(), Stream.of("functions", "observe", "updates"))
+                .map(name -> name + ".sh");
         try (var files = Files.list(FOLDERS.resolve(family.name()))) {
             assertThat(known.toList())
                     .containsAll(files.map(file -> file.getFileName().toString())

@@ -6,6 +6,7 @@ import dev.kubeone.model.messages.FindingsRequest;
 import dev.kubeone.model.messages.HostRequest;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.run.RunStatus;
+import dev.kubeone.steps.updates.UpdatesCheck;
 import dev.kubeone.workflows.contract.RunEnd;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -51,16 +52,21 @@ public final class WorkMetrics extends WorkerInterceptorBase {
     }
 
     private void observed(HostRequest request, HostFacts host) {
+        var tags = Tags.of(
+                "cluster", request.manifest().name(), "host", request.host().displayName());
+        UpdatesCheck.UPDATES
+                .rebootRequired(host)
+                .ifPresent(required -> set(
+                        "kubeone.host.reboot.required",
+                        "Whether a host needed a reboot when this worker last observed it",
+                        tags,
+                        required ? 1 : 0));
         var seconds = host.components().certificatesHoldSeconds();
         if (host.reachable() && seconds != ComponentFacts.UNKNOWN) {
             set(
                     "kubeone.certificate.end.timestamp",
                     "Earliest certificate expiration time on a host",
-                    Tags.of(
-                            "cluster",
-                            request.manifest().name(),
-                            "host",
-                            request.host().displayName()),
+                    tags,
                     now() + seconds);
         }
     }

@@ -1,7 +1,9 @@
 package dev.kubeone.workflows.orchestration;
 
+import dev.kubeone.model.manifest.Hooks;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.run.HookSteps;
 import dev.kubeone.model.run.StepState;
 import io.temporal.workflow.Promise;
 import java.util.List;
@@ -9,7 +11,7 @@ import java.util.function.Function;
 
 /**
  * Uncordons the nodes that a cancelled run has fully or partly drained, using the plan's uncordon steps. A node with a
- * failed step remains cordoned to keep pods off it.
+ * failed step, or with a hook that must precede the uncordon, remains cordoned to keep pods off it.
  */
 final class CancelledDrains {
     /** The name of the step that uncordons a node drained by the same plan. */
@@ -34,8 +36,19 @@ final class CancelledDrains {
     private List<StepRecord> due() {
         return run.steps().all().stream()
                 .filter(step -> step.step().name().equals(UNCORDON) && step.state() == StepState.PENDING)
-                .filter(step -> drained(step.step().host()))
+                .filter(step -> drained(step.step().host()) && !awaitsHook(step))
                 .toList();
+    }
+
+    private boolean awaitsHook(StepRecord uncordon) {
+        var earlier = run.steps().all().stream()
+                .takeWhile(step -> !step.equals(uncordon))
+                .filter(step -> step.step().host().equals(uncordon.step().host()))
+                .reduce((one, later) -> later);
+        return earlier.map(step -> step.status(""))
+                .filter(step -> HookSteps.runsAt(step, Hooks.Point.beforeUncordon))
+                .filter(step -> step.state() != StepState.DONE && step.state() != StepState.SKIPPED)
+                .isPresent();
     }
 
     /** Considers only interruptible drains. Plans in histories of older versions have none. */

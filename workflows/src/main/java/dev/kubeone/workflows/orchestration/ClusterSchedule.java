@@ -83,7 +83,10 @@ final class ClusterSchedule {
     }
 
     private boolean concerned() {
-        return run.tracksSchedules() && !run.request().planOnly() && !startedByFiring();
+        return run.tracksSchedules()
+                && !run.kind().maintainsHosts()
+                && !run.request().planOnly()
+                && !startedByFiring();
     }
 
     private static boolean startedByFiring() {

@@ -3,7 +3,9 @@ package dev.kubeone.workflows.orchestration;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.plan.Part;
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Stage;
+import dev.kubeone.model.run.HookSteps;
 
 /**
  * Decides whether a run can continue without a failed worker. A failed worker does not stop the others while the budget
@@ -17,10 +19,14 @@ final class FailureBudget {
         this.run = run;
     }
 
-    boolean covers(Stage stage, String host, Failure why) {
+    boolean covers(Stage stage, PlannedStep step, Failure why) {
+        // A hook can speak for the whole cluster, such as for its storage, so the next node must not be drained.
+        if (HookSteps.isHook(step.name()) && why.kind() != FailureKind.HOST_UNREACHABLE) {
+            return false;
+        }
         var rollout = run.plan().rollout();
         var batch = stage.part().kind() == Part.Kind.BATCH;
         var fits = batch ? stage.part().number() > 1 : why.kind() == FailureKind.HOST_UNREACHABLE;
-        return fits && rollout.has(host) && run.steps().quarantined().size() < rollout.failureBudget();
+        return fits && rollout.has(step.host()) && run.steps().quarantined().size() < rollout.failureBudget();
     }
 }

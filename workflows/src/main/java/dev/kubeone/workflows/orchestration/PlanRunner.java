@@ -237,7 +237,7 @@ final class PlanRunner {
                         .skip(next)
                         .takeWhile(step -> step.host().equals(host))
                         .forEach(step -> run.steps().get(step.id()).quarantine(why, RunRecord.now()));
-            } else if (budget.covers(stage, host, why)) {
+            } else if (budget.covers(stage, steps.get(next), why)) {
                 run.steps().quarantine(host, why);
             } else {
                 current().park(why, RunRecord.now());

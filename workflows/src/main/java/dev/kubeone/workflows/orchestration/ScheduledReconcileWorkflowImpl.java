@@ -4,12 +4,15 @@ import dev.kubeone.model.manifest.MaintenanceWindow;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.FailureCodec;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.OutdatedSchedule;
+import dev.kubeone.workflows.contract.PatchWorkflow;
 import dev.kubeone.workflows.contract.ReconcileWorkflow;
 import dev.kubeone.workflows.contract.RunAttributes;
 import dev.kubeone.workflows.contract.RunEnd;
+import dev.kubeone.workflows.contract.RunSummary;
 import dev.kubeone.workflows.contract.ScheduledReconcileWorkflow;
 import io.temporal.api.enums.v1.ParentClosePolicy;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
@@ -27,15 +30,13 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
         refuseIfOutdated(request.run().manifest().name());
         var run = withinWindows(request.run());
         try {
-            var status = Workflow.newChildWorkflowStub(ReconcileWorkflow.class, options(request))
-                    .reconcile(run);
-            var outcome = status.failure() == null
-                    ? status.state().name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                    : status.failure().sentence();
+            var outcome = outcome(Workflow.newChildWorkflowStub(
+                            ReconcileWorkflow.class, options(RunKind.RECONCILE, run, request.summary()))
+                    .reconcile(run));
             var opensAtMs = run.options().reportUntilMs();
-            return opensAtMs == 0
-                    ? outcome
-                    : outcome + "; drift repair is deferred until " + Instant.ofEpochMilli(opensAtMs);
+            return outcome
+                    + (opensAtMs == 0 ? "" : "; drift repair is deferred until " + Instant.ofEpochMilli(opensAtMs))
+                    + (request.patches() ? "; " + patch(request.patch(Workflow.currentTimeMillis())) : "");
         } catch (ChildWorkflowFailure e) {
             if (e.getCause() instanceof WorkflowExecutionAlreadyStarted) {
                 return "not started: " + request.run().manifest().name() + " is locked by another run";
@@ -43,6 +44,32 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
             // Fail like the child run, so that lists and alerts also show the failure for the firing.
             throw RunEnd.status(e).<RuntimeException>map(RunEnd::failure).orElse(e);
         }
+    }
+
+    /** A run that starts outside the maintenance windows would lock the cluster until the next one. */
+    private static String patch(RunRequest run) {
+        var opensAtMs = opensAtMs(run);
+        if (opensAtMs > Workflow.currentTimeMillis()) {
+            return "patching is deferred until " + Instant.ofEpochMilli(opensAtMs);
+        }
+        var options = options(RunKind.PATCH, run, RunSummary.line(RunKind.PATCH, run));
+        return "patch: "
+                + outcome(Workflow.newChildWorkflowStub(PatchWorkflow.class, options)
+                        .patch(run));
+    }
+
+    private static String outcome(RunStatus status) {
+        return status.failure() == null
+                ? status.state().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                : status.failure().sentence();
+    }
+
+    /** Recorded in the history, because time zone rules can differ between worker builds. */
+    private static long opensAtMs(RunRequest run) {
+        var now = Workflow.currentTimeMillis();
+        return Workflow.sideEffect(
+                Long.class,
+                () -> MaintenanceWindow.earliest(run.manifest().upgrade().windows(), now));
     }
 
     /**
@@ -62,27 +89,26 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
         if (windows.isEmpty() || run.options().fix().isEmpty()) {
             return run;
         }
-        var now = Workflow.currentTimeMillis();
-        // Recorded in the history, because time zone rules can differ between worker builds.
-        var opensAtMs = Workflow.sideEffect(Long.class, () -> MaintenanceWindow.earliest(windows, now));
-        return opensAtMs <= now ? run : run.with(run.options().reportingUntil(opensAtMs));
+        var opensAtMs = opensAtMs(run);
+        return opensAtMs <= Workflow.currentTimeMillis()
+                ? run
+                : run.with(run.options().reportingUntil(opensAtMs));
     }
 
-    private static ChildWorkflowOptions options(ScheduledRequest request) {
-        var run = request.run();
-        var memo = RunAttributes.memo(RunKind.RECONCILE, run.manifest(), run.requestedBy());
-        memo.put(RunAttributes.SUMMARY, request.summary());
+    private static ChildWorkflowOptions options(RunKind kind, RunRequest run, String summary) {
+        var memo = RunAttributes.memo(kind, run.manifest(), run.requestedBy());
+        memo.put(RunAttributes.SUMMARY, summary);
         var options = ChildWorkflowOptions.newBuilder()
                 .setWorkflowId(Names.clusterWorkflow(run.manifest().name()))
                 .setWorkflowTaskTimeout(Names.WORKFLOW_TASK_TIMEOUT)
                 // Deleting the schedule must not stop a run that is changing hosts.
                 .setParentClosePolicy(ParentClosePolicy.PARENT_CLOSE_POLICY_ABANDON)
                 .setCancellationType(ChildWorkflowCancellationType.ABANDON)
-                .setStaticSummary(request.summary())
+                .setStaticSummary(summary)
                 .setMemo(memo);
         // Set search attributes only if the schedule has them; otherwise, the server would reject them.
         return Workflow.getTypedSearchAttributes().containsKey(RunAttributes.CLUSTER)
-                ? options.setTypedSearchAttributes(RunAttributes.atStart(RunKind.RECONCILE, run.manifest()))
+                ? options.setTypedSearchAttributes(RunAttributes.atStart(kind, run.manifest()))
                         .build()
                 : options.build();
     }

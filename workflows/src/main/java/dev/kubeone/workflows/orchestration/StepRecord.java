@@ -140,7 +140,7 @@ final class StepRecord {
     /** Skips the step because its host is quarantined. */
     void quarantine(Failure why, long nowMs) {
         quarantined = true;
-        end(StepState.SKIPPED, "quarantined: " + why.sentence(), nowMs);
+        end(StepState.SKIPPED, StepStatus.QUARANTINED + why.sentence(), nowMs);
     }
 
     /** Records that a cancellation interrupted the step while it was waiting. */

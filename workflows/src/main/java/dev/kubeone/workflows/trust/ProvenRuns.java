@@ -22,6 +22,7 @@ final class ProvenRuns {
     private static final Logger LOG = LoggerFactory.getLogger(ProvenRuns.class);
     private static final int REMEMBERED = 10_000;
     private static final String RECONCILE = "ReconcileWorkflow";
+    private static final String PATCH = "PatchWorkflow";
     private static final String NOTICE = "NoticeWorkflow";
 
     /** The maximum combined clock skew and request latency between client and server. */
@@ -137,8 +138,10 @@ final class ProvenRuns {
         var parent = start.event().getParentWorkflowExecution();
         var starter = RunStart.read(client, parent.getWorkflowId(), parent.getRunId());
         var type = start.type();
-        var scheduled = type.equals(RECONCILE)
-                && starter.type().equals(RunTypes.SCHEDULED)
+        var scheduled = starter.type().equals(RunTypes.SCHEDULED)
+                && (type.equals(RECONCILE)
+                        || (type.equals(PATCH)
+                                && starter.input(ScheduledRequest.class).patches()))
                 && workflow.equals(Names.clusterWorkflow(
                         starter.input(ScheduledRequest.class).run().manifest().name()));
         var notice = type.equals(NOTICE) && RunTypes.TYPES.contains(starter.type());

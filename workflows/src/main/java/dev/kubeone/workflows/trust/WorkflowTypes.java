@@ -18,6 +18,7 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
 import dev.kubeone.model.pki.CertificatesRequest;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.support.SupportRequest;
 import dev.kubeone.workflows.contract.BackupWorkflow;
 import dev.kubeone.workflows.contract.CertificatesWorkflow;
 import dev.kubeone.workflows.contract.ClientCertificateWorkflow;
@@ -36,6 +37,7 @@ import dev.kubeone.workflows.contract.PkiArchiveWorkflow;
 import dev.kubeone.workflows.contract.RehearseWorkflow;
 import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
 import dev.kubeone.workflows.contract.ScheduledReconcileWorkflow;
+import dev.kubeone.workflows.contract.SupportWorkflow;
 import dev.kubeone.workflows.contract.WorkerKeyWorkflow;
 import dev.kubeone.workflows.trust.WorkflowDescriptor.Lock;
 import java.time.Duration;
@@ -123,6 +125,15 @@ public final class WorkflowTypes {
             always(Duration.ofMinutes(2)),
             always(Lock.NONE));
 
+    /** Redaction cannot recognize every secret in a journal. */
+    public static final WorkflowDescriptor<SupportRequest> SUPPORT = declare(
+            SupportWorkflow.class,
+            SupportRequest.class,
+            "support",
+            always(Role.ADMIN),
+            always(Duration.ofMinutes(4)),
+            always(Lock.NONE));
+
     public static final WorkflowDescriptor<ImportRequest> IMPORT = declare(
             ImportWorkflow.class,
             ImportRequest.class,
@@ -187,7 +198,7 @@ public final class WorkflowTypes {
             ScheduledReconcileWorkflow.class,
             ScheduledRequest.class,
             "schedule",
-            request -> request.run().options().fix().isEmpty() ? Role.OPERATE : Role.APPROVE,
+            request -> request.run().options().fix().isEmpty() && !request.patches() ? Role.OPERATE : Role.APPROVE,
             always(Duration.ZERO),
             always(Lock.SCHEDULE));
 

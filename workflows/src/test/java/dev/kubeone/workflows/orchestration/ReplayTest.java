@@ -117,6 +117,8 @@ class ReplayTest {
                     ApplyWorkflowImpl.class,
                     RecoverWorkflowImpl.class,
                     RotateWorkflowImpl.class,
+                    PatchWorkflowImpl.class,
+                    RebootWorkflowImpl.class,
                     CertificatesWorkflowImpl.class,
                     ScheduledBackupWorkflowImpl.class,
                     ScheduledReconcileWorkflowImpl.class,

@@ -224,6 +224,24 @@ class RolloutRunTest {
     }
 
     @Test
+    void aFailedHookIsNeverCoveredByTheBudget() {
+        var group = new Rollout.Group("", "1", List.of("w-1", "w-2", "w-3"));
+        var world = new FakeWorld()
+                .wantsBatches(
+                        new Rollout(List.of(group), false, 2),
+                        lane(step("w-1", "A")),
+                        lane(step("w-2", "RunHook")),
+                        lane(step("w-3", "A")));
+        world.fails("w-2/RunHook", FailureKind.WAITING_FOR_DECISION);
+        var run = new Run(world);
+        run.await(now -> now.state() == RunState.NEEDS_ATTENTION);
+        assertThat(world.log).doesNotContain("start w-3/A");
+
+        run.stub.retry(new DecisionRequest("", "bob@desk", ""));
+        assertThat(run.end().state()).isEqualTo(RunState.DONE);
+    }
+
+    @Test
     void anUnreachableWorkerOutsideBatchesIsSkippedButOtherFailuresAreNot() {
         var world =
                 new FakeWorld().wants("Fetch", lane(step("w-1", "F")), lane(step("w-2", "F")), lane(step("cp-1", "F")));

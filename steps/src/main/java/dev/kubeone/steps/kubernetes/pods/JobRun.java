@@ -9,6 +9,8 @@ public record JobRun(String name, State state, String says) {
     public enum State {
         RUNNING,
         SUCCEEDED,
-        FAILED
+        FAILED,
+        /** The pod of a hook exited with code 75. */
+        NOT_YET
     }
 }

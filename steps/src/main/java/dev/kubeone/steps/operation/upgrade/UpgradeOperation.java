@@ -22,24 +22,30 @@ import dev.kubeone.steps.nodes.HostsAreNodes;
 import dev.kubeone.steps.nodes.NodesReady;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.nodes.RenamedHosts;
+import dev.kubeone.steps.nodes.SelectedHosts;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.patch.Maintenance;
 import dev.kubeone.steps.pki.CertificatesHold;
 import dev.kubeone.steps.pki.NoCaRotation;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.updates.HostUpdates;
 import dev.kubeone.steps.versions.NoDowngrade;
 import dev.kubeone.steps.versions.RemovedApisInUse;
 import dev.kubeone.steps.versions.SkewPolicy;
 import dev.kubeone.steps.workloads.UnhealthyWorkloads;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Upgrades a cluster to the manifest's version. */
 public final class UpgradeOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
-        return guards(false);
+        return Stream.concat(Stream.of(new SelectedHosts(true), HostUpdates.known()), guards(false).stream())
+                .toList();
     }
 
     @Override
@@ -54,7 +60,12 @@ public final class UpgradeOperation implements Operation {
 
     @Override
     public Quarantine quarantine(ClusterView view) {
-        return Quarantine.of(view);
+        return Quarantine.of(SelectedHosts.narrowed(view));
+    }
+
+    @Override
+    public List<String> notes(ClusterView view) {
+        return Maintenance.toPatchIfRequested(view).notes();
     }
 
     /** @param joins whether the same run adds hosts after the upgrade */
@@ -77,7 +88,7 @@ public final class UpgradeOperation implements Operation {
                 new EtcdQuota(),
                 new ZombieMembers(),
                 new BudgetsCanBeMet(),
-                new PodsMayLeave(),
+                new PodsMayLeave(UpgradeOperation::drains),
                 new RemovedApisInUse(),
                 new DnsMigration(),
                 new UnhealthyWorkloads(),
@@ -88,5 +99,10 @@ public final class UpgradeOperation implements Operation {
                 new KubeadmEditedByHand(),
                 new FilesEditedByHand(),
                 new EncryptionSwitch(true));
+    }
+
+    static boolean drains(ClusterView view, HostView host) {
+        return !host.facts().software().kubelet().equals(view.version())
+                || Maintenance.toPatchIfRequested(view).disturbs(host);
     }
 }

@@ -17,6 +17,7 @@ import dev.kubeone.steps.nodes.WorkerGroups;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.Sequence;
 import dev.kubeone.steps.operation.SequenceSteps;
+import dev.kubeone.steps.operation.patch.Maintenance;
 import dev.kubeone.steps.os.InstallPrograms;
 import dev.kubeone.steps.packages.ConfigureRepositories;
 import dev.kubeone.steps.packages.UpgradeKubeadm;
@@ -31,12 +32,9 @@ import dev.kubeone.steps.sequence.LeavingHosts;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.versions.UpgradePath;
-import dev.kubeone.steps.workloads.CheckHttp;
-import dev.kubeone.steps.workloads.CheckJob;
-import dev.kubeone.steps.workloads.CheckWorkloads;
+import dev.kubeone.steps.workloads.BatchGates;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Upgrades a cluster to the manifest's version, then applies the rest of the manifest at that version. */
@@ -55,11 +53,9 @@ public final class UpgradeSequence implements Sequence {
     private final UpgradeKubelet kubelet = own.add(new UpgradeKubelet());
     private final UncordonNode uncordon = own.add(new UncordonNode());
     private final RecordFiles record = own.add(new RecordFiles());
-    private final CheckWorkloads workloads = own.add(new CheckWorkloads());
-    private final CheckHttp http = own.add(new CheckHttp());
-    private final CheckJob job = own.add(new CheckJob());
     private final CheckComponents components = own.add(new CheckComponents());
     private final FindVersion find = own.add(new FindVersion());
+    private final BatchGates gates = new BatchGates();
     private final ComponentChecks checks = new ComponentChecks(own);
     private final WriteFiles files = new WriteFiles();
     private final ConfigureKubelet kubeletSettings = new ConfigureKubelet();
@@ -80,7 +76,8 @@ public final class UpgradeSequence implements Sequence {
 
     @Override
     public Stream<Step<?>> steps() {
-        return Stream.concat(Features.steps(), own.stream());
+        return Stream.of(Features.steps(), own.stream(), gates.steps(), Maintenance.steps())
+                .flatMap(steps -> steps);
     }
 
     @Override
@@ -89,6 +86,7 @@ public final class UpgradeSequence implements Sequence {
         var picture = move(view, outline);
         new Drift(gate, picture.fixingAll(), outline, true).outline();
         checks.deployed(picture, outline, List.of());
+        Maintenance.toPatchIfRequested(view).recordOthers(outline);
         return outline.outline();
     }
 
@@ -102,6 +100,7 @@ public final class UpgradeSequence implements Sequence {
         outline.rollout(WorkerGroups.rollout(view.manifest()));
         gatesHold(view, outline);
         find(view, path, outline);
+        Maintenance.toPatchIfRequested(view).download(outline);
         settings(view, outline);
         var picture = view;
         for (var hop : path.hops()) {
@@ -203,13 +202,11 @@ public final class UpgradeSequence implements Sequence {
     /** Runs after all API servers are upgraded, because a kubelet must not be newer than any API server. */
     private void kubelets(ClusterView view, String to, OutlineBuilder outline) {
         for (var host : view.controlPlanesLeaderFirst()) {
-            outline.stage("Upgrade the kubelet of control plane " + host.name() + to)
+            var lane = outline.stage("Upgrade the kubelet of control plane " + host.name() + to)
                     .lane(host.name())
                     .hostSteps(drained(view, host, outline), host)
-                    .planned(gate.afterKubelet(view, host))
-                    .hostSteps(reopen, host)
-                    .end()
-                    .end(Part.CONTROL_PLANE);
+                    .planned(gate.afterKubelet(view, host));
+            patched(lane, view, host, outline).hostSteps(reopen, host).end().end(Part.CONTROL_PLANE);
         }
     }
 
@@ -217,13 +214,18 @@ public final class UpgradeSequence implements Sequence {
     private void workers(ClusterView view, String to, OutlineBuilder outline) {
         var stage = outline.stage("Upgrade workers" + to);
         for (var host : toMove(view)) {
-            stage.lane(host.name())
+            var lane = stage.lane(host.name())
                     .hostSteps(List.of(upgradeNode), host)
-                    .hostSteps(drained(view, host, outline), host)
-                    .hostSteps(reopen, host)
-                    .end();
+                    .hostSteps(drained(view, host, outline), host);
+            patched(lane, view, host, outline).hostSteps(reopen, host).end();
         }
-        stage.endInBatches(gates(view));
+        stage.endInBatches(gates.after(view, "batch"));
+    }
+
+    /** A host is patched within the drain for its last kubelet. */
+    private static OutlineBuilder.LaneBuilder patched(
+            OutlineBuilder.LaneBuilder lane, ClusterView view, HostView host, OutlineBuilder outline) {
+        return outline.passes() ? lane : Maintenance.toPatchIfRequested(view).addTo(lane, host);
     }
 
     /** containerd is upgraded with the kubelet while the node is drained, except at intermediate versions. */
@@ -233,31 +235,23 @@ public final class UpgradeSequence implements Sequence {
                 : List.of(drain, containerd, kubelet);
     }
 
-    /** The built-in gate runs first, because unavailable workloads would also fail the manifest's gates. */
-    private List<PlannedStep> gates(ClusterView view) {
-        return Stream.of(
-                        workloads.planned(view, "batch").stream(),
-                        http.planned(view, "batch"),
-                        job.planned(view, "batch"))
-                .flatMap(each -> each)
-                .toList();
-    }
-
-    /** A gate that already fails before the upgrade cannot validate the upgrade. */
     private void gatesHold(ClusterView view, OutlineBuilder outline) {
         if (toMove(view).isEmpty()) {
             return;
         }
-        var lane = outline.stage("Check the manifest's gates before upgrading").lane("gates");
-        Stream.concat(http.planned(view, "before"), job.planned(view, "before"))
-                .forEach(step -> lane.planned(Optional.of(step)));
-        lane.end().end();
+        outline.stage("Check the manifest's gates before upgrading")
+                .lane("gates")
+                .planned(gates.before(view))
+                .end()
+                .end();
     }
 
     private List<HostView> toMove(ClusterView view) {
+        var patch = Maintenance.toPatchIfRequested(view);
         return view.workers().stream()
-                .filter(host ->
-                        moves.stream().anyMatch(step -> step.needed(view, host).isPresent()))
+                .filter(host -> patch.concerns(host)
+                        || moves.stream()
+                                .anyMatch(step -> step.needed(view, host).isPresent()))
                 .toList();
     }
 

@@ -50,7 +50,7 @@ class SafetyGuardsTest {
             new ControlPlanePodsAllowed(),
             new KubeadmEditedByHand(),
             new ZombieMembers(),
-            new PodsMayLeave());
+            new PodsMayLeave(UpgradeOperation::drains));
 
     private static final String EDITED_BY_HAND = """
             apiVersion: kubeadm.k8s.io/v1beta4

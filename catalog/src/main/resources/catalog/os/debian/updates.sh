@@ -1,0 +1,87 @@
+#!/usr/bin/env bash
+# Purpose: functions that list, download and install package updates with apt.
+# Inputs:  none
+# Effect:  none by itself
+# shellcheck disable=SC2016 # dpkg fills these in
+
+update_options=(-y --no-remove --no-install-recommends --mark-auto -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold)
+
+# refresh_updates: omits the managed sources, whose packages are never updated here and whose keys expire.
+refresh_updates() {
+  local others file output code=0
+  others=$(mktemp -d)
+  for file in /etc/apt/sources.list.d/*; do
+    if [[ -e $file && $file != */kubeone-* ]]; then ln -s "$file" "$others/"; fi
+  done
+  output=$(apt_get -o "Dir::Etc::sourceparts=$others" -o APT::Get::List-Cleanup=0 -o APT::Update::Error-Mode=any \
+    -o Acquire::http::Timeout=20 -o Acquire::https::Timeout=20 update 2>&1) || code=$?
+  rm -rf "$others"
+  if ((code != 0)); then
+    fail "apt-get update failed: $(sed -n '/^[EW]: /{s///p; q}' <<<"$output")" "fix or remove that package source on the host"
+  fi
+}
+
+# simulate <arguments of apt-get…>: prints "NAME INSTALLED VERSION" for each package that it would unpack, with - for a new one
+simulate() {
+  local output
+  output=$(apt-get -qq -s "${update_options[@]}" "$@" 2>&1) ||
+    fail --decision "apt cannot resolve the updates: $(grep -E '^(E:| )' <<<"$output" | sed -n 1,3p | paste -sd ' ')" \
+      "if the repository has changed, cancel the run and plan again; otherwise run apt-get -s upgrade on the host and fix what it reports"
+  sed -nE 's/^Inst ([^ ]+) \[([^]]+)\] \(([^ ]+) .*/\1 \2 \3/p; s/^Inst ([^ ]+) \(([^ ]+) .*/\1 - \2/p' <<<"$output"
+}
+
+# has_security_update <name> <installed version>: the candidate can be an ordinary update that includes a security fix.
+has_security_update() {
+  local version source
+  while IFS='| ' read -r _ version source; do
+    if [[ $source == *-security* ]] && dpkg --compare-versions "$version" gt "$2"; then return 0; fi
+  done < <(apt-cache madison "$1")
+  return 1
+}
+
+# unfinished_packages: prints "NAME unfinished VERSION" for each package whose installation failed or was interrupted
+unfinished_packages() {
+  dpkg-query -W -f '${db:Status-Status} ${binary:Package} ${Version}\n' |
+    sed -nE 's/^(half-[a-z]+|unpacked|triggers-[a-z]+) ([^ ]+) /\2 unfinished /p'
+}
+
+# list_updates <true for security updates only> <package to omit…>: prints "NAME INSTALLED VERSION"
+list_updates() {
+  local available name installed version wanted=()
+  refresh_updates
+  available=$(simulate --with-new-pkgs upgrade) || exit 1
+  while read -r name installed version; do
+    if [[ -z $name || $installed == - || " ${*:2} " == *" ${name%:*} "* ]]; then continue; fi
+    if [[ $1 != true ]] || has_security_update "$name" "$installed"; then wanted+=("$name=$version"); fi
+  done <<<"$available"
+  if ((${#wanted[@]})); then simulate install "${wanted[@]}"; fi
+  unfinished_packages
+}
+
+# pending_updates <NAME=VERSION…>: prints those that are not installed in that or a later version
+pending_updates() {
+  local update state installed
+  for update in "$@"; do
+    read -r state installed < <(dpkg-query -W -f '${db:Status-Status} ${Version}\n' "${update%%=*}" 2>/dev/null) || state=
+    if [[ $state != @(installed|unpacked|half-configured|triggers-*) ]] || dpkg --compare-versions "$installed" lt "${update#*=}"; then
+      echo "$update"
+    fi
+  done
+}
+
+# resolve_updates <NAME=VERSION…>: prints "NAME INSTALLED VERSION" for everything that their installation would change
+resolve_updates() { simulate install "$@"; }
+
+remove_old_kernels_command() { echo "apt-get autoremove --purge"; }
+
+download_updates() { apt_get "${update_options[@]}" --download-only install "$@"; }
+
+# install_updates [NAME=VERSION…]: also completes an installation that failed or was interrupted
+install_updates() {
+  if [[ -n $(ls /var/lib/dpkg/updates) ]]; then configure_packages || return; fi
+  if (($#)); then apt_get "${update_options[@]}" install "$@" || return; fi
+  unlocked dpkg --force-confdef --force-confold --configure -a
+}
+
+# update_errors <log>: a package's script prints its reason just before dpkg's error.
+update_errors() { grep -m1 -B1 -A1 -E '^dpkg: error' "$1" || grep -m2 '^E: ' "$1" || tail -n 2 "$1"; }

@@ -1,0 +1,87 @@
+#!/usr/bin/env bash
+# Purpose: functions that list, download and install package updates with dnf. A package is named NAME.ARCHITECTURE.
+# Inputs:  none
+# Effect:  none by itself
+
+# dnf_upgrade <arguments…>: omits the managed repositories, whose packages are never updated here and whose keys expire.
+dnf_upgrade() {
+  dnf --disablerepo='kubeone-*' --setopt='*.skip_if_unavailable=0' --setopt=install_weak_deps=0 --setopt=obsoletes=0 upgrade "$@"
+}
+
+# dnf_error: prints the first error in dnf's output, or else its last line
+dnf_error() { awk '/^(Error|Problem repository)/ && !left {left = /^Error/ ? 3 : 1; found = 1} left {print; if (!--left) exit} {last = $0} END {if (!found) print last}'; }
+
+# versions_of <NAME.ARCHITECTURE>: prints the installed versions, the newest last
+versions_of() { rpm -q --qf '%|EPOCH?{%{EPOCH}:}|%{VERSION}-%{RELEASE}\n' "$1" 2>/dev/null | sed '/ /d; s/^0://' | sort -V || true; }
+
+# simulate <arguments of dnf upgrade…>: prints "NAME INSTALLED VERSION" for each package that it would install, with - for a new one.
+# A row of dnf's table has six words, and is wrapped if it is long.
+simulate() {
+  local output name version installed
+  output=$(dnf_upgrade --assumeno "$@" 2>&1) || [[ $output == *'Transaction Summary'* ]] ||
+    fail --decision "dnf cannot resolve the updates: $(dnf_error <<<"$output" | paste -sd ' ')" \
+      "if the repository has changed, cancel the run and plan again; otherwise run dnf upgrade --assumeno on the host and fix what it reports"
+  while read -r name version; do
+    installed=$(versions_of "$name" | tail -n 1)
+    echo "$name ${installed:--} $version"
+  done < <(awk '
+    /^[^ ]/ {inside = /^(Installing|Upgrading).*:$/; n = 0; next}
+    inside && $1 != "replacing" {
+      for (i = 1; i <= NF; i++) { word[++n] = $i; if (n == 6) { print word[1] "." word[2], word[3]; n = 0 } }
+    }' <<<"$output")
+}
+
+# list_updates <true for security updates only> <package to omit…>: prints "NAME INSTALLED VERSION"
+list_updates() {
+  local name options=(--refresh)
+  if [[ $1 == true ]]; then options+=(--security); fi
+  for name in "${@:2}"; do options+=("--exclude=$name"); done
+  simulate "${options[@]}"
+}
+
+# pending_updates <NAME=VERSION…>: prints those that are not installed in that or a later version
+pending_updates() {
+  local update newest
+  for update in "$@"; do
+    newest=$(versions_of "${update%%=*}" | tail -n 1)
+    if [[ -z $newest || $(rpm --eval "%{lua: print(rpm.vercmp('$newest', '${update#*=}'))}") == -1 ]]; then echo "$update"; fi
+  done
+}
+
+# upgrade_arguments <NAME=VERSION…>: omits new packages. dnf installs them as dependencies, and can then remove them when unused.
+upgrade_arguments() {
+  local update name
+  for update in "$@"; do
+    name=${update%%=*}
+    if [[ -n $(versions_of "$name") ]]; then echo "${name%.*}-${update#*=}.${name##*.}"; fi
+  done
+}
+
+# with_updates <function and its options> -- <NAME=VERSION…>: does nothing without a package, where dnf would upgrade all of them
+with_updates() {
+  local command=() packages
+  while [[ $1 != -- ]]; do
+    command+=("$1")
+    shift
+  done
+  mapfile -t packages < <(upgrade_arguments "${@:2}")
+  if ((${#packages[@]})); then "${command[@]}" "${packages[@]}"; fi
+}
+
+# resolve_updates <NAME=VERSION…>: prints "NAME INSTALLED VERSION" for everything that their installation would change
+resolve_updates() { with_updates simulate -- "$@"; }
+
+remove_old_kernels_command() { echo "dnf remove --oldinstallonly"; }
+
+download_updates() { with_updates dnf_upgrade -q -y --downloadonly -- "$@"; }
+
+# install_updates [NAME=VERSION…]: rpm only warns if a script fails after its package is installed.
+install_updates() {
+  local output code=0
+  output=$(with_updates dnf_upgrade -y -- "$@" 2>&1) || code=$?
+  echo "$output"
+  ((code == 0)) && [[ $output != *'scriptlet failed'* ]]
+}
+
+# update_errors <log>: a package's script prints its reason just before rpm's error.
+update_errors() { grep -m1 -B1 'scriptlet failed' "$1" || dnf_error <"$1"; }

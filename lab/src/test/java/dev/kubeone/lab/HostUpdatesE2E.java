@@ -1,0 +1,198 @@
+package dev.kubeone.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.updates.FetchUpdates;
+import dev.kubeone.steps.updates.InstallUpdates;
+import dev.kubeone.steps.updates.UpdatesReader;
+import dev.kubeone.testing.Tier;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scripts that list, download and install updates, with the real apt and dnf. */
+@OnLabHosts
+@Tag(Tier.HOSTS)
+class HostUpdatesE2E {
+    private static final String BREAKS = "test -e /var/tmp/fixed || { echo the database is locked; exit 1; }";
+    private static final String ADVISORY = """
+            <updates><update type="security" status="final" version="1"><id>LAB-1</id><title>lab</title><pkglist><collection>
+            <package name="lab-ssl" epoch="0" version="2" release="1" arch="noarch"><filename>lab-ssl.rpm</filename></package>
+            </collection></pkglist></update></updates>""";
+    private static final String LONG = "lab-a-dependency-whose-name-is-so-long-that-dnf-wraps-its-row-in-the-table";
+
+    private static LabHosts hosts;
+
+    @BeforeAll
+    static void start() {
+        hosts = new LabHosts(0, 2, "bookworm dnf");
+    }
+
+    @AfterAll
+    static void remove() {
+        hosts.close();
+    }
+
+    @Test
+    void apt() {
+        var host = hosts.worker(1);
+        var source = UpdateSource.on(hosts, host).installed("lab-ssl", "lab-tool", "lab-held", "kubelet", "lab-late");
+        hosts.onHost(host, "apt-mark hold lab-held; apt-mark auto lab-ssl");
+        source.offer("lab-security", "lab-ssl", 2, "", "")
+                .offer("updates", "lab-ssl", 3, "", "")
+                .offer("updates", "lab-new", 1, "", "")
+                .offer("updates", "lab-tool", 2, "lab-new", BREAKS)
+                .offer("updates", "lab-held", 2, "", "")
+                .offer("updates", "kubelet", 2, "", "");
+
+        assertThat(list(host, true)).containsExactly("update lab-ssl 1 3");
+        assertThat(list(host, false))
+                .containsExactly("update lab-new - 1", "update lab-ssl 1 3", "update lab-tool 1 2");
+        assertThat(install(host, "lab-tool=2").output()).contains("also need lab-new 1, which is not in the plan");
+
+        var planned = "lab-new=1 lab-ssl=3 lab-tool=2";
+        run(host, new FetchUpdates().script(""), "UPDATES='" + planned + "'").mustSucceed();
+        assertThat(source.version("lab-ssl")).isEqualTo("1");
+        source.offer("updates", "lab-late", 2, "", "").offer("updates", "lab-ssl", 4, "", "");
+        hosts.onHost(host, "apt-get -qq update; rm /srv/*/*.deb");
+        assertThat(failure(install(host, planned))).contains("the database is locked", "lab-tool");
+        assertThat(list(host, true)).contains("update lab-tool unfinished 2");
+
+        hosts.onHost(host, "touch /var/tmp/fixed");
+        install(host, planned).mustSucceed();
+        assertThat(Stream.of("lab-ssl", "lab-tool", "lab-late", "lab-held", "kubelet")
+                        .map(source::version))
+                .containsExactly("3", "2", "1", "1", "1");
+        assertThat(hosts.onHost(host, "dpkg --audit; apt-mark showauto 'lab-*'").lines())
+                .containsExactly("lab-new", "lab-ssl");
+        assertThat(install(host, planned).mustSucceed().output()).doesNotContain("kubeone: changed");
+
+        hosts.onHost(host, "echo 'deb [trusted=yes] copy:/srv/gone ./' >/etc/apt/sources.list.d/gone.list");
+        assertThat(failure(run(host, UpdatesReader.SCRIPT, "SECURITY_ONLY=false")))
+                .contains("apt-get update failed", "/srv/gone");
+    }
+
+    @Test
+    void dnf(@TempDir Path directory) {
+        var host = hosts.worker(2);
+        Stream.of("lab-ssl", "lab-tool", "lab-late", "kubelet")
+                .forEach(name -> rpm(directory, "base", name, 1, "", ""));
+        rpm(directory, "updates", "lab-ssl", 2, "", "");
+        rpm(directory, "updates", LONG, 1, "", "");
+        rpm(directory, "updates", "lab-tool", 2, "Requires: " + LONG, "%pre\n" + BREAKS);
+        rpm(directory, "updates", "kubelet", 2, "", "");
+        publish(directory, host);
+        hosts.onHost(host, """
+                rpm -i --nodeps /srv/base/noarch/*.rpm
+                rm /etc/yum.repos.d/*
+                printf '[updates]\\nname=updates\\nbaseurl=file:///srv/updates\\ngpgcheck=0\\n' >/etc/yum.repos.d/updates.repo
+                """);
+
+        assertThat(list(host, true)).containsExactly("update lab-ssl.noarch 1-1 2-1");
+        assertThat(list(host, false))
+                .containsExactly(
+                        "update " + LONG + ".noarch - 1-1",
+                        "update lab-ssl.noarch 1-1 2-1",
+                        "update lab-tool.noarch 1-1 2-1");
+        assertThat(install(host, "lab-tool.noarch=2-1").output())
+                .contains(LONG + ".noarch 1-1, which is not in the plan");
+
+        var planned = LONG + ".noarch=1-1 lab-ssl.noarch=2-1 lab-tool.noarch=2-1";
+        run(host, new FetchUpdates().script(""), "UPDATES='" + planned + "'").mustSucceed();
+        rpm(directory, "updates", "lab-late", 2, "", "");
+        rpm(directory, "updates", "lab-ssl", 3, "", "");
+        publish(directory, host);
+        hosts.onHost(host, "dnf -q makecache --refresh");
+        assertThat(failure(install(host, planned))).contains("the database is locked", "lab-tool");
+
+        hosts.onHost(host, "touch /var/tmp/fixed");
+        install(host, planned).mustSucceed();
+        assertThat(hosts.onHost(host, "rpm -q --qf '%{VERSION}' lab-ssl lab-tool lab-late kubelet"))
+                .isEqualTo("2211");
+        assertThat(install(host, planned).mustSucceed().output()).doesNotContain("kubeone: changed");
+
+        hosts.onHost(
+                host,
+                "printf '[gone]\\nname=gone\\nbaseurl=file:///srv/gone\\ngpgcheck=0\\nskip_if_unavailable=1\\n' >/etc/yum.repos.d/gone.repo");
+        assertThat(failure(run(host, UpdatesReader.SCRIPT, "SECURITY_ONLY=false")))
+                .contains("repository 'gone'");
+    }
+
+    /** The host's rpm database has no shell, so each package claims to provide it. */
+    private static void rpm(Path directory, String repository, String name, int version, String header, String script) {
+        var spec = LabCluster.write(directory.resolve("spec"), """
+                Name: %s
+                Version: %d
+                Release: 1
+                Summary: lab
+                License: Apache-2.0
+                BuildArch: noarch
+                Provides: /bin/sh
+                %s
+                %%description
+                %s
+                %%files
+                """.formatted(name, version, header, script));
+        Program.run(
+                        Map.of(),
+                        "rpmbuild",
+                        "--quiet",
+                        "-bb",
+                        "-D",
+                        "_topdir " + directory.resolve("work"),
+                        "-D",
+                        "_dbpath " + directory.resolve("work"),
+                        "-D",
+                        "_rpmdir " + directory.resolve(repository),
+                        spec.toString())
+                .mustSucceed();
+    }
+
+    private static void publish(Path directory, String host) {
+        LabCluster.write(directory.resolve("updateinfo.xml"), ADVISORY);
+        Program.run(
+                        Map.of(),
+                        "env",
+                        "-C",
+                        directory.toString(),
+                        "sh",
+                        "-ec",
+                        "createrepo_c -q updates; modifyrepo_c updateinfo.xml updates/repodata; docker cp . " + host
+                                + ":/srv")
+                .mustSucceed();
+    }
+
+    private static List<String> list(String host, boolean securityOnly) {
+        return run(host, UpdatesReader.SCRIPT, "SECURITY_ONLY=" + securityOnly)
+                .mustSucceed()
+                .output()
+                .lines()
+                .toList();
+    }
+
+    private static Program.Ended install(String host, String updates) {
+        return run(host, new InstallUpdates().script(""), "UPDATES='" + updates + "'");
+    }
+
+    private static String failure(Program.Ended ended) {
+        assertThat(ended.code()).as(ended.output()).isOne();
+        return ended.output()
+                .lines()
+                .filter(line -> line.startsWith("kubeone: failed"))
+                .reduce("", (earlier, last) -> last);
+    }
+
+    private static Program.Ended run(String host, Script script, String variables) {
+        return hosts.tryOnHost(
+                host,
+                "cat >/root/script.sh <<'END OF SCRIPT'\n" + script.text() + "\nEND OF SCRIPT\n" + variables
+                        + " bash /root/script.sh");
+    }
+}

@@ -1,0 +1,52 @@
+package dev.kubeone.manifests.rules;
+
+import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.model.manifest.CustomFile;
+import dev.kubeone.model.manifest.Hooks;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.secret.SecretHeuristics;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Rules for the hooks around a drain. */
+final class HookRules {
+    static final List<Rule> ALL = List.of(new Rule(
+            "HooksWellDefined",
+            "A hook needs a name that is unique in its list, and either a `script` without secrets or `fromCronJob`.",
+            Stream.of(Hooks.Point.values()).map(point -> "hooks." + point).toList(),
+            HookRules::wellDefined));
+
+    private HookRules() {}
+
+    private static void wellDefined(KubeOneCluster cluster, Findings findings) {
+        for (var point : Hooks.Point.values()) {
+            var hooks = cluster.hooks().at(point);
+            var names = new HashSet<String>();
+            for (var n = 0; n < hooks.size(); n++) {
+                var path = "hooks." + point + "[" + n + "]";
+                if (findings.unreadWithin(path)) {
+                    continue;
+                }
+                if (!names.add(hooks.get(n).name())) {
+                    findings.problem(path + ".name", "is already in use", "Choose another name");
+                }
+                action(hooks.get(n), path, findings);
+            }
+        }
+    }
+
+    private static void action(Hooks.Hook hook, String path, Findings findings) {
+        if (hook.script().isBlank() == hook.fromCronJob().isEmpty()) {
+            findings.problem(path, "requires exactly one of script and fromCronJob", "");
+        } else if (hook.script().indexOf(0) >= 0 || SecretHeuristics.inText(hook.script())) {
+            findings.problem(
+                    path + ".script",
+                    "contains a private key, a password in a URL, or binary data",
+                    "Write the secret to the hosts with files[].secret, and read that file in the script");
+        } else if (hook.script().getBytes(StandardCharsets.UTF_8).length > CustomFile.LARGEST) {
+            findings.problem(path + ".script", "is larger than " + CustomFile.LARGEST + " bytes", "");
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.kubeone.steps.updates;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Count;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.List;
+import java.util.Optional;
+
+/** Installs exactly the updates that the plan lists for a host. */
+public final class InstallUpdates implements HostStep<InstallUpdates.Inputs>, ScriptStep {
+
+    /** @param updates NAME=VERSION */
+    public record Inputs(List<String> updates) {}
+
+    @Override
+    public String title() {
+        return "install updates";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var updates = HostUpdates.of(view).on(host);
+        return updates.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, Count.of(updates.size(), "package"))
+                        .inputs(new Inputs(
+                                updates.stream().map(HostUpdates.Update::word).toList()))
+                        .timeoutSeconds(3600)
+                        .mayInterrupt()
+                        .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).knowing("updates").with("updates/planned.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

@@ -1,0 +1,5 @@
+/** Operating system updates and reboots. */
+@NullMarked
+package dev.kubeone.steps.updates;
+
+import org.jspecify.annotations.NullMarked;

@@ -62,7 +62,7 @@ public record BalancerFiles(KubeOneCluster manifest) {
     }
 
     /** With multicast, the file does not depend on the membership: a host that joins or leaves still hears the holder. */
-    String keepalived() {
+    String keepalived(HostConfig host) {
         var address = manifest.apiEndpoint().virtualIP();
         var routerId = Math.max(1, Integer.parseInt(address.substring(address.lastIndexOf('.') + 1)));
         return HEADER + """
@@ -77,14 +77,24 @@ public record BalancerFiles(KubeOneCluster manifest) {
                   include /etc/kubeone/endpoint/interface.conf
                   state BACKUP
                   nopreempt
-                  priority 100
+                  priority %d
                   virtual_router_id %d
                   advert_int 0.4
                   virtual_ipaddress {
                     %s/32
                   }
                 }
-                """.formatted(GROUP, routerId, address);
+                """.formatted(GROUP, priority(host.privateAddress()), routerId, address);
+    }
+
+    /**
+     * A backup waits 1.6 ms less for each step of priority. Backups with the same priority take the address at the same
+     * moment, and the one that yields resets its connections. The factor keeps neighboring addresses far apart.
+     */
+    static int priority(String address) {
+        var number =
+                address.matches("[0-9.]+") ? Integer.parseInt(address.replaceFirst(".*[.]", "")) : address.hashCode();
+        return 1 + Math.floorMod(number * 97L, 254);
     }
 
     String haproxyUnit() {

@@ -73,7 +73,7 @@ public final class ConfigureBalancer implements HostStep<ConfigureBalancer.Input
                         endpoint.virtualIP(),
                         Integer.toString(endpoint.port()),
                         files.haproxy(),
-                        files.keepalived(),
+                        files.keepalived(host.config()),
                         files.haproxyUnit(),
                         files.keepalivedUnit())
                 : new Inputs(host.family().name(), "", "", "", "", "", "");

@@ -251,7 +251,6 @@ class PatchE2E {
     @Order(6)
     void aRetryContinuesWithoutASecondReboot() {
         hosts.lab("start", hosts.controlPlane(3));
-        new HostFaults(hosts).awaitRecovery(hosts.controlPlane(3));
 
         retry().mustSucceed();
 

@@ -45,14 +45,14 @@ class ScriptsTest {
         }
     }
 
-    /** Ubuntu 22.04 and RHEL 9 have Bash 5.1, whose read can miss its timeout. Only input can then end it. */
+    /** In Bash 5.1, read can miss a short timeout. In Bash 5.2, it can leave SIGCHLD blocked, so that no child is reaped. */
     @Test
-    void noScriptPausesWithReadOnOldBash() throws IOException {
+    void noScriptPausesWithRead() throws IOException {
         for (var script : scripts()) {
             assertThat(Files.readAllLines(script))
                     .as(script.toString())
                     .filteredOn(line -> line.matches(".*\\bread -r? ?-?t (0\\.|.*<> ).*"))
-                    .allMatch(line -> line.contains("BASH_VERSINFO"));
+                    .isEmpty();
         }
     }
 

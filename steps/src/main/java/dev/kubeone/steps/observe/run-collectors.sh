@@ -41,8 +41,8 @@ stop() { kill -KILL -- "-${running[$1]}" "${running[$1]}" || true; }
 # timed out. One that hangs in the kernel survives SIGKILL and is abandoned.
 supervise() {
   local index status program
-  # Before Bash 5.2, read can miss its timeout and wait forever. Later versions are spared a process.
-  if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 502)); then sleep 0.02; else read -rt 0.02 -u "$never" || true; fi
+  # A timed read would need no process, but can hang in Bash 5.1 and leave SIGCHLD blocked in Bash 5.2.
+  sleep 0.02
   for index in "${!running[@]}"; do
     if ! kill -0 "${running[index]}"; then
       wait "${running[index]}" && status=0 || status=$?
@@ -78,7 +78,7 @@ run_collectors() {
   now=$(date +%s%N)
   echo "clock.ms=$((now / 1000000))"
   {
-    exec 9>&1 {never}<> <(:)
+    exec 9>&1
     trap 'for index in "${!running[@]}"; do stop "$index"; done; echo @' EXIT
     for next in "${!names[@]}"; do
       while saturated; do supervise; done

@@ -83,7 +83,7 @@ class PatchE2E {
     @Test
     @Order(1)
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
-    void anUpdateIsRolledOutWithoutAFailedConnectionAlthoughTheWorkerIsKilled() throws Exception {
+    void anUpdateIsRolledOutWithoutAFailedRequestAlthoughTheWorkerIsKilled() throws Exception {
         try (var ledger = new WriteLedger();
                 var probe = new ApiProbe(hosts, 10);
                 var workload = new GuardedWorkload(hosts, probe);
@@ -104,7 +104,7 @@ class PatchE2E {
                     client.await(Duration.ofMinutes(30)).mustSucceed().output());
             System.out.println(
                     probe.summary() + "; no write for " + probe.longestGap().toMillis() + " ms");
-            assertOnlyWritesOfOneElection(probe.failed());
+            assertThat(probe.failed()).isEmpty();
             assertThat(workload.looks()).isPositive();
             assertThat(workload.breaches()).isEmpty();
             ledger.assertComplete("the patch");
@@ -256,15 +256,6 @@ class PatchE2E {
 
         assertThat(hosts.names().stream().map(PatchE2E::boots)).containsExactly(1, 1, 2, 2, 2);
         cluster.assertHealthy();
-    }
-
-    /** No connection may fail. raft drops proposals while it transfers the leadership, and the API server reports their timeout. */
-    private static void assertOnlyWritesOfOneElection(List<ApiProbe.Bad> failed) {
-        assertThat(failed).allSatisfy(request -> {
-            assertThat(request.what() + ": " + request.problem()).isEqualTo("write: status 500");
-            assertThat(Duration.between(request.sent(), failed.get(0).sent()).abs())
-                    .isLessThan(Duration.ofSeconds(1));
-        });
     }
 
     private static void assertParked(Program.Ended ended, String cause, String step) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "reboot",
         description = {
-            "Reboot hosts without an outage.",
+            "Drain and reboot hosts.",
             "Control planes are drained one at a time and hand over the virtual IP and etcd's leadership. Workers "
                     + "follow in batches."
         },

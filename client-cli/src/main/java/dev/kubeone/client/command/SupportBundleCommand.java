@@ -99,7 +99,7 @@ final class SupportBundleCommand implements Callable<Integer> {
 
     private List<HostConfig> selected(KubeOneCluster cluster) {
         for (var name : hosts) {
-            if (cluster.hosts().stream().noneMatch(host -> host.isCalled(name))) {
+            if (!cluster.hasHost(name)) {
                 throw new OperatorException(
                         FailureKind.USAGE,
                         "select hosts",

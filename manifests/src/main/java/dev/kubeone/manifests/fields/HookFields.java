@@ -56,11 +56,11 @@ final class HookFields {
     static final Field<List<Hooks.Hook>> BEFORE_DRAIN =
             Field.of("beforeDrain", new ListOf<>(HOOK), "Hooks that run before the node is cordoned.");
     static final Field<List<Hooks.Hook>> AFTER_DRAIN =
-            Field.of("afterDrain", new ListOf<>(HOOK), "Hooks that run when its pods have been evicted.");
+            Field.of("afterDrain", new ListOf<>(HOOK), "Hooks that run after the node is drained.");
     static final Field<List<Hooks.Hook>> BEFORE_UNCORDON =
-            Field.of("beforeUncordon", new ListOf<>(HOOK), "Hooks that run when the work on its host is done.");
+            Field.of("beforeUncordon", new ListOf<>(HOOK), "Hooks that run before the node is uncordoned.");
     static final Field<List<Hooks.Hook>> AFTER_UNCORDON =
-            Field.of("afterUncordon", new ListOf<>(HOOK), "Hooks that run when the node accepts pods again.");
+            Field.of("afterUncordon", new ListOf<>(HOOK), "Hooks that run after the node is uncordoned.");
 
     static final Field<Hooks> HOOKS = Field.of(
             "hooks",

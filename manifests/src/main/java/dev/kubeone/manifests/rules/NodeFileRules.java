@@ -114,7 +114,7 @@ final class NodeFileRules {
         }
         file.hosts().stream()
                 .filter(name -> !name.equals(CustomFile.CONTROL_PLANE) && !name.equals(CustomFile.WORKERS))
-                .filter(name -> cluster.hosts().stream().noneMatch(host -> host.isCalled(name)))
+                .filter(name -> !cluster.hasHost(name))
                 .findFirst()
                 .ifPresent(name -> findings.problem(
                         path + ".hosts",

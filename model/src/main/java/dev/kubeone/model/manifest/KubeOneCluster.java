@@ -83,6 +83,11 @@ public record KubeOneCluster(
                 .toList();
     }
 
+    /** Whether a host has this hostname or address. */
+    public boolean hasHost(String name) {
+        return hosts().stream().anyMatch(host -> host.isCalled(name));
+    }
+
     /** Returns the control plane that initializes the cluster: the one marked as leader, otherwise the first. */
     public HostConfig leader() {
         return controlPlane.hosts().stream()

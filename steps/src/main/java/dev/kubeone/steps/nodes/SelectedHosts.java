@@ -39,7 +39,7 @@ public final class SelectedHosts implements Guard {
     public List<Blocker> blockers(ClusterView view) {
         var selection = view.options(HostSelection.class);
         var unknown = selection.hosts().stream()
-                .filter(name -> view.manifest().hosts().stream().noneMatch(host -> host.isCalled(name)))
+                .filter(name -> !view.manifest().hasHost(name))
                 .map(name -> blocker(
                         "",
                         "no host in the manifest is called " + name,

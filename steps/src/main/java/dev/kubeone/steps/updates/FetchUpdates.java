@@ -25,17 +25,13 @@ public final class FetchUpdates implements HostStep<FetchUpdates.Inputs>, Script
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        var updates = HostUpdates.of(view).on(host);
-        return updates.isEmpty()
+        var updates = HostUpdates.of(view);
+        var differences =
+                updates.on(host).stream().map(HostUpdates.Update::difference).toList();
+        return differences.isEmpty()
                 ? Optional.empty()
-                : Need.of(
-                                this,
-                                host,
-                                updates.stream()
-                                        .map(HostUpdates.Update::difference)
-                                        .toList())
-                        .inputs(new Inputs(
-                                updates.stream().map(HostUpdates.Update::word).toList()))
+                : Need.of(this, host, differences)
+                        .inputs(new Inputs(updates.pinned(host)))
                         .timeoutSeconds(3600)
                         .planned();
     }

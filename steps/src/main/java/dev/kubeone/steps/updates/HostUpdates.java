@@ -28,11 +28,6 @@ public record HostUpdates(Map<String, List<Update>> available, Map<String, Probl
         Difference difference() {
             return Difference.of(name, installed.equals("-") ? Difference.ABSENT : installed, version);
         }
-
-        /** As the scripts read it. */
-        String word() {
-            return name + "=" + version;
-        }
     }
 
     public static HostUpdates of(ClusterView view) {
@@ -41,6 +36,13 @@ public record HostUpdates(Map<String, List<Update>> available, Map<String, Probl
 
     public List<Update> on(HostView host) {
         return available.getOrDefault(host.name(), List.of());
+    }
+
+    /** Returns a host's updates as NAME=VERSION, the form that the scripts read. */
+    List<String> pinned(HostView host) {
+        return on(host).stream()
+                .map(update -> update.name() + "=" + update.version())
+                .toList();
     }
 
     /** A host whose updates are unknown is not up to date. */

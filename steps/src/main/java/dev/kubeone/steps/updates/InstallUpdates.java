@@ -26,12 +26,11 @@ public final class InstallUpdates implements HostStep<InstallUpdates.Inputs>, Sc
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        var updates = HostUpdates.of(view).on(host);
+        var updates = HostUpdates.of(view).pinned(host);
         return updates.isEmpty()
                 ? Optional.empty()
                 : Need.of(this, host, Count.of(updates.size(), "package"))
-                        .inputs(new Inputs(
-                                updates.stream().map(HostUpdates.Update::word).toList()))
+                        .inputs(new Inputs(updates))
                         .timeoutSeconds(3600)
                         .mayInterrupt()
                         .planned();

@@ -20,7 +20,8 @@ etcd_whole() { [[ -z $(unhealthy_member) ]]; }
 # new_connections <-I|-D>: clients repeat a dropped SYN, and then reach the next holder of the address.
 new_connections() { iptables -w 5 "$1" INPUT -p tcp --syn --dport "$ENDPOINT_PORT" -j DROP; }
 
-# Open connections cannot move with the address, so requests in flight get two seconds to finish.
+# Open connections cannot move with the address, so requests in flight get two seconds to finish. Waiting for all
+# connections to close is not possible, because watches stay open.
 # shellcheck disable=SC2154 # of balancer/built-in.sh
 hand_over_address() {
   local held=false
@@ -63,5 +64,6 @@ if [[ $CONTROL_PLANE == true ]]; then leave_service; fi
 echo "kubeone: rebooting"
 refusal=$(systemctl reboot 2>&1) ||
   fail --decision "systemd refused to reboot: ${refusal//$'\n'/ }" "check systemd-inhibit --list on the host, then retry"
+# The shutdown terminates this job, so the sleep only limits the wait for it.
 sleep 600
 fail --decision "the host has not shut down ten minutes after systemctl reboot" "check systemctl list-jobs on the host, then retry"

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Asks the package managers of hosts for their updates. */
+/** Queries the package managers of hosts for available updates. */
 public record UpdatesReader(Hosts hosts) {
     public static final Script SCRIPT = Script.file("updates/list-updates.sh").knowing("updates");
 

@@ -20,7 +20,7 @@ final class FailureBudget {
     }
 
     boolean covers(Stage stage, PlannedStep step, Failure why) {
-        // A hook can speak for the whole cluster, such as for its storage, so the next node must not be drained.
+        // A hook can check the whole cluster, such as its storage, so the next node must not be drained.
         if (HookSteps.isHook(step.name()) && why.kind() != FailureKind.HOST_UNREACHABLE) {
             return false;
         }

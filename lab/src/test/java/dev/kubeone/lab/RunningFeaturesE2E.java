@@ -75,6 +75,11 @@ class RunningFeaturesE2E {
             probe.assertNoneBad();
         }
         cluster.client("drift", "running").mustSucceed();
+        assertThat(onHost(
+                        1,
+                        KUBECTL + "get events -A -o name --field-selector reason=NodeNotReady,source=node-controller"))
+                .as("nodes and pods that a controller manager with stale watches has marked not ready")
+                .isEmpty();
     }
 
     /** Returns a Secret as stored by the etcd member on the given host. */

@@ -44,7 +44,7 @@ if ! await_api_server "$old"; then
   put_api_server_back
   # A kubelet ignores a changed manifest if it has not reached an API server since it started.
   respawn kube-apiserver
-  if wait_until 180 "this host's previous API server" own_api; then answers="and it responds"; else answers="but it does not respond yet"; fi
+  if await_restarted_api 180; then answers="and it responds"; else answers="but it does not respond yet"; fi
   forget_api_server
   fail --decision "the API server did not become ready with the features in the manifest; its previous configuration was restored, $answers${why:+; its log ends with: $why}" \
     "check its logs in /var/log/pods on the host, fix the files or flags, then retry"

@@ -51,7 +51,16 @@ other_api_server() { local now; now=$(api_server) && [[ -n $now && $now != "$1" 
 
 # await_api_server <pid>: waits until a process other than <pid> is running and ready.
 await_api_server() {
-  wait_until 120 "the API server to restart" other_api_server "$1" && wait_until 120 "this host's API server" own_api
+  wait_until 120 "the API server to restart" other_api_server "$1" && await_restarted_api 120
+}
+
+# restart_api_server: with the files that it reads at its start.
+restart_api_server() {
+  local old
+  old=$(api_server)
+  respawn kube-apiserver
+  await_api_server "$old" ||
+    fail "the API server on this host did not become ready after its restart" "check its logs in /var/log/pods on the host, then retry"
 }
 
 # any_ends_within <seconds>: whether a control plane certificate on this host expires within that time. CA certificates are

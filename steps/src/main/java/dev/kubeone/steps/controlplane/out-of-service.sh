@@ -49,6 +49,6 @@ withdraw_api_server() { withdraw kube-apiserver; }
 
 return_api_server() {
   return_withdrawn
-  wait_until 240 "this host's API server" own_api ||
+  await_restarted_api 240 ||
     fail "the API server on this host did not become ready" "check its log in /var/log/pods on the host, then retry"
 }

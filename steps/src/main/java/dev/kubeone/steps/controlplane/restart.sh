@@ -19,5 +19,6 @@ restart_components() {
   for name in "$@"; do
     wait_until 180 "$name to be healthy" healthy "$name" ||
       fail "$name is not healthy after its restart: $(last_error "$name")" "check its logs in /var/log/pods on the host, then retry"
+    if [[ $name == kube-apiserver ]]; then stop_stale_leader; fi
   done
 }

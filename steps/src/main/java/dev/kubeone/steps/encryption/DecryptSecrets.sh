@@ -4,7 +4,8 @@
 # Effect:  new secrets are unencrypted in etcd; after the last control plane, all are. API servers still read both forms
 
 if plain_from_now_on; then
-  restart_with_encryption
+  # The API server also reloads the file automatically, but at an unpredictable time.
+  restart_api_server
   changed "secrets are written unencrypted"
 fi
 # The marker remains until the API server runs without the key, so a resumed run rewrites the secrets again.

@@ -5,7 +5,8 @@
 # Effect:  new secrets are encrypted in etcd; after the last control plane, all are
 
 if encrypt_from_now_on; then
-  restart_with_encryption
+  # The API server also reloads the file automatically, but at an unpredictable time.
+  restart_api_server
   changed "secrets are written encrypted"
 fi
 if [[ $LAST == true ]] && rewriting_is_due; then rewrite_secrets; fi

@@ -67,15 +67,6 @@ first_from_now_on() {
   write_file "$encryption" 0600 "$(encryption_document "$key" "$1" "$name")"$'\n' as-it-is
 }
 
-# restart_with_encryption: the API server also reloads the file automatically, but at an unpredictable time.
-restart_with_encryption() {
-  local old
-  old=$(api_server)
-  respawn kube-apiserver
-  await_api_server "$old" ||
-    fail "the API server on this host did not become ready" "check its logs in /var/log/pods on the host, then retry"
-}
-
 # rewrite_secrets: a concurrent update also rewrites a secret, but the conflict fails the whole list, so this retries.
 rewrite_secrets() {
   wait_until 180 "all secrets to be rewritten" replace_secrets ||

@@ -73,6 +73,6 @@ for component in "${components[@]}"; do
   wait_until 60 "$component to restart" restarted "$component" || true
 done
 if ((${#components[@]})); then
-  wait_until 180 "this host's API server" own_api ||
+  await_restarted_api 180 ||
     fail "the API server on this host does not respond after its files were restored" "check its log under /var/log/pods"
 fi

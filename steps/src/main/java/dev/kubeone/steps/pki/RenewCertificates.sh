@@ -37,7 +37,7 @@ if ! holds_all "$pki/apiserver.crt"; then
   mv "$work/apiserver.crt" "$pki/apiserver.crt"
   changed "names in the API server certificate"
   # The API server reloads the files every minute and needs no restart.
-  if own_api; then wait_until 150 "the API server to load its new certificate" served || respawn kube-apiserver; fi
+  if own_api && ! wait_until 150 "the API server to load its new certificate" served; then restart_api_server; fi
 fi
 
 if any_ends_within "$SOON_SECONDS"; then
@@ -49,10 +49,7 @@ if any_ends_within "$SOON_SECONDS"; then
 fi
 if [[ -e $restart_due ]]; then
   # etcd reads its certificates for each connection.
-  old=$(api_server)
-  respawn kube-apiserver
-  await_api_server "$old" || fail "the API server did not become ready with its new certificates" \
-    "check its logs in /var/log/pods on the host, then retry"
+  restart_api_server
   respawn kube-controller-manager kube-scheduler
   wait_until 180 "the controller manager and the scheduler to restart" all_run kube-controller-manager kube-scheduler ||
     fail "the controller manager or the scheduler did not restart" "check their logs in /var/log/pods on the host, then retry"

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param files the files to run
  */
 public record Script(List<String> functions, List<String> files) {
-    private static final String PRELUDE = "scripts/prelude.sh";
+    static final List<String> PRELUDE = List.of("scripts/prelude.sh", "scripts/own-api.sh");
 
     public Script {
         functions = List.copyOf(functions);
@@ -75,7 +75,7 @@ public record Script(List<String> functions, List<String> files) {
 
     /** @throws IllegalStateException if a file is missing */
     public String text() {
-        return ScriptFiles.text(PRELUDE) + "\n" + withoutPrelude();
+        return new Script(joined(PRELUDE, functions), files).withoutPrelude();
     }
 
     /** For read-only scripts, which do not report changes or failures. */

@@ -171,9 +171,6 @@ spared_checks() {
   echo "${checks#,}"
 }
 
-# own_api: whether the API server on this host is ready.
-own_api() { [[ $(curl -ks --noproxy '*' --max-time 3 https://127.0.0.1:6443/readyz) == ok ]]; }
-
 # unit_does <start|restart> <unit>: fails with the unit's last log line, because systemctl only refers to the journal
 unit_does() {
   systemctl "$1" "$2" ||

@@ -138,7 +138,7 @@ class ScriptTest {
 
     /** Counts a name once per file, because one file can contain the alternatives for all families. */
     private static Stream<String> functions(Script script) {
-        return Stream.of(List.of("scripts/prelude.sh"), script.functions(), script.files())
+        return Stream.of(Script.PRELUDE, script.functions(), script.files())
                 .flatMap(List::stream)
                 .map(ScriptFiles::text)
                 .flatMap(text -> FUNCTION.matcher(text)

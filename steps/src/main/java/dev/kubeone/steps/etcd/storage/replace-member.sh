@@ -25,7 +25,7 @@ replace_member() {
     withdraw etcd
     put_files_back etcd
     return_withdrawn
-    wait_until 180 "this host's API server" own_api || why+="; the API server is not ready yet"
+    await_restarted_api 180 || why+="; the API server is not ready yet"
     fail --decision "etcd's previous configuration was restored, because with the new one $why" \
       "check its log in /var/log/pods on the host and controlPlaneComponents.etcd in the manifest, cancel this run, then run kubeone-client apply"
   fi

@@ -129,6 +129,7 @@ replace_rendered() {
   failed=$(first_unhealthy "$@")
   if [[ -n $failed ]]; then roll_back "$failed"; fi
   echo "$* are healthy"
+  stop_stale_leader
   rm -rf "$rendered"
 }
 

@@ -39,7 +39,7 @@ roll_back() {
     stop_static_pods "${others[@]}"
   fi
   place "$old_manifests" "${others[@]}"
-  wait_until 120 "the old API server" own_api || answers="which is not responding yet"
+  await_restarted_api 120 || answers="which is not responding yet"
   fail --decision "the new control plane did not start and was rolled back to the previous one (API server $(version_of kube-apiserver)), $answers: $1 is not healthy${why:+: $why}" \
     "check the pod logs in /var/log/pods on the host, fix the cause, then retry"
 }

@@ -151,8 +151,7 @@ upgrade_failed() { # <log> <failed checks>
   if grep -q 'tried to recover everything into the earlier state' "$1"; then
     rm -f "$1"
     put_files_back kube-apiserver kube-controller-manager kube-scheduler
-    wait_until 120 "the old API server" own_api || true
-    if own_api; then answers="which is responding"; else answers="which is not responding yet"; fi
+    if await_restarted_api 120; then answers="which is responding"; else answers="which is not responding yet"; fi
     fail --decision "the new control plane did not start; kubeadm rolled back to the previous one (API server $(version_of kube-apiserver)), $answers: $(sed -E 's/^.*error( execution phase [a-z/-]+)?:? *//' <<<"$failed")" \
       "check the pod logs in /var/log/pods on the host, fix the cause, then retry"
   fi

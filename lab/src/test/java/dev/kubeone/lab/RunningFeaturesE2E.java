@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.testing.Tier;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -68,6 +69,7 @@ class RunningFeaturesE2E {
 
     private static void apply(String features) {
         var manifest = cluster.write("running", hosts + features);
+        var before = markedNotReady();
         try (var probe = new ApiProbe(cluster.hosts(), 10)) {
             var ended = cluster.client("apply", "-y", "-m", manifest.toString()).mustSucceed();
             System.out.println(ended.output());
@@ -75,11 +77,14 @@ class RunningFeaturesE2E {
             probe.assertNoneBad();
         }
         cluster.client("drift", "running").mustSucceed();
-        assertThat(onHost(
-                        1,
-                        KUBECTL + "get events -A -o name --field-selector reason=NodeNotReady,source=node-controller"))
-                .as("nodes and pods that a controller manager with stale watches has marked not ready")
-                .isEmpty();
+        assertThat(markedNotReady())
+                .as("a controller manager with stale watches marks nodes and pods not ready")
+                .isSubsetOf(before);
+    }
+
+    private static List<String> markedNotReady() {
+        var events = "get events -A -o name --field-selector reason=NodeNotReady,source=node-controller";
+        return onHost(1, KUBECTL + events).lines().toList();
     }
 
     /** Returns a Secret as stored by the etcd member on the given host. */

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * @param key the base64-encoded SSH public key
  * @param namespaces patterns ({@code *} and {@code ?}) for the namespaces that the key can sign; empty allows all
  */
-record AllowedSigner(String principal, String key, List<String> namespaces, Instant after, Instant before) {
+record AllowedSigner(
+        String principal, String key, List<String> namespaces, Instant after, Instant before, SignerLimits limits) {
     private static final Pattern LINE = Pattern.compile(
             "(?<who>\\S+)\\s+(?:(?<options>(?:[a-zA-Z-]+(?:=\"[^\"]*\")?,?)+)\\s+)?(?<type>\\S+)\\s+(?<key>[A-Za-z0-9+/=]+)(?:\\s.*)?");
     private static final Pattern OPTION = Pattern.compile("(?<name>[a-zA-Z-]+)(?:=\"(?<value>[^\"]*)\")?,?");
@@ -31,7 +32,8 @@ record AllowedSigner(String principal, String key, List<String> namespaces, Inst
             throw new IllegalArgumentException(
                     "the key is of type " + parts.group("type") + "; only " + SshSignature.KEY_TYPE + " is supported");
         }
-        var signer = new AllowedSigner(parts.group("who"), parts.group("key"), List.of(), Instant.MIN, Instant.MAX);
+        var signer = new AllowedSigner(
+                parts.group("who"), parts.group("key"), List.of(), Instant.MIN, Instant.MAX, SignerLimits.NONE);
         return parts.group("options") == null ? signer : signer.limited(parts.group("options"));
     }
 
@@ -51,6 +53,9 @@ record AllowedSigner(String principal, String key, List<String> namespaces, Inst
         while (each.find()) {
             limited = limited.with(each.group("name"), each.group("value"));
         }
+        if (limited.limits.clusters().isEmpty() && !limited.limits.equals(SignerLimits.NONE)) {
+            throw new IllegalArgumentException("the options hosts and references require the option clusters");
+        }
         return limited;
     }
 
@@ -59,10 +64,10 @@ record AllowedSigner(String principal, String key, List<String> namespaces, Inst
             throw new IllegalArgumentException("option " + option + " is not supported");
         }
         return switch (option) {
-            case "namespaces" -> new AllowedSigner(principal, key, List.of(value.split(",")), after, before);
-            case "valid-after" -> new AllowedSigner(principal, key, namespaces, moment(value), before);
-            case "valid-before" -> new AllowedSigner(principal, key, namespaces, after, moment(value));
-            default -> throw new IllegalArgumentException("option " + option + " is not supported");
+            case "namespaces" -> new AllowedSigner(principal, key, List.of(value.split(",")), after, before, limits);
+            case "valid-after" -> new AllowedSigner(principal, key, namespaces, moment(value), before, limits);
+            case "valid-before" -> new AllowedSigner(principal, key, namespaces, after, moment(value), limits);
+            default -> new AllowedSigner(principal, key, namespaces, after, before, limits.with(option, value));
         };
     }
 
@@ -78,7 +83,7 @@ record AllowedSigner(String principal, String key, List<String> namespaces, Inst
                 .toInstant();
     }
 
-    private static boolean matches(String pattern, String namespace) {
+    static boolean matches(String pattern, String name) {
         var regex = new StringBuilder();
         for (var letter : pattern.split("")) {
             regex.append(
@@ -88,6 +93,6 @@ record AllowedSigner(String principal, String key, List<String> namespaces, Inst
                         default -> Pattern.quote(letter);
                     });
         }
-        return namespace.matches(regex.toString());
+        return name.matches(regex.toString());
     }
 }

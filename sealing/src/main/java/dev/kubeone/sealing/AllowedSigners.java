@@ -7,11 +7,12 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Verifies signatures against an allowed signers file (see ALLOWED SIGNERS in ssh-keygen(1)), which is reloaded when it
- * changes. Supports the {@code namespaces}, {@code valid-after} and {@code valid-before} options. Certificate
- * authorities are not supported.
+ * changes. Supports the {@code namespaces}, {@code valid-after} and {@code valid-before} options, and {@link SignerLimits}.
+ * Certificate authorities are not supported.
  */
 public final class AllowedSigners {
     private final Path file;
@@ -20,6 +21,12 @@ public final class AllowedSigners {
 
     private AllowedSigners(Path file) {
         this.file = file;
+    }
+
+    /** What a request needs of a signer that has limits. */
+    public interface Need {
+        /** Returns what the limits do not permit, as a verb phrase. */
+        Optional<String> beyond(SignerLimits limits);
     }
 
     /** @throws SealingException if the file cannot be read or has an invalid line */
@@ -35,7 +42,7 @@ public final class AllowedSigners {
      * @param namespace the required signature namespace
      * @throws UntrustedException if the namespace differs, the signature is invalid, or the signer is not authorized
      */
-    public String principal(String namespace, byte[] message, String signature, Instant now) {
+    public String principal(String namespace, byte[] message, String signature, Instant now, Need need) {
         var parsed = SshSignature.parse(signature);
         if (!parsed.namespace().equals(namespace)) {
             throw new UntrustedException("the signature is for " + parsed.namespace() + ", not for " + namespace);
@@ -43,7 +50,7 @@ public final class AllowedSigners {
         if (!parsed.matches(message)) {
             throw new UntrustedException("the signature does not match because the signed content was modified");
         }
-        return allowed(namespace, parsed, now);
+        return allowed(namespace, parsed, now, need);
     }
 
     /**
@@ -51,23 +58,32 @@ public final class AllowedSigners {
      *
      * @throws UntrustedException if the key is not authorized
      */
-    public void requireAllowed(String namespace, String signature, Instant now) {
-        allowed(namespace, SshSignature.parse(signature), now);
+    public void requireAllowed(String namespace, String signature, Instant now, Need need) {
+        allowed(namespace, SshSignature.parse(signature), now, need);
     }
 
-    private String allowed(String namespace, SshSignature parsed, Instant now) {
+    private String allowed(String namespace, SshSignature parsed, Instant now, Need need) {
         var fingerprint = SshSignature.fingerprint(parsed.publicKey());
         var named =
                 signers().stream().filter(one -> one.has(parsed.publicKey())).toList();
         if (named.isEmpty()) {
             throw new UntrustedException("key " + fingerprint + " is not among the allowed signers");
         }
-        return named.stream()
-                .filter(one -> one.allows(namespace, now))
-                .findFirst()
-                .map(AllowedSigner::principal)
-                .orElseThrow(() -> new UntrustedException("key " + fingerprint + " of "
-                        + named.get(0).principal() + " is not currently authorized for " + namespace));
+        var refusal = "is not currently authorized for " + namespace;
+        for (var signer : named) {
+            if (signer.allows(namespace, now)) {
+                var excess = signer.limits().equals(SignerLimits.NONE)
+                        ? Optional.<String>empty()
+                        : need.beyond(signer.limits());
+                if (excess.isEmpty()) {
+                    return signer.principal();
+                }
+                refusal = "is limited to the clusters "
+                        + String.join(", ", signer.limits().clusters()) + ", and may not " + excess.get();
+            }
+        }
+        throw new UntrustedException(
+                "key " + fingerprint + " of " + named.get(0).principal() + " " + refusal);
     }
 
     private synchronized List<AllowedSigner> signers() {

@@ -21,7 +21,7 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * The key pair for which clients seal secrets, stored in a directory on the worker. {@code worker-key.json} is the
  * current key. Files named {@code worker-key.NAME.json} are previous keys, which are never used to seal new values. All
- * workers in a namespace need the same files.
+ * workers of a task queue need the same files.
  */
 public final class WorkerKey {
     /** The encryption context for manifest secrets. */
@@ -84,7 +84,7 @@ public final class WorkerKey {
      * @throws SealingException if none of the keys can decrypt it
      */
     public String open(String sealed) {
-        return new String(open(sealed, PURPOSE), UTF_8);
+        return ClusterSecrets.open(this::open, sealed);
     }
 
     /** Like {@link #open(String)}, for a value that was sealed with another context. */

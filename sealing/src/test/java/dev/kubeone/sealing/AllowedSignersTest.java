@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests signatures and key files against ssh-keygen where possible. */
 class AllowedSignersTest {
+    private static final AllowedSigners.Need ANYTHING = limits -> Optional.of("do this");
     private static final byte[] MESSAGE = "start cluster/demo".getBytes(UTF_8);
     private static final Instant NOW = Instant.parse("2026-12-01T05:00:00Z");
     private static final String OPERATE = "kubeone:operate";
@@ -94,7 +96,8 @@ class AllowedSignersTest {
         allow("bob " + Files.readString(folder.resolve("other.pub")));
         var armored = Files.readString(folder.resolve("message.sig"));
         var signature = armored.replaceAll("-----[A-Z ]+-----", "").replaceAll("\\s", "");
-        assertThat(signers().principal(OPERATE, MESSAGE, signature, NOW)).isEqualTo("bob");
+        assertThat(signers().principal(OPERATE, MESSAGE, signature, NOW, ANYTHING))
+                .isEqualTo("bob");
     }
 
     @Test
@@ -118,7 +121,7 @@ class AllowedSignersTest {
     @Test
     void aPatternNamesSeveralNamespaces() throws IOException {
         allow("alice namespaces=\"git,kubeone:*\" " + key.publicLine() + " a comment");
-        assertThat(signers().principal(OPERATE, MESSAGE, key.sign(OPERATE, MESSAGE), NOW))
+        assertThat(signers().principal(OPERATE, MESSAGE, key.sign(OPERATE, MESSAGE), NOW, ANYTHING))
                 .isEqualTo("alice");
     }
 
@@ -131,10 +134,15 @@ class AllowedSignersTest {
     @Test
     void enforcesValidityPeriod() throws IOException {
         allow("alice valid-after=\"20261201Z\",valid-before=\"20261202Z\" " + key.publicLine());
-        assertThat(signers().principal(OPERATE, MESSAGE, key.sign(OPERATE, MESSAGE), NOW))
+        assertThat(signers().principal(OPERATE, MESSAGE, key.sign(OPERATE, MESSAGE), NOW, ANYTHING))
                 .isEqualTo("alice");
         assertThatThrownBy(() -> signers()
-                        .principal(OPERATE, MESSAGE, key.sign(OPERATE, MESSAGE), Instant.parse("2026-12-02T00:00:00Z")))
+                        .principal(
+                                OPERATE,
+                                MESSAGE,
+                                key.sign(OPERATE, MESSAGE),
+                                Instant.parse("2026-12-02T00:00:00Z"),
+                                ANYTHING))
                 .isInstanceOf(UntrustedException.class);
     }
 
@@ -142,7 +150,7 @@ class AllowedSignersTest {
     void refusesBadSignature() throws IOException {
         allow("alice " + key.publicLine());
         for (var rubbish : List.of("", "AAAA", "!", Base64.getEncoder().encodeToString("SSHSIG".getBytes(UTF_8)))) {
-            assertThatThrownBy(() -> signers().principal(OPERATE, MESSAGE, rubbish, NOW))
+            assertThatThrownBy(() -> signers().principal(OPERATE, MESSAGE, rubbish, NOW, ANYTHING))
                     .as(rubbish)
                     .isInstanceOf(UntrustedException.class);
         }
@@ -169,12 +177,12 @@ class AllowedSignersTest {
         var signers = signers();
         allow("# alice has left");
         Files.setLastModifiedTime(folder.resolve("allowed_signers"), FileTime.from(NOW));
-        assertThatThrownBy(() -> signers.principal(OPERATE, MESSAGE, key.sign(OPERATE, MESSAGE), NOW))
+        assertThatThrownBy(() -> signers.principal(OPERATE, MESSAGE, key.sign(OPERATE, MESSAGE), NOW, ANYTHING))
                 .hasMessageContaining("is not among the allowed signers");
     }
 
     private void assertRefused(String namespace, byte[] message, String why) {
-        assertThatThrownBy(() -> signers().principal(namespace, message, key.sign(OPERATE, MESSAGE), NOW))
+        assertThatThrownBy(() -> signers().principal(namespace, message, key.sign(OPERATE, MESSAGE), NOW, ANYTHING))
                 .isInstanceOf(UntrustedException.class)
                 .hasMessageContaining(why);
     }

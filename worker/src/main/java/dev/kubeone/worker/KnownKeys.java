@@ -4,6 +4,7 @@ import dev.kubeone.sealing.AllowedSigners;
 import dev.kubeone.sealing.SealingException;
 import dev.kubeone.sealing.UntrustedException;
 import dev.kubeone.workflows.trust.NotProvenException;
+import dev.kubeone.workflows.trust.Reach;
 import dev.kubeone.workflows.trust.Signatures;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -12,17 +13,28 @@ import java.time.Clock;
 final class KnownKeys implements Signatures {
     private final AllowedSigners signers;
     private final Clock clock;
+    private final Reach reach;
 
     /** @throws SealingException if the file cannot be read or contains an invalid line */
     KnownKeys(Path file, Clock clock) {
-        this.signers = AllowedSigners.in(file);
+        this(AllowedSigners.in(file), clock, Reach.EVERYTHING);
+    }
+
+    private KnownKeys(AllowedSigners signers, Clock clock, Reach reach) {
+        this.signers = signers;
         this.clock = clock;
+        this.reach = reach;
+    }
+
+    @Override
+    public Signatures about(Reach other) {
+        return new KnownKeys(signers, clock, other);
     }
 
     @Override
     public String principal(String namespace, byte[] text, String signature) {
         try {
-            return signers.principal(namespace, text, signature, clock.instant());
+            return signers.principal(namespace, text, signature, clock.instant(), new RequestNeeds(reach));
         } catch (UntrustedException | SealingException why) {
             throw new NotProvenException(String.valueOf(why.getMessage()), why);
         }
@@ -31,7 +43,7 @@ final class KnownKeys implements Signatures {
     @Override
     public void requireAllowed(String namespace, String signature) {
         try {
-            signers.requireAllowed(namespace, signature, clock.instant());
+            signers.requireAllowed(namespace, signature, clock.instant(), new RequestNeeds(reach));
         } catch (UntrustedException | SealingException why) {
             throw new NotProvenException(String.valueOf(why.getMessage()), why);
         }

@@ -3,6 +3,7 @@ package dev.kubeone.worker;
 import dev.kubeone.activities.access.AccessActivitiesImpl;
 import dev.kubeone.activities.backup.BackupActivitiesImpl;
 import dev.kubeone.activities.etcd.EtcdActivitiesImpl;
+import dev.kubeone.activities.fleet.FleetActivitiesImpl;
 import dev.kubeone.activities.kubernetes.TunnelledApis;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.notices.Webhook;
@@ -40,7 +41,6 @@ import dev.kubeone.workflows.connection.RpcDeadlines;
 import dev.kubeone.workflows.connection.ServerProfile;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.connection.WorkerSetup;
-import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.lock.DefragmentLock;
 import dev.kubeone.workflows.payloads.UnneededPayloads;
 import dev.kubeone.workflows.schedules.ScheduleActivitiesImpl;
@@ -129,7 +129,7 @@ final class Wiring implements AutoCloseable {
                 monitoring.map(all -> all.measured(server)).orElse(server), RpcDeadlines.WORKER);
         connection.registerRunAttributes();
         var presence = WorkerLiveness.in(config.state().resolve("workers"));
-        var lost = new LostActivities(connection, Names.taskQueue(config.simulated()), presence);
+        var lost = new LostActivities(connection, config.taskQueue(), presence);
         if (!connection.isTestServer()) {
             lost.start();
         }
@@ -139,7 +139,7 @@ final class Wiring implements AutoCloseable {
         var defragmentLock = new DefragmentLock(connection.client(), DefragmentLock.WAIT);
         var factory = WorkerSetup.newFactory(
                 connection.client(presence.identity()),
-                Names.taskQueue(config.simulated()),
+                config.taskQueue(),
                 deployment(config),
                 // The first interceptor is the outermost.
                 Stream.<Optional<? extends WorkerInterceptor>>of(
@@ -152,6 +152,7 @@ final class Wiring implements AutoCloseable {
                         .toList(),
                 look,
                 new AccessActivitiesImpl(services.hosts(), services.apis(), backups, Clock.systemUTC()),
+                new FleetActivitiesImpl(connection.client(), services.hosts(), services.apis(), Clock.systemUTC()),
                 new BackupActivitiesImpl(services.hosts(), backups, key),
                 new EtcdActivitiesImpl(services.hosts()),
                 new SupportActivitiesImpl(services.hosts(), logs, secrets),
@@ -169,11 +170,11 @@ final class Wiring implements AutoCloseable {
         if (!connection.isTestServer()) {
             var unused = tending.scheduleWithFixedDelay(this::tend, 1, TimeUnit.DAYS.toMinutes(1), TimeUnit.MINUTES);
         }
-        monitoring.ifPresent(all -> all.start(connection, factory, Names.taskQueue(config.simulated()), services));
+        monitoring.ifPresent(all -> all.start(connection, factory, config.taskQueue(), services));
         LOG.info(
                 "worker {} is polling task queue {} in namespace {} at {}{}",
                 Version.current(),
-                Names.taskQueue(config.simulated()),
+                config.taskQueue(),
                 connection.namespace(),
                 connection.address(),
                 config.simulated() ? "; its hosts are SIMULATED" : "");
@@ -182,7 +183,7 @@ final class Wiring implements AutoCloseable {
                         "build {} receives new runs once it is the current version. To set it, run: temporal worker"
                                 + " deployment set-current-version --deployment-name {} --build-id {}",
                         build,
-                        Names.taskQueue(config.simulated()),
+                        config.taskQueue(),
                         build));
         NativeHelm.whyNot()
                 .ifPresent(why -> LOG.warn("{}; components, addons with templates and Helm releases need it", why));
@@ -229,7 +230,11 @@ final class Wiring implements AutoCloseable {
             Optional<Signatures> signatures, WorkerConfig config, TemporalConnection connection, WorkerKey key) {
         return signatures
                 .map(known -> RequestCheck.by(
-                        known, new UsedNonces(config.state().resolve("requests")), key::codes, connection.client()))
+                        known,
+                        new UsedNonces(config.state().resolve("requests")),
+                        key::codes,
+                        connection.client(),
+                        config.site()))
                 .orElseGet(RequestCheck::none);
     }
 
@@ -249,7 +254,7 @@ final class Wiring implements AutoCloseable {
         return config.buildId()
                 .map(build -> WorkerDeploymentOptions.newBuilder()
                         .setUseVersioning(true)
-                        .setVersion(new WorkerDeploymentVersion(Names.taskQueue(config.simulated()), build))
+                        .setVersion(new WorkerDeploymentVersion(config.taskQueue(), build))
                         // A run finishes on the build that it started on.
                         .setDefaultVersioningBehavior(VersioningBehavior.PINNED)
                         .build());

@@ -1,6 +1,7 @@
 package dev.kubeone.worker;
 
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.workflows.contract.Names;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The worker's configuration, read from environment variables.
  *
  * @param simulated KUBEONE_HOSTS=simulated: use simulated hosts, stored in the state directory
+ * @param site KUBEONE_SITE: the site whose clusters the worker manages, or "" for those without one
  * @param state KUBEONE_STATE: the directory for run logs and simulated hosts; default {@code $XDG_STATE_HOME/kubeone}
  * @param keys KUBEONE_KEYS: the directory with the key pair for sealed secrets; defaults to the state directory
  * @param knownHosts KUBEONE_KNOWN_HOSTS: the file with accepted host keys; default {@code ~/.ssh/known_hosts}
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 record WorkerConfig(
         boolean simulated,
+        String site,
         Path state,
         Path keys,
         Path knownHosts,
@@ -52,6 +55,7 @@ record WorkerConfig(
         var state = Path.of(environment.getOrDefault("KUBEONE_STATE", stateHome + "/kubeone"));
         return new WorkerConfig(
                 choice(environment, "KUBEONE_HOSTS", "real", "simulated").equals("simulated"),
+                site(environment),
                 state,
                 Path.of(environment.getOrDefault("KUBEONE_KEYS", state.toString())),
                 Path.of(environment.getOrDefault(
@@ -67,6 +71,18 @@ record WorkerConfig(
                 SnapshotConfig.from(environment, state),
                 monitoring(environment),
                 speed(environment));
+    }
+
+    String taskQueue() {
+        return Names.atSite(Names.taskQueue(simulated), site);
+    }
+
+    private static String site(Map<String, String> environment) {
+        var site = environment.getOrDefault("KUBEONE_SITE", "");
+        if (!site.matches("([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?")) {
+            throw wrong("KUBEONE_SITE", site, "a name of at most 63 lowercase letters, digits and -", null);
+        }
+        return site;
     }
 
     /** Without signatures, any user who can connect to the local server could run commands as root. */

@@ -1,9 +1,11 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.dialogue.BackupDialogue;
+import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.text.BackupText;
 import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -165,12 +167,20 @@ final class BackupCommand implements Runnable {
     int importFile(
             @Parameters(paramLabel = "FILE", description = "Archive file.") String file,
             @Mixin BackupKeyOption key,
+            @Option(
+                            names = "--site",
+                            paramLabel = "NAME",
+                            description =
+                                    "Site whose store gets the backup. Default: that of the cluster's latest run.")
+                    @Nullable
+                    String site,
             @Mixin OutputOption output) {
         var archive = key.archive(file, root.around());
         // Reports a wrong key before a local server is started.
-        archive.backup();
+        var cluster = archive.backup().cluster();
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            return new BackupDialogue(output.screen(root), server).importFile(archive);
+            var workers = server.at(site == null ? new Runs(server).siteOf(cluster) : site);
+            return new BackupDialogue(output.screen(root), workers).importFile(archive);
         }
     }
 

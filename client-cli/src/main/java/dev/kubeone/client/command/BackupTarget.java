@@ -1,6 +1,7 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.run.Kubeconfigs;
+import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -24,9 +25,11 @@ final class BackupTarget {
     /** @param named the positional cluster name, or "" */
     int withName(RootCommand root, String named, ToIntBiFunction<String, Server> action) {
         var given = name(named);
-        var name = given.isEmpty() ? manifest.read(root.around()).manifest().name() : given;
+        var read = given.isEmpty() ? manifest.read(root.around()).manifest() : null;
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            return action.applyAsInt(name, server);
+            return read == null
+                    ? action.applyAsInt(given, server.at(new Runs(server).siteOf(given)))
+                    : action.applyAsInt(read.name(), server.at(read.site()));
         }
     }
 
@@ -40,7 +43,7 @@ final class BackupTarget {
                     ? new Kubeconfigs(server).manifestOf(name)
                     : ManifestOption.sealed(loaded, "", server, root.around()).manifest();
             hostKeys.confirm(found, server, root.around());
-            return action.applyAsInt(found, server);
+            return action.applyAsInt(found, server.at(found.site()));
         }
     }
 

@@ -49,7 +49,12 @@ final class ClusterOption {
 
     /** Returns the manifest to send. As in a run, a local worker gets the caller's variables, such as a passphrase. */
     static KubeOneCluster forWorker(ManifestFile loaded, Server server, ConsoleContext around) {
-        return (server.local() ? loaded.sealed(around.environment(), () -> WorkerKeys.ask(server)) : loaded).manifest();
+        return (server.local()
+                        ? loaded.sealed(
+                                around.environment(),
+                                () -> WorkerKeys.ask(server.at(loaded.manifest().site())))
+                        : loaded)
+                .manifest();
     }
 
     ManifestFile read(ConsoleContext around) {

@@ -30,6 +30,7 @@ final class Commands {
         ALL.put("start-install", StartInstallCommand::new);
         ALL.put("start-upgrade", StartUpgradeCommand::new);
         ALL.put("start-reset", StartResetCommand::new);
+        ALL.put("fleet", FleetCommand::new);
         ALL.put("single-node", SingleNodeCommand::new);
 
         heading("Cluster maintenance");

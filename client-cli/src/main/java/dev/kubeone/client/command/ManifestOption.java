@@ -8,6 +8,7 @@ import dev.kubeone.client.run.WorkerKeys;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.terraform.TerraformSource;
 import dev.kubeone.manifests.credentials.CredentialsFile;
+import dev.kubeone.manifests.fields.FleetFields;
 import dev.kubeone.manifests.terraform.TerraformFile;
 import java.util.Map;
 import picocli.CommandLine.Option;
@@ -44,6 +45,16 @@ final class ManifestOption {
             description = "Worker public key used to seal secrets in the manifest. Default: KUBEONE_WORKER_KEY, or the "
                     + "key returned by the worker.")
     private String workerKey;
+
+    /** The same as these flags would select. */
+    static ManifestOption of(FleetFields.Member member) {
+        var option = new ManifestOption();
+        option.file = member.manifest();
+        option.terraform = member.terraform();
+        option.credentials = member.credentials();
+        option.workerKey = member.workerKey();
+        return option;
+    }
 
     String file() {
         return file;
@@ -94,7 +105,7 @@ final class ManifestOption {
         return loaded.sealed(
                 server.local() ? around.environment() : Map.of(),
                 () -> named.isEmpty()
-                        ? WorkerKeys.ask(server)
+                        ? WorkerKeys.ask(server.at(loaded.manifest().site()))
                         : WorkerKeys.read(around.directory().resolve(named)));
     }
 }

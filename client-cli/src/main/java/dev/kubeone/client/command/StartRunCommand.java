@@ -79,7 +79,11 @@ abstract class StartRunCommand implements Callable<Integer> {
         }
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
             hostKeys.confirm(file.manifest(), server, root.around());
-            return carryOut(dialogue, screen, manifest.sealed(file, server, root.around()), server);
+            return carryOut(
+                    dialogue,
+                    screen,
+                    manifest.sealed(file, server, root.around()),
+                    server.at(file.manifest().site()));
         }
     }
 

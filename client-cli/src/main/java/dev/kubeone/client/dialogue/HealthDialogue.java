@@ -5,6 +5,7 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.HealthText;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.health.ClusterHealth;
+import dev.kubeone.model.health.Health;
 import dev.kubeone.model.health.HealthRequest;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.workflows.trust.WorkflowTypes;
@@ -23,7 +24,11 @@ public final class HealthDialogue {
                         server, WorkflowTypes.HEALTH, "check health", manifest.name(), new HealthRequest(manifest))
                 .result(ClusterHealth.class);
         screen.answer(health, new HealthText(health, screen.nowMs(), screen.all()).lines(screen.ink()));
-        return switch (health.health()) {
+        return exitCode(health.health());
+    }
+
+    static int exitCode(Health health) {
+        return switch (health) {
             case HEALTHY -> 0;
             case UNHEALTHY -> FailureKind.RUNTIME.exitCode();
             case UNKNOWN -> FailureKind.HOST_UNREACHABLE.exitCode();

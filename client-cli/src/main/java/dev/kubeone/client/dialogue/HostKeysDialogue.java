@@ -33,15 +33,19 @@ public final class HostKeysDialogue {
         var hosts = manifest.hosts().stream()
                 .filter(host -> !host.local() && !pinned(host))
                 .toList();
-        var simulated = server.taskQueue().equals(Names.SIMULATED_TASK_QUEUE);
+        var simulated = Names.sameHosts(server.taskQueue(), Names.SIMULATED_TASK_QUEUE);
         if (hosts.isEmpty() || simulated || !(accepted || around.inputIsTerminal())) {
             return;
         }
+        if (!accepted && server.at(manifest.site()).siteIsOffline()) {
+            // The run waits for the site, and then reports unknown keys itself.
+            return;
+        }
         // The hosts behind a bastion can be reached only after its key is recorded.
-        var answer = send(server, manifest.name(), new HostKeysRequest(hosts, List.of()));
+        var answer = send(server.at(manifest.site()), manifest.name(), new HostKeysRequest(hosts, List.of()));
         while (!answer.keys().isEmpty()) {
             confirm(answer);
-            answer = send(server, manifest.name(), new HostKeysRequest(hosts, answer.keys()));
+            answer = send(server.at(manifest.site()), manifest.name(), new HostKeysRequest(hosts, answer.keys()));
         }
     }
 

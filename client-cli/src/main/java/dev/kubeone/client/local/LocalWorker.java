@@ -3,11 +3,11 @@ package dev.kubeone.client.local;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.Pause;
 import dev.kubeone.client.server.HostKind;
-import dev.kubeone.client.server.Pollers;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.workflows.connection.Pollers;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +23,7 @@ final class LocalWorker {
             "TEMPORAL_CONFIG_FILE",
             "TEMPORAL_API_KEY",
             "TEMPORAL_TLS",
+            "KUBEONE_SITE",
             "KUBEONE_PAYLOADS_ENDPOINT",
             "KUBEONE_PAYLOADS_PATH_STYLE",
             "KUBEONE_PAYLOADS_ENCRYPTION");

@@ -1,14 +1,11 @@
 package dev.kubeone.client.manifest;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.sealing.Sealer;
+import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.SealingException;
-import dev.kubeone.sealing.WorkerKey;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -31,13 +28,13 @@ final class InlineSecrets {
         return count == 0;
     }
 
-    KubeOneCluster sealed(String publicKeyset) {
-        return manifest.apply(secret -> seal(publicKeyset, secret));
+    KubeOneCluster sealed(UnaryOperator<String> sealer) {
+        return manifest.apply(sealer);
     }
 
-    static String seal(String publicKeyset, String secret) {
+    static String seal(String publicKeyset, String cluster, String secret) {
         try {
-            return Sealer.seal(publicKeyset, secret.getBytes(UTF_8), WorkerKey.PURPOSE);
+            return ClusterSecrets.seal(publicKeyset, cluster, secret);
         } catch (SealingException cause) {
             throw new OperatorException(
                     new Failure(

@@ -6,6 +6,7 @@ import dev.kubeone.model.messages.FileBundle;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A validated manifest with the files and secrets that it references.
@@ -38,9 +39,10 @@ public record ManifestFile(
             return new ManifestFile(outgoing.escaped(manifest), files, warnings, secrets, credentials);
         }
         var key = publicKeyset.get();
+        UnaryOperator<String> sealer = secret -> InlineSecrets.seal(key, manifest.name(), secret);
         return new ManifestFile(
-                outgoing.sealed(outgoing.escaped(secrets.none() ? manifest : secrets.sealed(key)), key),
-                files.withCredentials(credentials.sealed(key)),
+                outgoing.sealed(outgoing.escaped(secrets.none() ? manifest : secrets.sealed(sealer)), sealer),
+                files.withCredentials(credentials.sealed(sealer)),
                 warnings,
                 InlineSecrets.NONE,
                 ProviderSecrets.NONE);

@@ -8,6 +8,11 @@ import java.util.stream.Collectors;
 public final class ManifestRefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** Combines the refusals of several files. */
+    public ManifestRefusedException(List<ManifestRefusedException> refusals) {
+        super(refusals.stream().map(Throwable::getMessage).collect(Collectors.joining("\n")));
+    }
+
     public ManifestRefusedException(String file, List<Problem> problems, List<String> warnings) {
         super(problems.stream().map(Problem::text).collect(Collectors.joining("\n"))
                 + "\n"

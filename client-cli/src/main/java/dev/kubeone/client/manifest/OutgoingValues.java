@@ -11,6 +11,7 @@ import dev.kubeone.model.secret.ManifestValues.Found;
 import dev.kubeone.model.secret.WorkerSecrets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Prepares the values of a manifest for the worker.
@@ -35,12 +36,9 @@ record OutgoingValues(Map<String, String> variables) {
     }
 
     /** Replaces each reference to one of the variables with its sealed value. */
-    KubeOneCluster sealed(KubeOneCluster manifest, String publicKeyset) {
+    KubeOneCluster sealed(KubeOneCluster manifest, UnaryOperator<String> sealer) {
         return ManifestValues.replaced(
-                manifest,
-                found -> variable(found)
-                        .map(value -> InlineSecrets.seal(publicKeyset, value))
-                        .orElse(found.written()));
+                manifest, found -> variable(found).map(sealer).orElse(found.written()));
     }
 
     /** A variable that the local worker would refuse remains a reference, so that the plan reports it. */

@@ -1,7 +1,5 @@
 package dev.kubeone.client.manifest;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.client.console.ConsoleContext;
@@ -12,10 +10,9 @@ import dev.kubeone.manifests.credentials.Credentials;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.sealing.Sealer;
-import dev.kubeone.sealing.WorkerKey;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** Credentials found on this machine, keyed by consumer. {@code toString} never includes a value. */
 final class ProviderSecrets {
@@ -81,11 +78,9 @@ final class ProviderSecrets {
         return values.isEmpty();
     }
 
-    /** Seals each value with the worker's public keyset. */
-    Map<String, String> sealed(String publicKeyset) {
+    Map<String, String> sealed(UnaryOperator<String> sealer) {
         var references = new TreeMap<String, String>();
-        values.forEach((user, secret) ->
-                references.put(user, Sealer.seal(publicKeyset, secret.getBytes(UTF_8), WorkerKey.PURPOSE)));
+        values.forEach((user, secret) -> references.put(user, sealer.apply(secret)));
         return references;
     }
 

@@ -28,7 +28,8 @@ public final class BackupSchedules {
     /** Creates the cluster's schedule, or replaces its settings. */
     public BackupScheduleView set(ScheduledBackup request, ScheduleTimes times) {
         var cluster = request.manifest().name();
-        var unsigned = times.appliedTo(schedules.of(request, server.taskQueue()));
+        var unsigned = times.appliedTo(
+                schedules.of(request, server.at(request.manifest().site()).taskQueue()));
         var wanted = server.signing()
                 .map(signing -> unsigned.withHeader(signing.backupSchedule(cluster, unsigned.input())))
                 .orElse(unsigned);

@@ -98,7 +98,7 @@ public final class Decisions {
                 .getResult();
     }
 
-    private static String digest(Object request) {
+    static String digest(Object request) {
         return UUID.nameUUIDFromBytes(request.toString().getBytes(StandardCharsets.UTF_8))
                 .toString();
     }
@@ -125,7 +125,7 @@ public final class Decisions {
         return snapshot.answer();
     }
 
-    private static RuntimeException refusal(String verb, @Nullable Throwable cause) {
+    static RuntimeException refusal(String verb, @Nullable Throwable cause) {
         var decoded = FailureCodec.decode(cause);
         if (decoded.isPresent()) {
             return new OperatorException(decoded.get(), cause);

@@ -68,7 +68,9 @@ public final class Runs {
     private RunReference startWithAttributes(RunKind kind, String id, RunRequest request) {
         registerOnTestServer();
         return SearchColumns.start(
-                options(kind, id, request), kind, request.manifest(), options -> start(kind, request, options));
+                options(kind, id, request),
+                RunAttributes.atStart(kind, request.manifest()),
+                options -> start(kind, request, options));
     }
 
     // Register the attributes first: the test server keeps the ID of a rejected start, so a retry would conflict with a
@@ -115,6 +117,17 @@ public final class Runs {
         }
     }
 
+    /** Returns the site of the cluster's latest run, or "" if it has no site or no run. */
+    public String siteOf(String cluster) {
+        try {
+            return Names.siteOf(stub(new RunReference(Names.clusterWorkflow(cluster), ""))
+                    .describe()
+                    .getTaskQueue());
+        } catch (WorkflowNotFoundException none) {
+            return "";
+        }
+    }
+
     public Decisions decisions(RunReference reference) {
         return new Decisions(run -> stub(new RunReference(reference.workflowId(), run)), run(reference));
     }
@@ -131,7 +144,7 @@ public final class Runs {
         var summary = RunSummary.line(kind, request);
         return WorkflowOptions.newBuilder()
                 .setWorkflowId(id)
-                .setTaskQueue(server.taskQueue())
+                .setTaskQueue(server.at(request.manifest().site()).taskQueue())
                 .setWorkflowTaskTimeout(Names.WORKFLOW_TASK_TIMEOUT)
                 .setWorkflowIdConflictPolicy(WORKFLOW_ID_CONFLICT_POLICY_FAIL)
                 .setWorkflowIdReusePolicy(WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE)

@@ -4,6 +4,7 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.schedules.StoredSchedule;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -32,7 +33,7 @@ record ScheduleCalls(Server server, String noun, String every, String instead) {
     }
 
     StoredSchedule ofThisQueue(StoredSchedule schedule) {
-        if (!schedule.taskQueue().equals(server.taskQueue())) {
+        if (!Names.sameHosts(schedule.taskQueue(), server.taskQueue())) {
             throw refused(
                     schedule.cluster(),
                     "it belongs to task queue " + schedule.taskQueue() + ", and this client uses " + server.taskQueue(),

@@ -36,7 +36,8 @@ public final class Schedules {
     public ScheduleView create(RunRequest run, ScheduleTimes times, Instant now) {
         var cluster = run.manifest().name();
         var converter = server.client().getOptions().getDataConverter();
-        var schedule = signed(times.appliedTo(StoredSchedule.of(run, server.taskQueue(), now, converter)));
+        var schedule = signed(times.appliedTo(
+                StoredSchedule.of(run, server.at(run.manifest().site()).taskQueue(), now, converter)));
         return calls.of(cluster, () -> views.of(store.create(schedule)));
     }
 

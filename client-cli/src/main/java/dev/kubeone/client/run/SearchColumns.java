@@ -1,10 +1,8 @@
 package dev.kubeone.client.run;
 
-import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.workflows.contract.RunAttributes;
 import io.grpc.Status;
 import io.temporal.client.WorkflowOptions;
+import io.temporal.common.SearchAttributes;
 import io.temporal.failure.TemporalException;
 import java.util.function.Function;
 
@@ -18,11 +16,10 @@ final class SearchColumns {
      *
      * @param plain options without search attributes
      */
-    static <T> T start(
-            WorkflowOptions plain, RunKind kind, KubeOneCluster manifest, Function<WorkflowOptions, T> start) {
+    static <T> T start(WorkflowOptions plain, SearchAttributes attributes, Function<WorkflowOptions, T> start) {
         try {
             return start.apply(WorkflowOptions.newBuilder(plain)
-                    .setTypedSearchAttributes(RunAttributes.atStart(kind, manifest))
+                    .setTypedSearchAttributes(attributes)
                     .build());
         } catch (TemporalException refused) {
             if (Status.fromThrowable(refused).getCode() != Status.Code.INVALID_ARGUMENT) {

@@ -1,16 +1,18 @@
 package dev.kubeone.client.run;
 
 import dev.kubeone.client.console.Pause;
-import dev.kubeone.client.server.Pollers;
 import dev.kubeone.client.text.Retry;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.fleet.Survey;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
+import dev.kubeone.workflows.connection.Pollers;
 import dev.kubeone.workflows.connection.ServerFailures;
+import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunEnd;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.HistoryEventFilterType;
@@ -239,12 +241,17 @@ public final class TemporalRun implements RunSource {
         try {
             var server = describe();
             if (server.state().open()) {
-                return RunSnapshot.silent(NO_WORKER, server);
+                return RunSnapshot.silent(whyNoWorker(), server);
             }
             return result().map(RunSnapshot::answered).orElseGet(() -> RunSnapshot.silent(ending(server), server));
         } catch (WorkflowException | StatusRuntimeException unanswered) {
             return RunSnapshot.silent("the Temporal server is not responding", null);
         }
+    }
+
+    private String whyNoWorker() {
+        var site = Names.siteOf(stub.describe().getTaskQueue());
+        return site.isEmpty() || polled() ? NO_WORKER : Survey.offline(site);
     }
 
     private String ending(RunDescription server) {

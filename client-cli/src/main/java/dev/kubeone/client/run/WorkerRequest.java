@@ -4,6 +4,9 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.fleet.Survey;
+import dev.kubeone.model.manifest.ManifestRequest;
+import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.trust.WorkflowDescriptor;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowFailedException;
@@ -24,14 +27,26 @@ import org.jspecify.annotations.Nullable;
 public record WorkerRequest(WorkflowStub stub, String what, String cluster, Duration limit) {
     /**
      * @param input null for a workflow without input
-     * @throws OperatorException if the workflow's lock is taken
+     * @throws OperatorException if the workflow's lock is taken, or its site is offline
      */
     public static <I> WorkerRequest start(
             Server server, WorkflowDescriptor<I> type, String what, String cluster, @Nullable I input) {
         var limit = type.timeout().apply(input);
+        var workers = input instanceof ManifestRequest request
+                ? server.at(request.manifest().site())
+                : server;
+        var site = Names.siteOf(workers.taskQueue());
+        if (workers.siteIsOffline()) {
+            throw new OperatorException(
+                    FailureKind.HOST_UNREACHABLE,
+                    what,
+                    cluster,
+                    Survey.offline(site),
+                    "start a worker with KUBEONE_SITE=" + site + ", or correct the site's name");
+        }
         var options = WorkflowOptions.newBuilder()
                 .setWorkflowId(type.newId(cluster, input))
-                .setTaskQueue(server.taskQueue())
+                .setTaskQueue(workers.taskQueue())
                 .setWorkflowExecutionTimeout(limit)
                 .setStaticSummary(cluster.isEmpty() ? what : cluster + ": " + what)
                 .build();

@@ -1,7 +1,11 @@
 package dev.kubeone.client.server;
 
 import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.workflows.connection.Pollers;
 import dev.kubeone.workflows.connection.TemporalConnection;
+import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.trust.SigningClient;
 import io.temporal.client.WorkflowClient;
 import java.net.URLEncoder;
@@ -61,6 +65,29 @@ public final class Server implements AutoCloseable {
     /** Returns the same connection, marked as that of local mode. */
     public Server inLocalMode() {
         return new Server(client, address, webUi, complete, taskQueue, end, true);
+    }
+
+    /**
+     * Returns the same connection, for the workers of a site.
+     *
+     * @param site "" for the workers without one
+     * @throws OperatorException of kind USAGE in local mode, where a request to a site would wait forever
+     */
+    public Server at(String site) {
+        if (local && !site.isEmpty()) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "find the workers of site " + site,
+                    "",
+                    "local mode has no sites",
+                    "set TEMPORAL_ADDRESS to the server that the site's workers use, or remove the field site");
+        }
+        return new Server(client, address, webUi, complete, Names.atSite(taskQueue, site), end, local);
+    }
+
+    /** Whether requests go to a site at which the server has seen no worker lately. */
+    public boolean siteIsOffline() {
+        return complete && !Names.siteOf(taskQueue).isEmpty() && !Pollers.any(client, taskQueue);
     }
 
     /** Whether the worker runs on this machine for this user. */

@@ -1,6 +1,5 @@
 package dev.kubeone.client.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
@@ -8,7 +7,7 @@ import dev.kubeone.client.run.Kubeconfigs;
 import dev.kubeone.manifests.credentials.CredentialCatalog;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.sealing.WorkerKey;
+import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.workflows.contract.Names;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +46,7 @@ final class SecretsOfRequestsTest extends CommandCase {
                 .registries()
                 .get("registry.example.com")
                 .auth();
-        assertThat(new String(cluster.key.opener().open(auth.password(), WorkerKey.PURPOSE), UTF_8))
+        assertThat(ClusterSecrets.open(cluster.key.opener()::open, auth.password()))
                 .isEqualTo("marker-4a1e");
     }
 
@@ -97,7 +96,7 @@ final class SecretsOfRequestsTest extends CommandCase {
         var sealed = new ArrayList<>(request.files().credentials().values());
         PlantedSecrets.collect(request.manifest(), sealed);
         var opened = sealed.stream()
-                .map(text -> new String(cluster.key.opener().open(text, WorkerKey.PURPOSE), UTF_8))
+                .map(text -> ClusterSecrets.open(cluster.key.opener()::open, text))
                 .collect(Collectors.joining("\n"));
         assertThat(opened).contains(PlantedSecrets.ALL);
     }
@@ -170,8 +169,7 @@ final class SecretsOfRequestsTest extends CommandCase {
         var request = new Kubeconfigs(server()).requestOf("prod");
         var sealed = request.files().credentials();
         assertThat(sealed).containsOnlyKeys(FileBundle.CLOUD_CONTROLLER, FileBundle.MACHINE_CONTROLLER);
-        assertThat(new String(
-                        cluster.key.opener().open(sealed.get(FileBundle.CLOUD_CONTROLLER), WorkerKey.PURPOSE), UTF_8))
+        assertThat(ClusterSecrets.open(cluster.key.opener()::open, sealed.get(FileBundle.CLOUD_CONTROLLER)))
                 .contains(values.values());
     }
 }

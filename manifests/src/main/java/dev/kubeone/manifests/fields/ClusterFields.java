@@ -59,6 +59,11 @@ public final class ClusterFields {
             .like(KIND);
     static final Field<String> NAME =
             text("name", TextCheck.CLUSTER_NAME, "Name of the cluster.").must().like("demo");
+    static final Field<String> SITE = text(
+                    "site",
+                    TextCheck.LABEL_NAME,
+                    "Site whose workers manage the cluster, as in their `KUBEONE_SITE`. Not available in KubeOne.")
+            .like("berlin");
 
     static final Field<List<HostConfig>> CONTROL_PLANE_HOSTS = Field.of(
             "hosts",
@@ -259,7 +264,8 @@ public final class ClusterFields {
             CustomizationFields.JOURNALD,
             CustomizationFields.KUBEADM,
             CustomizationFields.FILES,
-            HookFields.HOOKS);
+            HookFields.HOOKS,
+            SITE);
 
     private ClusterFields() {}
 
@@ -297,6 +303,7 @@ public final class ClusterFields {
                 v.get(CustomizationFields.JOURNALD),
                 v.get(CustomizationFields.KUBEADM),
                 v.get(CustomizationFields.FILES),
-                v.get(HookFields.HOOKS));
+                v.get(HookFields.HOOKS),
+                v.get(SITE));
     }
 }

@@ -32,6 +32,7 @@ class FieldTablesTest {
             "upgrade.",
             "hostPolicy.",
             "hooks.",
+            "site",
             "features.podSecurity.",
             "features.cisHardening.",
             "controlPlaneComponents.etcd.version",

@@ -25,7 +25,8 @@ class DocumentedVersionsTest {
 
     static List<Path> documents() throws IOException {
         try (var files = Files.walk(Path.of("../docs/examples"))) {
-            var examples = files.filter(file -> file.toString().matches(".*([.]yaml|terraform/\\w+/README[.]md)"));
+            var examples = files.filter(file -> file.toString().matches(".*([.]yaml|terraform/\\w+/README[.]md)"))
+                    .filter(file -> !file.endsWith("fleet.yaml"));
             return Stream.concat(Stream.of(Path.of("../README.md")), examples.sorted())
                     .toList();
         }

@@ -1,6 +1,7 @@
 package dev.kubeone.model.access;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.ManifestRequest;
 import java.util.List;
 
 /**
@@ -11,7 +12,8 @@ import java.util.List;
  * @param groups the organizations
  */
 public record ClientCertificateRequest(
-        KubeOneCluster manifest, String publicKey, String user, List<String> groups, long lifetimeSeconds) {
+        KubeOneCluster manifest, String publicKey, String user, List<String> groups, long lifetimeSeconds)
+        implements ManifestRequest {
     public ClientCertificateRequest {
         groups = List.copyOf(groups);
     }

@@ -1,6 +1,7 @@
 package dev.kubeone.model.backup;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.ManifestRequest;
 import java.util.List;
 
 /**
@@ -10,7 +11,8 @@ import java.util.List;
  * @param keepForSeconds how long a scheduled backup is kept even if there are more
  * @param verify whether each backup is restored into a scratch etcd
  */
-public record ScheduledBackup(KubeOneCluster manifest, int keep, long keepForSeconds, boolean verify) {
+public record ScheduledBackup(KubeOneCluster manifest, int keep, long keepForSeconds, boolean verify)
+        implements ManifestRequest {
 
     public ScheduledBackup with(KubeOneCluster other) {
         return new ScheduledBackup(other, keep, keepForSeconds, verify);

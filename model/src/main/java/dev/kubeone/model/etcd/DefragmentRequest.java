@@ -1,6 +1,7 @@
 package dev.kubeone.model.etcd;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.ManifestRequest;
 
 /**
  * Requests the defragmentation of etcd members.
@@ -9,4 +10,5 @@ import dev.kubeone.model.manifest.KubeOneCluster;
  * @param compact whether to discard all old revisions first
  * @param force whether to proceed even if the other members have no quorum without this one
  */
-public record DefragmentRequest(KubeOneCluster manifest, String member, boolean compact, boolean force) {}
+public record DefragmentRequest(KubeOneCluster manifest, String member, boolean compact, boolean force)
+        implements ManifestRequest {}

@@ -64,19 +64,27 @@ public record ClusterHealth(
     /** Returns the worst result of all checks. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public Health health() {
+        return worst().health();
+    }
+
+    /** Returns the first of the worst conditions, with its subject in the reason. */
+    public Condition worst() {
         var conditions = Stream.of(
-                Stream.of(api.condition()),
-                unreachable.stream().map(failure -> Condition.unknown(failure.why())),
-                nodes.stream().map(Node::condition),
-                controlPlane.stream().map(StaticPod::condition),
-                etcd.stream().map(EtcdMember::condition),
-                components.stream().map(Component::condition),
-                certificates.stream().map(Certificate::condition));
+                Stream.of(about("API", api.condition())),
+                unreachable.stream().map(failure -> about(failure.where(), Condition.unknown(failure.why()))),
+                nodes.stream().map(node -> about("node " + node.name(), node.condition())),
+                controlPlane.stream().map(pod -> about(pod.name() + " on " + pod.host(), pod.condition())),
+                etcd.stream().map(member -> about("etcd member " + member.name(), member.condition())),
+                components.stream().map(component -> about(component.name(), component.condition())),
+                certificates.stream().map(each -> about(each.name() + " on " + each.host(), each.condition())));
         return conditions
                 .flatMap(each -> each)
-                .map(Condition::health)
-                .max(Comparator.naturalOrder())
+                .max(Comparator.comparing(Condition::health))
                 .orElseThrow();
+    }
+
+    private static Condition about(String subject, Condition condition) {
+        return new Condition(condition.health(), subject + ": " + condition.reason());
     }
 
     /** Whether the Kubernetes API could be read through any control plane host. */

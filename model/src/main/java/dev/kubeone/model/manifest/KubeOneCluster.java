@@ -1,5 +1,6 @@
 package dev.kubeone.model.manifest;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.stream.Stream;
@@ -42,7 +43,8 @@ public record KubeOneCluster(
         Journald journald,
         Kubeadm kubeadm,
         List<CustomFile> files,
-        Hooks hooks) {
+        Hooks hooks,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String site) {
     public KubeOneCluster {
         // These fields are absent in histories of older versions.
         kubeletConfig = kubeletConfig == null ? KubeletConfig.DEFAULTS : kubeletConfig;
@@ -64,6 +66,7 @@ public record KubeOneCluster(
         kubeadm = kubeadm == null ? Kubeadm.DEFAULTS : kubeadm;
         files = files == null ? List.of() : List.copyOf(files);
         hooks = hooks == null ? Hooks.NONE : hooks;
+        site = site == null ? "" : site;
     }
 
     public KubeOneCluster withHosts(ControlPlane controlPlane, StaticWorkers staticWorkers) {

@@ -1,6 +1,7 @@
 package dev.kubeone.model.messages;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.ManifestRequest;
 
 /**
  * Requests a cluster's machines, optionally after changing a MachineDeployment.
@@ -8,7 +9,8 @@ import dev.kubeone.model.manifest.KubeOneCluster;
  * @param machineDeployment the MachineDeployment to change, or ""
  * @param replicas the desired number of machines when scaling
  */
-public record MachinesRequest(KubeOneCluster manifest, Change change, String machineDeployment, int replicas) {
+public record MachinesRequest(KubeOneCluster manifest, Change change, String machineDeployment, int replicas)
+        implements ManifestRequest {
 
     /** The change to make before listing the machines. */
     public enum Change {

@@ -1,5 +1,7 @@
 package dev.kubeone.model.messages;
 
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.ManifestRequest;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.StepTimes;
 import java.util.Collections;
@@ -18,7 +20,8 @@ import java.util.TreeMap;
  *     defaults
  */
 public record RehearsalRequest(
-        RunKind kind, RunRequest run, String from, long startsAtMs, List<String> held, Map<String, Long> usual) {
+        RunKind kind, RunRequest run, String from, long startsAtMs, List<String> held, Map<String, Long> usual)
+        implements ManifestRequest {
     public RehearsalRequest {
         held = List.copyOf(held);
         usual = Collections.unmodifiableMap(new TreeMap<>(usual));
@@ -26,5 +29,10 @@ public record RehearsalRequest(
 
     public StepTimes times() {
         return new StepTimes(usual);
+    }
+
+    @Override
+    public KubeOneCluster manifest() {
+        return run.manifest();
     }
 }

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.plan.ApproveEach;
 import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.model.plan.Plan;
+import dev.kubeone.model.plan.PlannedStep;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +37,8 @@ public record RunOptions(
         boolean allDifferences,
         @JsonAnyGetter @JsonAnySetter Map<String, Object> own) {
     public static final RunOptions NONE = new RunOptions(new TreeSet<>(), List.of(), false, 0, false, new TreeMap<>());
+
+    private static final String APPROVED = "approvedInterruptions";
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -78,5 +82,21 @@ public record RunOptions(
                 .fix(new TreeSet<>())
                 .reportUntilMs(opensAtMs)
                 .build();
+    }
+
+    /** Limits an approval in advance to plans whose interrupting steps all have one of these IDs. */
+    public RunOptions approving(List<String> interruptions) {
+        var more = new TreeMap<>(own);
+        more.put(APPROVED, interruptions);
+        return RunOptionsBuilder.builder(this).own(more).build();
+    }
+
+    /** Returns the steps of a plan that an approval in advance does not cover. */
+    public List<PlannedStep> unapproved(Plan plan) {
+        return own.get(APPROVED) instanceof List<?> approved
+                ? plan.interruptions()
+                        .filter(step -> !approved.contains(step.id()))
+                        .toList()
+                : List.of();
     }
 }

@@ -2,6 +2,7 @@ package dev.kubeone.model.messages;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.ManifestRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,8 @@ public record RunRequest(
         boolean planOnly,
         String requestedBy,
         RunOptions options,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CarriedRun carried) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CarriedRun carried)
+        implements ManifestRequest {
     public RunRequest {
         options = options == null ? RunOptions.NONE : options;
     }

@@ -1,5 +1,7 @@
 package dev.kubeone.model.messages;
 
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.ManifestRequest;
 import java.util.TreeMap;
 
 /**
@@ -8,7 +10,7 @@ import java.util.TreeMap;
  * @param run the run request, which is auto-approved because it is unattended
  * @param summary the description shown in lists
  */
-public record ScheduledRequest(RunRequest run, String summary) {
+public record ScheduledRequest(RunRequest run, String summary) implements ManifestRequest {
     /** Whether a firing also patches the hosts; see {@code RunKind.PatchOptions}. */
     public boolean patches() {
         return run.options().own().containsKey("patch");
@@ -19,5 +21,10 @@ public record ScheduledRequest(RunRequest run, String summary) {
         var own = new TreeMap<>(run.options().own());
         own.put("requestedAtMs", firedAtMs);
         return run.with(RunOptionsBuilder.builder(RunOptions.NONE).own(own).build());
+    }
+
+    @Override
+    public KubeOneCluster manifest() {
+        return run.manifest();
     }
 }

@@ -79,6 +79,15 @@ public record Plan(
         return stages.stream().flatMap(stage -> stage.lanes().stream()).flatMap(lane -> lane.steps().stream());
     }
 
+    /** The steps that can interrupt a service, or that belong to the drain of a node. */
+    public Stream<PlannedStep> interruptions() {
+        return stages.stream()
+                .flatMap(stage -> stage.lanes().stream()
+                        .flatMap(lane -> lane.steps().stream())
+                        .filter(step -> !step.gate()
+                                && (step.mayInterrupt() || stage.part().disturbs())));
+    }
+
     public boolean nothingToDo() {
         return stages.isEmpty() && blockers.isEmpty();
     }

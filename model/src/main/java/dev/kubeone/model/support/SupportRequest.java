@@ -1,6 +1,7 @@
 package dev.kubeone.model.support;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.ManifestRequest;
 
 /**
  * Requests one part of a support bundle.
@@ -8,4 +9,5 @@ import dev.kubeone.model.manifest.KubeOneCluster;
  * @param host the display name of the host whose logs are wanted, or "" for the step logs of the run
  * @param publicKeyset the client's public keyset as JSON, used to seal the response
  */
-public record SupportRequest(KubeOneCluster manifest, String host, String runId, String publicKeyset) {}
+public record SupportRequest(KubeOneCluster manifest, String host, String runId, String publicKeyset)
+        implements ManifestRequest {}

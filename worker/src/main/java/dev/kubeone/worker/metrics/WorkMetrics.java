@@ -7,6 +7,7 @@ import dev.kubeone.model.messages.HostRequest;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.steps.updates.UpdatesCheck;
+import dev.kubeone.workflows.contract.FleetActivities;
 import dev.kubeone.workflows.contract.RunEnd;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -120,6 +121,9 @@ public final class WorkMetrics extends WorkerInterceptorBase {
                 outcome = output.getResult() instanceof StepResult result && !result.changed() ? "unchanged" : "done";
                 seen(input.getArguments(), output.getResult());
                 return output;
+            } catch (ApplicationFailure failure) {
+                outcome = FleetActivities.UNCHANGED.equals(failure.getType()) ? "unchanged" : outcome;
+                throw failure;
             } finally {
                 ended(type, outcome, began);
             }

@@ -19,12 +19,31 @@ public final class Names {
      */
     public static final Duration WORKFLOW_TASK_TIMEOUT = Duration.ofSeconds(5);
 
+    /** The prefix of the IDs of rollouts that only plan. */
+    public static final String ROLLOUT_PLAN = "fleet-plan";
+
     private static final String SCHEDULE = "schedule/";
+    private static final String SITE = "@";
 
     private Names() {}
 
     public static String taskQueue(boolean simulated) {
         return simulated ? SIMULATED_TASK_QUEUE : TASK_QUEUE;
+    }
+
+    /** Returns the queue for the same kind of hosts at a site, or that of the workers without one for "". */
+    public static String atSite(String taskQueue, String site) {
+        return taskQueue.split(SITE, -1)[0] + (site.isEmpty() ? "" : SITE + site);
+    }
+
+    /** Returns the site of a task queue, or "". */
+    public static String siteOf(String taskQueue) {
+        return taskQueue.contains(SITE) ? taskQueue.substring(taskQueue.indexOf(SITE) + 1) : "";
+    }
+
+    /** Whether both queues are for real hosts, or both for simulated ones. */
+    public static boolean sameHosts(String taskQueue, String other) {
+        return atSite(taskQueue, "").equals(atSite(other, ""));
     }
 
     /** Returns the workflow type for a kind of run, such as "InstallWorkflow". */
@@ -73,5 +92,15 @@ public final class Names {
     /** Returns the ID of a notification workflow, which does not lock the cluster. */
     public static String noticeWorkflow(String cluster, String unique) {
         return "notice/" + cluster + "/" + unique;
+    }
+
+    /** Returns the ID of a fleet's rollout. Only one can be open. */
+    public static String rollout(String fleet) {
+        return "fleet/" + fleet;
+    }
+
+    /** Includes the rollouts that only plan. */
+    public static boolean isRollout(String id) {
+        return id.startsWith(rollout("")) || id.startsWith(ROLLOUT_PLAN + "/");
     }
 }

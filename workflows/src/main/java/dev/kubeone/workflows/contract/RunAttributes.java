@@ -60,6 +60,19 @@ public final class RunAttributes {
                 .build();
     }
 
+    /** Returns the attributes of a rollout. They only show that its runs can have theirs. */
+    public static SearchAttributes ofRollout(RunKind kind) {
+        return SearchAttributes.newBuilder()
+                .set(CLUSTER, "")
+                .set(KIND, "fleet " + kind.verb())
+                .set(VERSION, "")
+                .set(STATE, "")
+                .set(STEP, "")
+                .set(HOSTS_DONE, 0L)
+                .set(HOSTS_TOTAL, 0L)
+                .build();
+    }
+
     /** Returns the memo of a run, which is available on every server but is not searchable. */
     public static Map<String, Object> memo(RunKind kind, KubeOneCluster manifest, String requestedBy) {
         var memo = new TreeMap<String, Object>();

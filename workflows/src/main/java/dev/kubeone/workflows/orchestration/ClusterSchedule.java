@@ -4,6 +4,7 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.messages.ScheduleUpdateRequest;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Plan;
+import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.OutdatedSchedule;
 import dev.kubeone.workflows.contract.ScheduleActivities;
 import io.temporal.failure.ActivityFailure;
@@ -90,7 +91,10 @@ final class ClusterSchedule {
     }
 
     private static boolean startedByFiring() {
-        return Workflow.getInfo().getParentWorkflowId().isPresent();
+        return Workflow.getInfo()
+                .getParentWorkflowId()
+                .filter(parent -> !Names.isRollout(parent))
+                .isPresent();
     }
 
     // The run's outcome describes the cluster. The schedule remains marked as outdated and reports that itself.

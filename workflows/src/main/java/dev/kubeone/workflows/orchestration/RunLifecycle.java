@@ -55,8 +55,11 @@ final class RunLifecycle {
         var plan = run.shown().orElseGet(this::observe);
         var change = run.planChange();
         while (!ended(plan)) {
-            run.show(plan, change);
-            if (run.request().autoApprove()) {
+            var unapproved = run.request().options().unapproved(plan).stream()
+                    .map(step -> "+ " + step.host() + ": " + step.title())
+                    .toList();
+            run.show(plan, change.isEmpty() ? unapproved : change);
+            if (run.request().autoApprove() && unapproved.isEmpty()) {
                 return;
             }
             // After continue-as-new, the approval may arrive before the run starts waiting for it.

@@ -6,19 +6,14 @@ import dev.kubeone.model.messages.ScheduledRequest;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.FailureCodec;
-import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.OutdatedSchedule;
 import dev.kubeone.workflows.contract.PatchWorkflow;
 import dev.kubeone.workflows.contract.ReconcileWorkflow;
-import dev.kubeone.workflows.contract.RunAttributes;
 import dev.kubeone.workflows.contract.RunEnd;
 import dev.kubeone.workflows.contract.RunSummary;
 import dev.kubeone.workflows.contract.ScheduledReconcileWorkflow;
-import io.temporal.api.enums.v1.ParentClosePolicy;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.failure.ChildWorkflowFailure;
-import io.temporal.workflow.ChildWorkflowCancellationType;
-import io.temporal.workflow.ChildWorkflowOptions;
 import io.temporal.workflow.Workflow;
 import java.time.Instant;
 import java.util.Locale;
@@ -31,7 +26,9 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
         var run = withinWindows(request.run());
         try {
             var outcome = outcome(Workflow.newChildWorkflowStub(
-                            ReconcileWorkflow.class, options(RunKind.RECONCILE, run, request.summary()))
+                            ReconcileWorkflow.class,
+                            ChildRuns.options(RunKind.RECONCILE, run, request.summary())
+                                    .build())
                     .reconcile(run));
             var opensAtMs = run.options().reportUntilMs();
             return outcome
@@ -52,7 +49,8 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
         if (opensAtMs > Workflow.currentTimeMillis()) {
             return "patching is deferred until " + Instant.ofEpochMilli(opensAtMs);
         }
-        var options = options(RunKind.PATCH, run, RunSummary.line(RunKind.PATCH, run));
+        var options = ChildRuns.options(RunKind.PATCH, run, RunSummary.line(RunKind.PATCH, run))
+                .build();
         return "patch: "
                 + outcome(Workflow.newChildWorkflowStub(PatchWorkflow.class, options)
                         .patch(run));
@@ -93,23 +91,5 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
         return opensAtMs <= Workflow.currentTimeMillis()
                 ? run
                 : run.with(run.options().reportingUntil(opensAtMs));
-    }
-
-    private static ChildWorkflowOptions options(RunKind kind, RunRequest run, String summary) {
-        var memo = RunAttributes.memo(kind, run.manifest(), run.requestedBy());
-        memo.put(RunAttributes.SUMMARY, summary);
-        var options = ChildWorkflowOptions.newBuilder()
-                .setWorkflowId(Names.clusterWorkflow(run.manifest().name()))
-                .setWorkflowTaskTimeout(Names.WORKFLOW_TASK_TIMEOUT)
-                // Deleting the schedule must not stop a run that is changing hosts.
-                .setParentClosePolicy(ParentClosePolicy.PARENT_CLOSE_POLICY_ABANDON)
-                .setCancellationType(ChildWorkflowCancellationType.ABANDON)
-                .setStaticSummary(summary)
-                .setMemo(memo);
-        // Set search attributes only if the schedule has them; otherwise, the server would reject them.
-        return Workflow.getTypedSearchAttributes().containsKey(RunAttributes.CLUSTER)
-                ? options.setTypedSearchAttributes(RunAttributes.atStart(kind, run.manifest()))
-                        .build()
-                : options.build();
     }
 }

@@ -2,6 +2,7 @@ package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.workflows.contract.FleetActivities;
 import io.temporal.activity.ActivityCancellationType;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.common.RetryOptions;
@@ -62,6 +63,18 @@ final class StepOptions {
                 .setCancellationType(ActivityCancellationType.WAIT_CANCELLATION_COMPLETED)
                 .setRetryOptions(retry(LOOK_ATTEMPTS))
                 .setSummary(cut(summary))
+                .build();
+    }
+
+    /** For {@link FleetActivities}, which are repeated at this interval for as long as it takes. */
+    static ActivityOptions polling(String summary, String taskQueue, Duration interval) {
+        return ActivityOptions.newBuilder(observation(summary))
+                .setTaskQueue(taskQueue)
+                .setCancellationType(ActivityCancellationType.TRY_CANCEL)
+                .setRetryOptions(RetryOptions.newBuilder(retry(0))
+                        .setInitialInterval(interval)
+                        .setMaximumInterval(interval)
+                        .build())
                 .build();
     }
 

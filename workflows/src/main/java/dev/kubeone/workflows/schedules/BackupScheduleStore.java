@@ -85,6 +85,8 @@ public final class BackupScheduleStore {
                                 proofs.countersigned(schedule.cluster(), schedule.header(), schedule.input(), next))
                         .with(changed -> changed.getActionBuilder()
                                 .getStartWorkflowBuilder()
+                                .setTaskQueue(TaskQueue.newBuilder()
+                                        .setName(Names.atSite(schedule.taskQueue(), manifest.site())))
                                 .setInput(next)))
                 .orElse(schedule);
     }

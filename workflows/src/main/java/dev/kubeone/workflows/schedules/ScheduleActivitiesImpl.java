@@ -145,7 +145,15 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
         var scheduled =
                 new RunRequest(run.manifest(), run.files(), true, false, "schedule of " + run.requestedBy(), options);
         var next = schedule.withRun(scheduled, clock.instant());
-        return next.withHeader(proofs.countersigned(schedule.action(), next.action(), start));
+        return next.withHeader(proofs.countersigned(schedule.action(), next.action(), signer(start)));
+    }
+
+    /** A rollout's run has the signature of the rollout. */
+    private RunStart signer(RunStart run) {
+        var parent = run.event().getParentWorkflowExecution();
+        return run.event().hasParentWorkflowExecution()
+                ? RunStart.read(client, parent.getWorkflowId(), parent.getRunId())
+                : run;
     }
 
     private static OperatorException refused(String why) {

@@ -43,7 +43,7 @@ public final class ScheduleStore {
 
     /** The cluster's schedule for the workers of a queue: a simulated cluster may have the name of a real one. */
     public Optional<StoredSchedule> find(String cluster, String taskQueue) {
-        return find(cluster).filter(schedule -> schedule.taskQueue().equals(taskQueue));
+        return find(cluster).filter(schedule -> Names.sameHosts(schedule.taskQueue(), taskQueue));
     }
 
     /** Empty if the cluster has no schedule, or the server does not support schedules. */

@@ -159,6 +159,8 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
         var request = new ScheduledRequest(run, RunSummary.line(RunKind.RECONCILE, run));
         return withStart(start -> {
             start.setInput(encoded(request)).clearHeader();
+            start.getTaskQueueBuilder()
+                    .setName(Names.atSite(taskQueue(), run.manifest().site()));
             start.getWorkflowTypeBuilder().setName(ScheduledReconcileWorkflow.class.getSimpleName());
             start.getMemoBuilder()
                     .removeFields(OutdatedSchedule.MEMO)

@@ -42,7 +42,7 @@ final class UntrackedRuns {
                         Names.workflowType(RunKind.RECONCILE),
                         schedule.manifestTime());
         return client.listExecutions(query)
-                .filter(run -> run.getTaskQueue().equals(schedule.taskQueue()))
+                .filter(run -> Names.sameHosts(run.getTaskQueue(), schedule.taskQueue()))
                 .sorted(Comparator.comparing(WorkflowExecutionMetadata::getStartTime)
                         .reversed())
                 .map(WorkflowExecutionMetadata::getExecution)

@@ -5,6 +5,7 @@ import dev.kubeone.workflows.contract.Names;
 import io.temporal.api.common.v1.Header;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.common.v1.Payloads;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,7 +36,7 @@ public final class BackupScheduleProofs {
      * @throws NotProvenException if the current schedule is not authorized
      */
     public Header countersigned(String cluster, Header header, Payloads current, Payloads next) {
-        signatures.ifPresent(known -> principal(cluster, header, current, known));
+        signatures.ifPresent(known -> principal(cluster, header, current, known.about(Reach.named(List.of(cluster)))));
         return Proof.in(header.getFieldsMap())
                 .map(proof -> header.toBuilder()
                         .putFields(VOUCHER, voucher(vouched(cluster, next, proof)))

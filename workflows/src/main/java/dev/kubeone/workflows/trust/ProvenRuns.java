@@ -1,6 +1,7 @@
 package dev.kubeone.workflows.trust;
 
 import dev.kubeone.model.backup.ScheduledBackup;
+import dev.kubeone.model.fleet.FleetRequest;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
 import dev.kubeone.workflows.contract.Names;
@@ -34,18 +35,19 @@ final class ProvenRuns {
     private final Vouchers vouchers;
     private final ScheduleProofs schedules;
     private final LateSignatures late;
-    private final Map<String, Verdict> verdicts = Collections.synchronizedMap(new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
+    private final Map<String, Verdict> verdicts = latest(REMEMBERED);
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Verdict> eldest) {
-            return size() > REMEMBERED;
-        }
-    });
+    /** Few, because each has all its manifests. */
+    private final Map<String, Rollout> rollouts = latest(8);
+
+    private final String site;
 
     private record Verdict(String principal, @Nullable NotProvenException refusal) {}
 
-    ProvenRuns(WorkflowClient client, Signatures signatures, Nonces nonces, Vouchers vouchers) {
+    private record Rollout(String principal, RolloutProof proof) {}
+
+    ProvenRuns(WorkflowClient client, Signatures signatures, Nonces nonces, Vouchers vouchers, String site) {
+        this.site = site;
         this.vouchers = vouchers;
         this.client = client;
         this.signatures = signatures;
@@ -72,6 +74,26 @@ final class ProvenRuns {
         return principal;
     }
 
+    /** Like {@link #principal} for a rollout, whose signer must still be authorized. */
+    String principalOfRollout(String workflow, String run) {
+        return rollout(workflow, run).principal();
+    }
+
+    private Rollout rollout(String workflow, String run) {
+        var rollout = rollouts.get(run);
+        if (rollout == null) {
+            var start = original(workflow, run);
+            var request = start.input(FleetRequest.class);
+            RolloutProof.requireValid(request, workflow, start);
+            var principal = signed(
+                    workflow, run, start, WorkflowTypes.FLEET.roleOf(request), RolloutProof.reach(request, site));
+            rollout = new Rollout(principal, new RolloutProof(request, proof(start)));
+            rollouts.put(run, rollout);
+        }
+        rollout.proof().requireAuthorized(site, signatures);
+        return rollout;
+    }
+
     /** Returns a voucher that proves to workers who started the run, including after continue-as-new. */
     String voucher(String workflow, String firstRun, String principal) {
         return vouchers.codes(vouched(workflow, firstRun, principal)).get(0);
@@ -93,13 +115,18 @@ final class ProvenRuns {
         return verdict;
     }
 
-    private String proven(String workflow, String run) {
+    private RunStart original(String workflow, String run) {
         var start = RunStart.read(client, workflow, run);
         var original = start.event().getOriginalExecutionRunId();
         if (!original.equals(run)) {
             throw new NotProvenException(
                     "the run was created by a reset of run " + original + "; start a new run with kubeone-client");
         }
+        return start;
+    }
+
+    private String proven(String workflow, String run) {
+        var start = original(workflow, run);
         if (start.continued()) {
             return ofBeginning(workflow, start);
         }
@@ -107,10 +134,14 @@ final class ProvenRuns {
             return ofParent(workflow, start);
         }
         if (start.type().equals(BackupScheduleProofs.TYPE)) {
-            var cluster = start.input(ScheduledBackup.class).manifest().name();
+            var backup = start.input(ScheduledBackup.class);
             return schedules
                     .ofBackups()
-                    .principal(cluster, start.event().getHeader(), start.event().getInput(), signatures);
+                    .principal(
+                            backup.manifest().name(),
+                            start.event().getHeader(),
+                            start.event().getInput(),
+                            signatures.about(reach(workflow, start, backup)));
         }
         return start.type().equals(RunTypes.SCHEDULED) ? ofSchedule(workflow, start) : signed(workflow, run, start);
     }
@@ -133,10 +164,15 @@ final class ProvenRuns {
         return worker.askedBy();
     }
 
-    /** Scheduled runs and notifications inherit the proof of their parent workflow. */
+    /** Notifications, and the runs of schedules and rollouts, inherit the proof of their parent workflow. */
     private String ofParent(String workflow, RunStart start) {
         var parent = start.event().getParentWorkflowExecution();
         var starter = RunStart.read(client, parent.getWorkflowId(), parent.getRunId());
+        if (starter.type().equals(WorkflowTypes.FLEET.type())) {
+            var rollout = rollout(parent.getWorkflowId(), parent.getRunId());
+            rollout.proof().requireOwn(workflow, start);
+            return rollout.principal();
+        }
         var type = start.type();
         var scheduled = starter.type().equals(RunTypes.SCHEDULED)
                 && (type.equals(RECONCILE)
@@ -156,6 +192,7 @@ final class ProvenRuns {
         var action = new ScheduleProofs.Action(
                 firing.event().getHeader(), firing.event().getInput(), firing.input(ScheduledRequest.class));
         var principal = schedules.principal(action, signatures);
+        Reach.of(action.request()).requireSiteOf(firing.taskQueue());
         if (!workflow.startsWith(action.scheduleId())) {
             throw new NotProvenException("the signature is for " + action.scheduleId() + ", not " + workflow);
         }
@@ -163,8 +200,16 @@ final class ProvenRuns {
     }
 
     private String signed(String workflow, String run, RunStart start) {
-        var proof = Proof.in(start.event().getHeader().getFieldsMap()).orElseThrow(NotProvenException::unsigned);
-        var proven = proof.proven(requiredRole(start), signatures);
+        // The input of an unsigned request may be anything, so that is reported first.
+        proof(start);
+        var descriptor = WorkflowTypes.named(start.type())
+                .orElseThrow(() -> new NotProvenException("this worker has no workflow type " + start.type()));
+        Object input = descriptor.input() == Void.class ? null : start.input(descriptor.input());
+        return signed(workflow, run, start, descriptor.roleOf(input), reach(workflow, start, input));
+    }
+
+    private String signed(String workflow, String run, RunStart start, Role role, Reach reach) {
+        var proven = proof(start).proven(role, signatures.about(reach));
         proven.mustSay("a workflow of type", proven.statement().name(), start.type());
         proven.mustSay(
                 "input",
@@ -179,9 +224,22 @@ final class ProvenRuns {
         return proven.principal();
     }
 
-    private static Role requiredRole(RunStart start) {
-        var descriptor = WorkflowTypes.named(start.type())
-                .orElseThrow(() -> new NotProvenException("this worker has no workflow type " + start.type()));
-        return descriptor.roleOf(descriptor.input() == Void.class ? null : start.input(descriptor.input()));
+    private static Reach reach(String workflow, RunStart start, @Nullable Object input) {
+        return Reach.of(input).locking(workflow).requireSiteOf(start.taskQueue());
+    }
+
+    private static Proof proof(RunStart start) {
+        return Proof.in(start.event().getHeader().getFieldsMap()).orElseThrow(NotProvenException::unsigned);
+    }
+
+    private static <V> Map<String, V> latest(int most) {
+        return Collections.synchronizedMap(new LinkedHashMap<>() {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
+                return size() > most;
+            }
+        });
     }
 }

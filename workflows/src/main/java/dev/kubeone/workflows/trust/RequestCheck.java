@@ -2,8 +2,11 @@ package dev.kubeone.workflows.trust;
 
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.fleet.FleetRequest;
+import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.workflows.contract.FailureCodec;
+import dev.kubeone.workflows.contract.Names;
 import io.temporal.activity.ActivityExecutionContext;
 import io.temporal.activity.ActivityInfo;
 import io.temporal.client.WorkflowClient;
@@ -11,9 +14,11 @@ import io.temporal.common.interceptors.ActivityInboundCallsInterceptor;
 import io.temporal.common.interceptors.ActivityInboundCallsInterceptorBase;
 import io.temporal.common.interceptors.WorkerInterceptorBase;
 import io.temporal.common.interceptors.WorkflowInboundCallsInterceptor;
+import io.temporal.common.interceptors.WorkflowInboundCallsInterceptor.UpdateInput;
 import io.temporal.common.interceptors.WorkflowInboundCallsInterceptorBase;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.workflow.Workflow;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -37,9 +42,10 @@ public final class RequestCheck extends WorkerInterceptorBase {
     }
 
     /** Checks every request. */
-    public static RequestCheck by(Signatures signatures, Nonces nonces, Vouchers vouchers, WorkflowClient client) {
+    public static RequestCheck by(
+            Signatures signatures, Nonces nonces, Vouchers vouchers, WorkflowClient client, String site) {
         return new RequestCheck(
-                Optional.of(new ProvenRuns(client, signatures, nonces, vouchers)), Optional.of(signatures));
+                Optional.of(new ProvenRuns(client, signatures, nonces, vouchers, site)), Optional.of(signatures));
     }
 
     /**
@@ -95,7 +101,9 @@ public final class RequestCheck extends WorkerInterceptorBase {
 
         private String principal() {
             try {
-                return runs.principal(info.getWorkflowId(), info.getWorkflowRunId());
+                return info.getWorkflowType().equals(WorkflowTypes.FLEET.type())
+                        ? runs.principalOfRollout(info.getWorkflowId(), info.getWorkflowRunId())
+                        : runs.principal(info.getWorkflowId(), info.getWorkflowRunId());
             } catch (NotProvenException why) {
                 throw refused(info.getWorkflowId(), why);
             }
@@ -104,17 +112,29 @@ public final class RequestCheck extends WorkerInterceptorBase {
 
     private static final class Decisions extends WorkflowInboundCallsInterceptorBase {
         private final Optional<Signatures> signatures;
+        private List<String> clusters = List.of();
 
         Decisions(WorkflowInboundCallsInterceptor next, Optional<Signatures> signatures) {
             super(next);
             this.signatures = signatures;
         }
 
+        @Override
+        public WorkflowOutput execute(WorkflowInput input) {
+            var argument = input.getArguments().length == 0 ? null : input.getArguments()[0];
+            if (argument instanceof RunRequest run) {
+                clusters = List.of(run.manifest().name());
+            } else if (argument instanceof FleetRequest rollout) {
+                clusters = RolloutProof.names(rollout);
+            }
+            return super.execute(input);
+        }
+
         // Validators are not replayed; accepted updates are recorded in the history.
         @Override
         public void validateUpdate(UpdateInput input) {
             try {
-                signatures.ifPresent(known -> ProvenDecision.require(input, known));
+                signers(input).ifPresent(known -> ProvenDecision.require(input, known));
             } catch (NotProvenException why) {
                 throw refused(Workflow.getInfo().getWorkflowId(), why);
             }
@@ -123,7 +143,16 @@ public final class RequestCheck extends WorkerInterceptorBase {
 
         @Override
         public UpdateOutput executeUpdate(UpdateInput input) {
-            return super.executeUpdate(ProvenDecision.byPrincipal(input, signatures));
+            return super.executeUpdate(ProvenDecision.byPrincipal(input, signers(input)));
+        }
+
+        /** The start was checked against its own signer's limits, so a decision needs only the names. A late signature is a start. */
+        private Optional<Signatures> signers(UpdateInput update) {
+            var locked = Names.clusterOfWorkflow(Workflow.getInfo().getWorkflowId());
+            var names = locked.isEmpty() ? clusters : List.of(locked);
+            return names.isEmpty() || update.getUpdateName().equals(LateSignatures.UPDATE)
+                    ? signatures
+                    : signatures.map(known -> known.about(Reach.named(names)));
         }
     }
 }

@@ -41,6 +41,10 @@ public record RunStart(WorkflowExecutionStartedEventAttributes event, Instant ti
         return event.getWorkflowType().getName();
     }
 
+    String taskQueue() {
+        return event.getTaskQueue().getName();
+    }
+
     /** Whether this history continues an earlier one of the same run. */
     public boolean continued() {
         return !event.getContinuedExecutionRunId().isEmpty();

@@ -75,7 +75,8 @@ public final class ScheduleProofs {
     }
 
     /** @throws NotProvenException if no user with the role for this schedule has authorized it */
-    String principal(Action action, Signatures known) {
+    String principal(Action action, Signatures signers) {
+        var known = signers.about(Reach.of(action.request()));
         var fields = action.header().getFieldsMap();
         var proof = Proof.in(fields).orElseThrow(NotProvenException::unsigned);
         var role = WorkflowTypes.SCHEDULED_RECONCILE.roleOf(action.request());

@@ -2,6 +2,9 @@ package dev.kubeone.workflows.trust;
 
 /** Verifies signatures against the keys that a worker allows. */
 public interface Signatures {
+    /** Returns a check that also accepts the signers whose limits permit this. By default, only those without limits pass. */
+    Signatures about(Reach reach);
+
     /**
      * Returns the principal whose key signed the text for the namespace.
      *

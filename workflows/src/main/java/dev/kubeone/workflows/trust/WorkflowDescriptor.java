@@ -30,7 +30,9 @@ public record WorkflowDescriptor<I>(
         /** Excludes other defragmentations. Runs wait for it. */
         DEFRAGMENTATION,
         /** The server skips a firing while the previous one is open. */
-        SCHEDULE
+        SCHEDULE,
+        /** Excludes the fleet's other rollouts. */
+        FLEET
     }
 
     public String type() {
@@ -44,6 +46,7 @@ public record WorkflowDescriptor<I>(
             case CLUSTER -> Names.clusterWorkflow(cluster);
             case DEFRAGMENTATION -> Names.defragmentWorkflow(cluster);
             case SCHEDULE -> prefix + "/" + cluster;
+            case FLEET -> Names.rollout(cluster);
         };
     }
 

@@ -7,6 +7,7 @@ import dev.kubeone.model.backup.ScheduledBackup;
 import dev.kubeone.model.etcd.DefragmentRequest;
 import dev.kubeone.model.etcd.DisarmRequest;
 import dev.kubeone.model.etcd.EtcdStatusRequest;
+import dev.kubeone.model.fleet.FleetRequest;
 import dev.kubeone.model.health.HealthRequest;
 import dev.kubeone.model.imports.ImportRequest;
 import dev.kubeone.model.messages.HostKeysRequest;
@@ -26,6 +27,7 @@ import dev.kubeone.workflows.contract.EtcdDefragmentAllWorkflow;
 import dev.kubeone.workflows.contract.EtcdDefragmentWorkflow;
 import dev.kubeone.workflows.contract.EtcdDisarmWorkflow;
 import dev.kubeone.workflows.contract.EtcdStatusWorkflow;
+import dev.kubeone.workflows.contract.FleetWorkflow;
 import dev.kubeone.workflows.contract.HealthWorkflow;
 import dev.kubeone.workflows.contract.HostKeysWorkflow;
 import dev.kubeone.workflows.contract.ImportWorkflow;
@@ -210,6 +212,15 @@ public final class WorkflowTypes {
             always(Role.OPERATE),
             always(Duration.ZERO),
             always(Lock.NONE));
+
+    /** Its runs inherit the signature, and need no approval of their own. */
+    public static final WorkflowDescriptor<FleetRequest> FLEET = declare(
+            FleetWorkflow.class,
+            FleetRequest.class,
+            Names.ROLLOUT_PLAN,
+            request -> request.planOnly() ? Role.VIEW : Role.APPROVE,
+            always(Duration.ZERO),
+            request -> request.planOnly() ? Lock.NONE : Lock.FLEET);
 
     private WorkflowTypes() {}
 

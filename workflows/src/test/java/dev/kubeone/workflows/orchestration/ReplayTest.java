@@ -122,6 +122,7 @@ class ReplayTest {
                     CertificatesWorkflowImpl.class,
                     ScheduledBackupWorkflowImpl.class,
                     ScheduledReconcileWorkflowImpl.class,
+                    FleetWorkflowImpl.class,
                     NoticeWorkflowImpl.class,
                     KubeconfigWorkflowImpl.class,
                     WorkerKeyWorkflowImpl.class);

@@ -1,4 +1,4 @@
-package dev.kubeone.client.server;
+package dev.kubeone.workflows.connection;
 
 import io.temporal.api.enums.v1.TaskQueueType;
 import io.temporal.api.taskqueue.v1.TaskQueue;

@@ -1,0 +1,122 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.console.BoundedFile;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.manifest.ManifestFile;
+import dev.kubeone.client.manifest.ManifestRefusedException;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.manifests.fields.FleetFields;
+import dev.kubeone.manifests.reading.FleetReader;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.FileFault;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.fleet.FleetRequest;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flag that selects a fleet file. */
+final class FleetOption {
+    private static final int LARGEST = 1_000_000;
+
+    @Option(
+            names = {"-f", "--file"},
+            defaultValue = "fleet.yaml",
+            paramLabel = "FILE",
+            description = "Path to the fleet file. Default: ${DEFAULT-VALUE}.")
+    private String file;
+
+    /** A valid fleet file with its valid manifests. */
+    record Loaded(
+            FleetFields.Fleet fleet,
+            Map<FleetFields.Member, ManifestFile> manifests,
+            UnaryOperator<FleetFields.Member> located) {
+        List<KubeOneCluster> clusters() {
+            return manifests.values().stream().map(ManifestFile::manifest).toList();
+        }
+
+        /** Seals the cluster's secrets for the workers of its site. */
+        FleetRequest.Cluster sealed(FleetFields.Member member, Server server, ConsoleContext around) {
+            var file = ManifestOption.of(located.apply(member))
+                    .sealed(Objects.requireNonNull(manifests.get(member)), server, around);
+            return new FleetRequest.Cluster(file.manifest(), file.files());
+        }
+    }
+
+    /** @throws ManifestRefusedException with the problems of the fleet file and of all its manifests */
+    Loaded load(ConsoleContext around) {
+        var manifests = new LinkedHashMap<FleetFields.Member, ManifestFile>();
+        var refusals = new ArrayList<ManifestRefusedException>();
+        var reader = new FleetReader(file);
+        var fleet = reader.read(text(around), member -> {
+            try {
+                var loaded = ManifestOption.of(located(member)).load(around);
+                loaded.warnings().forEach(warning -> around.err().println("warning: " + warning));
+                manifests.put(member, loaded);
+                return Optional.of(loaded.manifest());
+            } catch (ManifestRefusedException invalid) {
+                refusals.add(invalid);
+                return Optional.empty();
+            }
+        });
+        if (!reader.problems().isEmpty()) {
+            refusals.add(0, new ManifestRefusedException(file, reader.problems(), List.of()));
+        }
+        if (!refusals.isEmpty()) {
+            throw new ManifestRefusedException(refusals);
+        }
+        return new Loaded(fleet, manifests, this::located);
+    }
+
+    private FleetFields.Member located(FleetFields.Member member) {
+        return new FleetFields.Member(
+                beside(member.manifest()),
+                beside(member.terraform()),
+                beside(member.credentials()),
+                beside(member.workerKey()));
+    }
+
+    private String beside(String path) {
+        try {
+            return path.isEmpty() ? "" : Path.of(file).resolveSibling(path).toString();
+        } catch (InvalidPathException invalid) {
+            throw unreadable("use the path", "", invalid.getReason(), invalid);
+        }
+    }
+
+    private String text(ConsoleContext around) {
+        var what = "read the fleet file";
+        try {
+            var bytes = BoundedFile.read(around.directory().resolve(file), LARGEST)
+                    .orElseThrow(() -> unreadable(what, file, "the file is larger than 1 MB", null));
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            throw unreadable(what, file, "the file is not valid UTF-8", e);
+        } catch (IOException e) {
+            throw unreadable(what, file, FileFault.why(e), e);
+        }
+    }
+
+    private static OperatorException unreadable(String what, String where, String why, @Nullable Exception cause) {
+        return new OperatorException(
+                new Failure(FailureKind.MANIFEST, what, where, why, "specify a fleet file in UTF-8 with -f FILE"),
+                cause);
+    }
+}

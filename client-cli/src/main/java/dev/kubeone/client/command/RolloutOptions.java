@@ -1,0 +1,63 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.dialogue.ReleaseWarnings;
+import dev.kubeone.client.dialogue.RolloutDialogue;
+import dev.kubeone.client.run.Rollout;
+import dev.kubeone.client.server.Purpose;
+import dev.kubeone.model.fleet.FleetRequest;
+import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.plan.RunKind;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The flags of the commands that start a rollout. */
+final class RolloutOptions {
+    @Mixin
+    private FleetOption file;
+
+    @Mixin
+    private HostKeysOption hostKeys;
+
+    @Mixin
+    private OutputOption output;
+
+    /** The flags of a rollout that changes clusters. */
+    static final class Approval {
+        @Option(
+                names = {"-y", "--auto-approve"},
+                description = "Approve the plans without prompting. Waves that need approval still wait.")
+        private boolean approved;
+
+        @Option(names = "--detach", description = "Exit after the plans are approved. The rollout continues.")
+        private boolean detach;
+    }
+
+    /** @param approval null to only plan */
+    int start(RootCommand root, RunKind kind, RunOptions options, @Nullable Approval approval) {
+        var around = root.around();
+        var loaded = file.load(around);
+        var fleet = loaded.fleet();
+        loaded.clusters().stream()
+                .flatMap(manifest -> ReleaseWarnings.of(kind, manifest, around.clock()).stream())
+                .distinct()
+                .forEach(warning -> around.err().println("warning: " + warning));
+        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+            loaded.clusters().forEach(manifest -> hostKeys.confirm(manifest, server.at(manifest.site()), around));
+            var waves = fleet.waves().stream()
+                    .map(wave -> wave.map(member -> loaded.sealed(member, server, around)))
+                    .toList();
+            var request = new FleetRequest(
+                    fleet.name(),
+                    fleet.site(),
+                    kind,
+                    options,
+                    approval == null,
+                    approval != null && approval.approved,
+                    around.who(),
+                    waves);
+            return new RolloutDialogue(output.screen(root), server, Rollout.start(server, request))
+                    .started(request, approval != null && approval.detach);
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package dev.kubeone.client.dialogue;
+
+import dev.kubeone.client.console.Pause;
+import dev.kubeone.client.console.Question;
+import dev.kubeone.client.run.Rollout;
+import dev.kubeone.client.run.RunReference;
+import dev.kubeone.client.run.Runs;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.client.text.RolloutText;
+import dev.kubeone.client.text.UtcTime;
+import dev.kubeone.client.watch.Detach;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.fleet.ClusterProgress;
+import dev.kubeone.model.fleet.FleetRequest;
+import dev.kubeone.model.fleet.RolloutStatus;
+import dev.kubeone.model.messages.Answer;
+import dev.kubeone.model.messages.ApproveRequest;
+import dev.kubeone.model.messages.DecisionRequest;
+import dev.kubeone.model.plan.Count;
+import dev.kubeone.model.run.RunState;
+import dev.kubeone.workflows.connection.Pollers;
+import dev.kubeone.workflows.contract.Names;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** Shows the plans of a rollout, prompts for approval, follows it, and sends decisions to it. */
+public final class RolloutDialogue {
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    private final Screen screen;
+    private final Server server;
+    private final Rollout rollout;
+    private final Map<String, String> shown = new HashMap<>();
+
+    public RolloutDialogue(Screen screen, Server server, Rollout rollout) {
+        this.screen = screen;
+        this.server = server;
+        this.rollout = rollout;
+    }
+
+    /** Follows a rollout that was just started, and returns the exit code. */
+    public int started(FleetRequest request, boolean detach) {
+        server.link(rollout.execution().getWorkflowId(), rollout.execution().getRunId())
+                .ifPresent(link -> screen.say("Web UI: " + link));
+        var queue = server.at(request.site()).taskQueue();
+        if (!Pollers.any(server.client(), queue)) {
+            screen.say("Waiting for a worker on task queue " + queue
+                    + ". The field site of the fleet file selects the workers that coordinate a rollout.");
+        }
+        screen.say("Planning " + Count.of(request.clusters().size(), "cluster"));
+        if (request.planOnly()) {
+            var status = until(any -> false);
+            screen.answer(status, RolloutText.plans(status.waves()));
+            return exitCode(status);
+        }
+        return Detach.possibleDuring(comeBack(), screen.around().err(), () -> {
+            var status = until(now -> !now.planHash().isEmpty() || now.state().waitsForPerson());
+            screen.say(RolloutText.plans(status.waves()));
+            if (status.state() == RunState.AWAITING_APPROVAL
+                    && status.awaitedWave().isEmpty()
+                    && screen.around().inputIsTerminal()) {
+                var confirmed = confirmed(status);
+                screen.say((confirmed ? approved(status) : rollout.send("cancel", decision("", "not approved"), status))
+                        .message());
+                if (confirmed && detach) {
+                    return detached(status);
+                }
+            } else if (detach && status.state() == RunState.RUNNING) {
+                return detached(status);
+            }
+            return follow();
+        });
+    }
+
+    public int watch() {
+        return Detach.possibleDuring(comeBack(), screen.around().err(), this::follow);
+    }
+
+    public int approve(boolean approved) {
+        var status = rollout.open("approve");
+        if (status.state() == RunState.AWAITING_APPROVAL) {
+            screen.say(RolloutText.plans(status.waves().stream()
+                    .filter(wave ->
+                            status.awaitedWave().isEmpty() || wave.name().equals(status.awaitedWave()))
+                    .toList()));
+            if (!approved && !screen.around().inputIsTerminal()) {
+                throw new OperatorException(
+                        FailureKind.USAGE,
+                        "prompt for approval",
+                        "",
+                        "standard input is not a terminal; nothing was approved",
+                        "add -y");
+            }
+            if (!approved && !confirmed(status)) {
+                screen.say("Nothing was approved. The rollout keeps waiting.");
+                return FailureKind.WAITING_FOR_DECISION.exitCode();
+            }
+        }
+        return answered(approved(status));
+    }
+
+    /** A run takes only decisions that are signed for it, so parked steps are retried from here. */
+    public int retry(String cluster, String reason) {
+        var status = rollout.open("retry");
+        for (var each : status.clusters()) {
+            if (each.state() == ClusterProgress.State.PARKED && (cluster.isEmpty() || cluster.equals(each.cluster()))) {
+                var run = new RunReference(Names.clusterWorkflow(each.cluster()), each.runId());
+                screen.say(each.cluster() + ": "
+                        + new Runs(server)
+                                .decisions(run)
+                                .decide("retry", decision("", reason))
+                                .message());
+            }
+        }
+        return answered(rollout.send("retry", decision(cluster, reason), status));
+    }
+
+    /** @param cluster "" unless the decision is about one */
+    public int decide(String verb, String cluster, String reason) {
+        return answered(rollout.send(verb, decision(cluster, reason), rollout.open(verb)));
+    }
+
+    private int answered(Answer answer) {
+        screen.answer(answer, List.of(rollout.fleet() + ": " + answer.message()));
+        return 0;
+    }
+
+    private DecisionRequest decision(String cluster, String reason) {
+        return new DecisionRequest(cluster, screen.around().who(), reason);
+    }
+
+    private Answer approved(RolloutStatus status) {
+        return rollout.send(
+                "approve", new ApproveRequest(status.planHash(), screen.around().who(), status.awaitedWave()), status);
+    }
+
+    private boolean confirmed(RolloutStatus status) {
+        var what = status.awaitedWave().isEmpty() ? "these plans" : "wave " + status.awaitedWave();
+        return Question.confirmed(
+                screen.around(), "Roll out " + what + " of " + status.fleet() + "? Only 'yes' is accepted: ", "yes");
+    }
+
+    private int detached(RolloutStatus status) {
+        screen.answer(status, comeBack());
+        return 0;
+    }
+
+    private List<String> comeBack() {
+        return List.of("The rollout continues. To follow it: kubeone-client fleet watch " + rollout.fleet());
+    }
+
+    private int follow() {
+        var status = until(now -> now.state().waitsForPerson());
+        screen.answer(status, RolloutText.outcome(status));
+        return exitCode(status);
+    }
+
+    /** Prints what changes until the rollout is over or the condition holds. */
+    private RolloutStatus until(Predicate<RolloutStatus> enough) {
+        while (true) {
+            var status = rollout.status();
+            status.ifPresentOrElse(this::print, () -> print("", "waiting for the Temporal server or a worker"));
+            if (status.filter(now -> now.state().over() || enough.test(now)).isPresent()) {
+                return status.get();
+            }
+            Pause.of(POLL);
+        }
+    }
+
+    private void print(RolloutStatus status) {
+        for (var cluster : status.clusters()) {
+            var planned = cluster.state().compareTo(ClusterProgress.State.PLANNED) <= 0;
+            print(cluster.cluster(), planned && cluster.detail().isEmpty() ? "" : RolloutText.line(cluster));
+        }
+        print("", status.state() == RunState.RUNNING ? "waiting for " + status.waitingFor() : "");
+    }
+
+    private void print(String subject, String line) {
+        if (!line.equals(shown.put(subject, line)) && !line.isEmpty()) {
+            screen.say("[" + UtcTime.text(screen.nowMs()) + "] " + line);
+        }
+    }
+
+    private static int exitCode(RolloutStatus status) {
+        if (status.state().waitsForPerson()) {
+            return FailureKind.WAITING_FOR_DECISION.exitCode();
+        }
+        return status.state() == RunState.DONE ? 0 : FailureKind.DONE_IN_PART.exitCode();
+    }
+}

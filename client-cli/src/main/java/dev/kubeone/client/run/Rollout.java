@@ -1,0 +1,179 @@
+package dev.kubeone.client.run;
+
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.fleet.FleetRequest;
+import dev.kubeone.model.fleet.RolloutStatus;
+import dev.kubeone.model.messages.Answer;
+import dev.kubeone.model.plan.Count;
+import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.contract.RunAttributes;
+import dev.kubeone.workflows.trust.WorkflowTypes;
+import io.grpc.StatusRuntimeException;
+import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import io.temporal.client.UpdateOptions;
+import io.temporal.client.WorkflowException;
+import io.temporal.client.WorkflowExecutionAlreadyStarted;
+import io.temporal.client.WorkflowFailedException;
+import io.temporal.client.WorkflowNotFoundException;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
+import io.temporal.client.WorkflowTargetOptions;
+import io.temporal.client.WorkflowUpdateStage;
+import io.temporal.failure.TerminatedFailure;
+import java.util.Optional;
+
+/** A fleet's rollout on a Temporal server. */
+public final class Rollout {
+    private final String fleet;
+    private final WorkflowStub stub;
+
+    private Rollout(Server server, String fleet, WorkflowExecution execution) {
+        this.fleet = fleet;
+        var target = WorkflowTargetOptions.newBuilder()
+                .setWorkflowId(execution.getWorkflowId())
+                .setRunId(execution.getRunId());
+        this.stub = server.client().newUntypedWorkflowStub(target.build(), Optional.empty());
+    }
+
+    /** @throws OperatorException if the fleet has an open rollout, or the server cannot run one */
+    public static Rollout start(Server server, FleetRequest request) {
+        var type = WorkflowTypes.FLEET;
+        var what = "start a rollout of " + request.name();
+        var queue = server.at(request.site()).taskQueue();
+        if (!server.complete()) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    what,
+                    "",
+                    "the in-process test server does not list workers",
+                    "use a real Temporal server");
+        }
+        var plain = WorkflowOptions.newBuilder()
+                .setWorkflowId(type.newId(request.name(), request))
+                .setTaskQueue(queue)
+                .setStaticSummary((request.planOnly() ? "Plan to " : "Rollout: ")
+                        + request.kind().verb() + " fleet " + request.name() + " with "
+                        + Count.of(request.clusters().size(), "cluster"))
+                .build();
+        try {
+            return new Rollout(
+                    server,
+                    request.name(),
+                    SearchColumns.start(
+                            plain,
+                            RunAttributes.ofRollout(request.kind()),
+                            options -> server.client()
+                                    .newUntypedWorkflowStub(type.type(), options)
+                                    .start(request)));
+        } catch (WorkflowExecutionAlreadyStarted open) {
+            throw new OperatorException(
+                    new Failure(
+                            FailureKind.HELD_BY_ANOTHER_RUN,
+                            what,
+                            "",
+                            "the fleet has an open rollout",
+                            "kubeone-client fleet watch " + request.name()),
+                    open);
+        }
+    }
+
+    /** @throws OperatorException of kind USAGE if the fleet has no rollout */
+    public static Rollout latest(Server server, String fleet) {
+        try {
+            return new Rollout(
+                    server,
+                    fleet,
+                    server.client()
+                            .newUntypedWorkflowStub(Names.rollout(fleet))
+                            .describe()
+                            .getExecution());
+        } catch (WorkflowNotFoundException none) {
+            throw new OperatorException(
+                    new Failure(
+                            FailureKind.USAGE,
+                            "find the rollout",
+                            fleet,
+                            "the fleet has no rollout on the Temporal server",
+                            "check the name in the fleet file, or start one: kubeone-client fleet apply -f FILE"),
+                    none);
+        }
+    }
+
+    public String fleet() {
+        return fleet;
+    }
+
+    public WorkflowExecution execution() {
+        return stub.getExecution();
+    }
+
+    /**
+     * Returns empty if the server or the worker does not respond.
+     *
+     * @throws OperatorException if the rollout was refused, cancelled or terminated
+     */
+    public Optional<RolloutStatus> status() {
+        try {
+            if (stub.describe().getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING) {
+                var status = stub.query("status", RolloutStatus.class);
+                if (!status.state().over()) {
+                    return Optional.of(status);
+                }
+            }
+            return Optional.of(stub.getResult(RolloutStatus.class));
+        } catch (WorkflowFailedException failed) {
+            throw failed.getCause() instanceof TerminatedFailure
+                    ? new OperatorException(
+                            new Failure(
+                                    FailureKind.CANCELLED,
+                                    "roll out " + fleet,
+                                    "",
+                                    "the rollout was terminated",
+                                    "its open runs continue: kubeone-client list"),
+                            failed)
+                    : TemporalFailures.explain("roll out " + fleet, "", failed);
+        } catch (WorkflowException | StatusRuntimeException unanswered) {
+            return Optional.empty();
+        }
+    }
+
+    /** Without a worker, an update would stay queued and take effect long after the command has exited. */
+    public RolloutStatus open(String verb) {
+        var status = status().orElseThrow(() -> new OperatorException(
+                FailureKind.HOST_UNREACHABLE,
+                verb,
+                fleet,
+                "no worker is responding; the request was not sent",
+                "start a worker, then try again"));
+        if (status.state().over()) {
+            throw new OperatorException(
+                    FailureKind.REFUSED_BY_GUARD,
+                    verb,
+                    fleet,
+                    "the rollout has already finished (" + status.state() + ")",
+                    "");
+        }
+        return status;
+    }
+
+    /** @param seen the status that the decision is based on; repeating it in the same state has no second effect */
+    public Answer send(String verb, Object request, RolloutStatus seen) {
+        var id = verb + "-" + seen.decisions().size() + "-" + Decisions.digest(request);
+        try {
+            return stub.startUpdate(
+                            UpdateOptions.newBuilder(Answer.class)
+                                    .setUpdateName(verb)
+                                    .setUpdateId(id)
+                                    .setWaitForStage(WorkflowUpdateStage.COMPLETED)
+                                    .build(),
+                            request)
+                    .getResult();
+        } catch (WorkflowException refused) {
+            throw Decisions.refusal(verb, refused);
+        }
+    }
+}

@@ -1,0 +1,12 @@
+apiVersion: kubeone.k8c.io/v1beta2
+kind: KubeOneCluster
+name: shop-west
+versions:
+  kubernetes: 1.35.4
+cloudProvider:
+  none: {}
+controlPlane:
+  hosts:
+    - publicAddress: 192.0.2.31
+      hostname: shop-west-1
+      sshUsername: ubuntu

@@ -1,0 +1,31 @@
+package dev.kubeone.model.fleet;
+
+import dev.kubeone.model.health.Condition;
+import dev.kubeone.model.health.Health;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The health of a cluster and its workloads.
+ *
+ * @param unavailable the Deployments and StatefulSets that lack replicas, including the ignored ones
+ */
+public record SoakCheck(Condition condition, List<String> unavailable) {
+    public SoakCheck {
+        unavailable = List.copyOf(unavailable);
+    }
+
+    /**
+     * @param ignored the workloads that were unavailable before the run
+     * @param known if not null, wait until the health is no longer this
+     */
+    public record Request(
+            KubeOneCluster manifest,
+            List<String> ignored,
+            @Nullable Health known) {
+        public Request {
+            ignored = List.copyOf(ignored);
+        }
+    }
+}

@@ -1,0 +1,343 @@
+package dev.kubeone.workflows.orchestration;
+
+import dev.kubeone.model.fleet.ClusterProgress;
+import dev.kubeone.model.fleet.ClusterProgress.State;
+import dev.kubeone.model.fleet.FleetRequest;
+import dev.kubeone.model.fleet.PlanSummary;
+import dev.kubeone.model.fleet.SoakCheck;
+import dev.kubeone.model.fleet.Survey;
+import dev.kubeone.model.health.Health;
+import dev.kubeone.model.manifest.MaintenanceWindow;
+import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.run.RunState;
+import dev.kubeone.model.run.RunStatus;
+import dev.kubeone.workflows.contract.FleetActivities;
+import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.contract.RunSummary;
+import io.temporal.activity.ActivityOptions;
+import io.temporal.client.WorkflowExecutionAlreadyStarted;
+import io.temporal.failure.TerminatedFailure;
+import io.temporal.failure.TimeoutFailure;
+import io.temporal.workflow.Async;
+import io.temporal.workflow.ChildWorkflowOptions;
+import io.temporal.workflow.ChildWorkflowStub;
+import io.temporal.workflow.Promise;
+import io.temporal.workflow.Workflow;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A cluster's way through a rollout: its plan, its run, and the checks of its health afterwards. */
+final class FleetMember {
+    private static final Duration PLANNING = Duration.ofHours(1);
+    private static final int CHECKS_PER_SOAK = 20;
+    private static final Duration MOST_OFTEN = Duration.ofSeconds(2);
+    private static final Duration LEAST_OFTEN = Duration.ofMinutes(5);
+
+    /** Each change of health adds to the history, which has a limit. */
+    private static final int MOST_CHANGES = 20;
+
+    private final FleetTask task = new FleetTask();
+    private final FleetRequest rollout;
+    private final FleetRequest.Cluster cluster;
+    private final Duration soak;
+    private State state = State.PENDING;
+    private String detail = "";
+    private String runId = "";
+    private Survey.@Nullable Hold hold;
+    private @Nullable PlanSummary plan;
+    private List<String> ignored = List.of();
+    private long opensAtMs;
+    private long healthySinceMs;
+    private long checkedAtMs;
+    private int changes;
+    private boolean watching;
+    private boolean broke;
+
+    FleetMember(FleetRequest rollout, FleetRequest.Cluster cluster, Duration soak) {
+        this.rollout = rollout;
+        this.cluster = cluster;
+        this.soak = soak;
+    }
+
+    String name() {
+        return cluster.manifest().name();
+    }
+
+    String site() {
+        return cluster.manifest().site();
+    }
+
+    FleetTask task() {
+        return task;
+    }
+
+    State state() {
+        return state == State.RUNNING && heldBy(Survey.Kind.PARKED) ? State.PARKED : state;
+    }
+
+    boolean hasOpenRun() {
+        return state == State.RUNNING;
+    }
+
+    /** Whether it is waiting for its plan or its run to start. */
+    boolean idle() {
+        return (state == State.PENDING || state == State.PLANNED) && !task.busy();
+    }
+
+    /** Whether it is waiting for its site to finish something. */
+    boolean working() {
+        return task.busy() && !watching;
+    }
+
+    Optional<Survey.Hold> hold() {
+        return Optional.ofNullable(hold);
+    }
+
+    boolean heldBy(Survey.Kind kind) {
+        return hold != null && hold.kind() == kind;
+    }
+
+    void hold(Survey.@Nullable Hold now) {
+        hold = now;
+    }
+
+    /** When its next maintenance window opens, if it was closed at the last check. */
+    long opensAtMs() {
+        return opensAtMs;
+    }
+
+    /** A run that starts outside the maintenance windows would lock the cluster until the next one. */
+    boolean windowIsOpen() {
+        var windows = cluster.manifest().upgrade().windows();
+        var now = RunRecord.now();
+        if (opensAtMs <= now && !windows.isEmpty() && !planned().interruptions().isEmpty()) {
+            // Recorded in the history, because time zone rules can differ between worker builds.
+            opensAtMs = Workflow.sideEffect(Long.class, () -> MaintenanceWindow.earliest(windows, now));
+        }
+        return opensAtMs <= now;
+    }
+
+    void plan() {
+        enter(State.PLANNING, "");
+        var id = "plan/" + name() + "/" + Workflow.randomUUID();
+        var request = rollout.run(cluster, true);
+        var options = child(id, request).setWorkflowExecutionTimeout(PLANNING).build();
+        task.start(() -> stub(options).executeAsync(RunStatus.class, request), status -> summarize(id), failed("plan"));
+    }
+
+    private void summarize(String id) {
+        var site = Workflow.newActivityStub(
+                FleetActivities.class,
+                ActivityOptions.newBuilder(StepOptions.observation(name() + ": summarize the plan"))
+                        .setTaskQueue(queue())
+                        .build());
+        task.start(
+                () -> Async.function(site::summarizePlan, new PlanSummary.Request(id)),
+                summary -> {
+                    plan = summary;
+                    enter(State.PLANNED, "");
+                },
+                failed("read the plan"));
+    }
+
+    /** @param stillWanted asked again if the start has to wait for the site */
+    void start(BooleanSupplier stillWanted) {
+        if (soak.isZero()) {
+            run();
+            return;
+        }
+        task.start(
+                () -> check("list unavailable workloads", null),
+                before -> {
+                    // What an earlier attempt has broken is not ignored.
+                    ignored = runId.isEmpty() ? before.unavailable() : ignored;
+                    if (stillWanted.getAsBoolean()) {
+                        run();
+                    }
+                },
+                failed("check the workloads"));
+    }
+
+    private void run() {
+        enter(State.RUNNING, "");
+        var request = rollout.run(cluster, false)
+                .with(rollout.options().approving(planned().interruptions()));
+        var run = stub(child(Names.clusterWorkflow(name()), request).build());
+        var result = run.executeAsync(RunStatus.class, request);
+        task.start(
+                run::getExecution,
+                execution -> {
+                    runId = execution.getRunId();
+                    task.start(
+                            () -> result, this::finished, failed(rollout.kind().verb()));
+                },
+                failure -> {
+                    if (Objects.requireNonNullElse(result.getFailure(), failure).getCause()
+                            instanceof WorkflowExecutionAlreadyStarted) {
+                        enter(State.PLANNED, "");
+                        hold = new Survey.Hold(Survey.Kind.LOCKED, "another run to finish");
+                    } else {
+                        failed(rollout.kind().verb()).accept(failure);
+                    }
+                });
+    }
+
+    private void finished(RunStatus status) {
+        var why = status.failure() == null ? "" : status.failure().sentence();
+        if (status.state() == RunState.DONE_IN_PART) {
+            fail(why);
+        } else if (soak.isZero()) {
+            enter(State.DONE, why);
+        } else {
+            healthySinceMs = RunRecord.now();
+            enter(State.SOAKING, "");
+            watch(Health.HEALTHY);
+        }
+    }
+
+    private void watch(Health known) {
+        task.start(() -> check("watch its health", known), this::checked, failed("check the health"));
+        watching = true;
+    }
+
+    /** Returns whether a check at or after this time has found it healthy, and starts one if not. */
+    boolean healthyAt(long ms) {
+        if (checkedAtMs < ms && !working()) {
+            checkNow();
+        }
+        return checkedAtMs >= ms;
+    }
+
+    private void checkNow() {
+        watching = false;
+        task.start(() -> check("check its health", null), this::checked, failed("check the health"));
+    }
+
+    private void checked(SoakCheck check) {
+        var health = check.condition().health();
+        if (health == Health.HEALTHY) {
+            checkedAtMs = RunRecord.now();
+            healthySinceMs = broke ? checkedAtMs : healthySinceMs;
+            broke = false;
+            enter(State.SOAKING, "");
+        } else {
+            broke |= health == Health.UNHEALTHY;
+            enter(
+                    health == Health.UNHEALTHY ? State.UNHEALTHY : State.UNKNOWN,
+                    check.condition().reason());
+        }
+        if (health != Health.HEALTHY && ++changes > MOST_CHANGES) {
+            fail("it has failed " + changes + " health checks, the last with "
+                    + check.condition().reason());
+        } else {
+            watch(health);
+        }
+    }
+
+    long soakedAtMs() {
+        return healthySinceMs + soak.toMillis();
+    }
+
+    private Promise<SoakCheck> check(String what, @Nullable Health known) {
+        var interval = Collections.min(
+                List.of(LEAST_OFTEN, Collections.max(List.of(MOST_OFTEN, soak.dividedBy(CHECKS_PER_SOAK)))));
+        var site = Workflow.newActivityStub(
+                FleetActivities.class, StepOptions.polling(name() + ": " + what, queue(), interval));
+        return Async.function(site::checkSoakingCluster, new SoakCheck.Request(cluster.manifest(), ignored, known));
+    }
+
+    /** Repeats what has failed. A cluster whose run has succeeded gets no second one. */
+    void retry() {
+        if (healthySinceMs == 0) {
+            enter(plan == null ? State.PENDING : State.PLANNED, "");
+            return;
+        }
+        // Its health is unknown for the time in which it was not watched.
+        broke |= state == State.FAILED;
+        changes = 0;
+        enter(State.SOAKING, "");
+        checkNow();
+    }
+
+    void skip(String who) {
+        task.abandon();
+        enter(State.SKIPPED, "by " + who);
+    }
+
+    void fail(String why) {
+        enter(State.FAILED, why);
+    }
+
+    /** Stops planning and watching. An open run continues. */
+    void stop() {
+        if (!hasOpenRun()) {
+            task.abandon();
+            state = state == State.PLANNING ? State.PENDING : state;
+        }
+    }
+
+    /** Called when its wave is over. */
+    void conclude() {
+        task.abandon();
+        if (state == State.SOAKING) {
+            enter(State.DONE, "");
+        } else if (state.failing()) {
+            fail(detail);
+        }
+    }
+
+    ClusterProgress progress() {
+        var awaited = hold().map(Survey.Hold::text)
+                .or(() -> Optional.of("the maintenance window at " + Markdown.time(opensAtMs))
+                        .filter(any -> idle() && opensAtMs > RunRecord.now()));
+        return new ClusterProgress(
+                name(),
+                site(),
+                state(),
+                awaited.map(text -> "waiting for " + text).orElse(detail),
+                runId,
+                plan);
+    }
+
+    private void enter(State next, String why) {
+        state = next;
+        detail = why;
+        hold = null;
+        watching = false;
+    }
+
+    private Consumer<RuntimeException> failed(String what) {
+        return failure -> fail(
+                failure.getCause() instanceof TerminatedFailure
+                        ? "its run was terminated"
+                        : StepFailure.read(
+                                        failure.getCause() instanceof TimeoutFailure timeout ? timeout : failure,
+                                        what,
+                                        "")
+                                .sentence());
+    }
+
+    private PlanSummary planned() {
+        return Objects.requireNonNull(plan);
+    }
+
+    private String queue() {
+        return Names.atSite(Workflow.getInfo().getTaskQueue(), site());
+    }
+
+    private ChildWorkflowOptions.Builder child(String id, RunRequest request) {
+        return ChildRuns.options(rollout.kind(), request, RunSummary.line(rollout.kind(), request))
+                .setWorkflowId(id)
+                .setTaskQueue(queue());
+    }
+
+    private ChildWorkflowStub stub(ChildWorkflowOptions options) {
+        return Workflow.newUntypedChildWorkflowStub(Names.workflowType(rollout.kind()), options);
+    }
+}

@@ -57,7 +57,8 @@ class ProviderSecretsTest {
 
     private String opened(ProviderSecrets secrets) {
         var key = WorkerKey.in(folder.resolve("keys"));
-        return key.open(secrets.sealed(key.publicKeyset()).get(FileBundle.CLOUD_CONTROLLER));
+        return key.open(secrets.sealed(secret -> InlineSecrets.seal(key.publicKeyset(), "demo", secret))
+                .get(FileBundle.CLOUD_CONTROLLER));
     }
 
     @Test
@@ -68,7 +69,9 @@ class ProviderSecretsTest {
         assertThat(opened(secrets)).isEqualTo("{\"DIGITALOCEAN_TOKEN\":\"its own\"}");
         assertThat(secrets.toString()).doesNotContain("own");
         var key = WorkerKey.in(folder.resolve("keys")).publicKeyset();
-        assertThat(secrets.sealed(key).values()).allMatch(text -> text.startsWith("sealed:"));
+        assertThat(secrets.sealed(secret -> InlineSecrets.seal(key, "demo", secret))
+                        .values())
+                .allMatch(text -> text.startsWith("sealed:"));
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.kubeone.workflows.trust;
 
 import dev.kubeone.model.fleet.FleetRequest;
 import dev.kubeone.model.messages.RunRequest;
-import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
 record RolloutProof(FleetRequest request, Proof proof) {
     /** @throws NotProvenException unless a rollout may have this input on this queue */
     static void requireValid(FleetRequest request, String workflow, RunStart start) {
-        if (request.kind() != RunKind.APPLY && request.kind() != RunKind.PATCH) {
+        if (request.kind().needsAdmin()) {
             throw new NotProvenException("a rollout cannot start a " + Names.workflowType(request.kind()));
         }
         if (!request.planOnly() && !workflow.equals(Names.rollout(request.name()))) {

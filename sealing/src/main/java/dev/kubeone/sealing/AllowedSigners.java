@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * Verifies signatures against an allowed signers file (see ALLOWED SIGNERS in ssh-keygen(1)), which is reloaded when it
  * changes. Supports the {@code namespaces}, {@code valid-after} and {@code valid-before} options, and {@link SignerLimits}.
- * Certificate authorities are not supported.
+ * CAs are not supported.
  */
 public final class AllowedSigners {
     private final Path file;

@@ -18,7 +18,7 @@ public record SoakCheck(Condition condition, List<String> unavailable) {
 
     /**
      * @param ignored the workloads that were unavailable before the run
-     * @param known if not null, wait until the health is no longer this
+     * @param known if not null, the check waits for a different health
      */
     public record Request(
             KubeOneCluster manifest,

@@ -1,34 +1,18 @@
 package dev.kubeone.client.run;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.Answer;
 import dev.kubeone.model.messages.ApproveRequest;
 import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.messages.LimitRequest;
 import dev.kubeone.model.run.RunStatus;
-import dev.kubeone.workflows.contract.FailureCodec;
 import io.grpc.StatusRuntimeException;
-import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowException;
 import io.temporal.client.WorkflowStub;
-import io.temporal.client.WorkflowUpdateException;
-import io.temporal.client.WorkflowUpdateStage;
-import io.temporal.failure.ApplicationFailure;
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Sends an operator's decisions to a run and returns its responses. */
 public final class Decisions {
-    private static final long ANSWER_SECONDS = 30;
-
     private final Function<String, WorkflowStub> stubs;
     private final TemporalRun run;
 
@@ -53,29 +37,13 @@ public final class Decisions {
 
     private Answer send(String verb, Object request) {
         var seen = seen(verb);
-        var answer = CompletableFuture.supplyAsync(() -> update(verb, request, seen));
-        try {
-            return answer.get(ANSWER_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException cause) {
-            throw refusal(verb, cause.getCause());
-        } catch (TimeoutException cause) {
-            throw failure(
-                    FailureKind.HOST_UNREACHABLE,
-                    verb,
-                    "the run did not respond within " + ANSWER_SECONDS + " s, but may still apply the decision",
-                    "check with kubeone-client status; it is safe to repeat the command",
-                    cause);
-        } catch (InterruptedException cause) {
-            Thread.currentThread().interrupt();
-            throw failure(FailureKind.UNFORESEEN, verb, "interrupted", "", cause);
-        }
+        return Updates.await(verb, "run", "kubeone-client status", () -> update(verb, request, seen));
     }
 
-    /** The same decision in the same state has the same update ID, so the server deduplicates repeated requests. */
     private Answer update(String verb, Object request, RunStatus seen) {
         var part = run.describe().runId();
         try {
-            return update(part, verb, request, seen);
+            return Updates.execute(stubs.apply(part), verb, request, seen.decisions());
         } catch (WorkflowException | StatusRuntimeException failed) {
             // The run may have just continued as new. If so, send the decision to the new execution.
             if (run.describe().runId().equals(part)) {
@@ -85,29 +53,11 @@ public final class Decisions {
         }
     }
 
-    private Answer update(String part, String verb, Object request, RunStatus seen) {
-        var id = verb + "-" + seen.decisions().size() + "-" + digest(request);
-        return stubs.apply(part)
-                .startUpdate(
-                        UpdateOptions.newBuilder(Answer.class)
-                                .setUpdateName(verb)
-                                .setUpdateId(id)
-                                .setWaitForStage(WorkflowUpdateStage.COMPLETED)
-                                .build(),
-                        request)
-                .getResult();
-    }
-
-    static String digest(Object request) {
-        return UUID.nameUUIDFromBytes(request.toString().getBytes(StandardCharsets.UTF_8))
-                .toString();
-    }
-
     // Without a worker, an update would stay queued on the server and take effect long after the command has exited.
     private RunStatus seen(String verb) {
         var snapshot = run.awaitSnapshot();
         if (snapshot.answer() == null) {
-            throw failure(
+            throw Updates.failure(
                     FailureKind.HOST_UNREACHABLE,
                     verb,
                     snapshot.silence() + "; the request was not sent",
@@ -115,7 +65,7 @@ public final class Decisions {
                     null);
         }
         if (snapshot.answer().state().over()) {
-            throw failure(
+            throw Updates.failure(
                     FailureKind.REFUSED_BY_GUARD,
                     verb,
                     "the run has already finished (" + snapshot.answer().state() + "), so there is nothing to " + verb,
@@ -123,22 +73,5 @@ public final class Decisions {
                     null);
         }
         return snapshot.answer();
-    }
-
-    static RuntimeException refusal(String verb, @Nullable Throwable cause) {
-        var decoded = FailureCodec.decode(cause);
-        if (decoded.isPresent()) {
-            return new OperatorException(decoded.get(), cause);
-        }
-        if (cause instanceof WorkflowUpdateException && cause.getCause() instanceof ApplicationFailure reported) {
-            var kind = TemporalFailures.kind(reported.getType()).orElse(FailureKind.REFUSED_BY_GUARD);
-            return failure(kind, verb, reported.getOriginalMessage(), "", cause);
-        }
-        return cause instanceof RuntimeException runtime ? runtime : new IllegalStateException(cause);
-    }
-
-    private static OperatorException failure(
-            FailureKind kind, String verb, String why, String next, @Nullable Throwable cause) {
-        return new OperatorException(new Failure(kind, verb, "", why, next), cause);
     }
 }

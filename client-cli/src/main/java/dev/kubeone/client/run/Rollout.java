@@ -14,7 +14,6 @@ import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
-import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowException;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowFailedException;
@@ -22,7 +21,6 @@ import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
-import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.failure.TerminatedFailure;
 import java.util.Optional;
 
@@ -162,18 +160,10 @@ public final class Rollout {
 
     /** @param seen the status that the decision is based on; repeating it in the same state has no second effect */
     public Answer send(String verb, Object request, RolloutStatus seen) {
-        var id = verb + "-" + seen.decisions().size() + "-" + Decisions.digest(request);
-        try {
-            return stub.startUpdate(
-                            UpdateOptions.newBuilder(Answer.class)
-                                    .setUpdateName(verb)
-                                    .setUpdateId(id)
-                                    .setWaitForStage(WorkflowUpdateStage.COMPLETED)
-                                    .build(),
-                            request)
-                    .getResult();
-        } catch (WorkflowException refused) {
-            throw Decisions.refusal(verb, refused);
-        }
+        return Updates.await(
+                verb,
+                "rollout",
+                "kubeone-client fleet watch " + fleet,
+                () -> Updates.execute(stub, verb, request, seen.decisions()));
     }
 }

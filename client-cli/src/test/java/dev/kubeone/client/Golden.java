@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Compares text with a file in {@code src/test/resources/golden}. {@code -Dgolden.write=true} updates the file. */
+/** Compares text with a file in {@code src/test/resources/golden}. {@code -Dgolden.update=true} updates the file. */
 public final class Golden {
     private static final Path FOLDER = Path.of("src/test/resources/golden");
 
@@ -21,7 +21,7 @@ public final class Golden {
     public static void check(String name, String text) {
         var file = FOLDER.resolve(name);
         try {
-            if (Boolean.getBoolean("golden.write")) {
+            if (Boolean.getBoolean("golden.update")) {
                 Files.createDirectories(FOLDER);
                 Files.writeString(file, text.stripTrailing() + "\n");
             }

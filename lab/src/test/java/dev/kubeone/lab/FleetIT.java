@@ -1,5 +1,6 @@
 package dev.kubeone.lab;
 
+import static dev.kubeone.lab.SimulatedFleet.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.failure.FailureKind;
@@ -169,6 +170,8 @@ class FleetIT {
                 .mustSucceed();
 
         assertEnds(fleet.as("dana", "apply", "-y", "-m", "prod.yaml"), REFUSED, "may not act on prod");
+        assertEnds(fleet.client("kubeconfig", "prod"), FailureKind.USAGE.exitCode(), "no worker has accepted that run");
+        fleet.client("apply", "-y", "-m", "prod.yaml").mustSucceed();
         assertEnds(fleet.as("dana", "kubeconfig", "prod"), REFUSED, "may not act on prod");
         assertEnds(fleet.as("dana", "backup", "list", "--cluster", "prod"), REFUSED, "may not act on prod");
         fleet.cluster("dev-2", "west", "192.0.2.2", "1.35.4", "");
@@ -180,10 +183,5 @@ class FleetIT {
         assertEnds(fleet.as("dana", "fleet", "approve", "dev-all", "-y"), REFUSED, "may not act on prod");
         fleet.client("fleet", "cancel", "dev-all").mustSucceed();
         assertEnds(fleet.client("fleet", "watch", "dev-all"), FailureKind.CANCELLED.exitCode(), "cancelled");
-    }
-
-    private static void assertEnds(Program.Ended ended, int code, String... texts) {
-        assertThat(ended.output()).contains(texts);
-        assertThat(ended.code()).as(ended.output()).isEqualTo(code);
     }
 }

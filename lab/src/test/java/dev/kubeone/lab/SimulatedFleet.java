@@ -1,20 +1,15 @@
 package dev.kubeone.lab;
 
-import dev.kubeone.model.failure.OperatorException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kubeone.model.fleet.RolloutStatus;
 import dev.kubeone.testing.DevServer;
 import dev.kubeone.workflows.connection.Pollers;
-import dev.kubeone.workflows.connection.RpcDeadlines;
-import dev.kubeone.workflows.connection.ServerProfile;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.contract.Names;
 import io.temporal.client.WorkflowClient;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,37 +20,31 @@ import java.util.function.Predicate;
 final class SimulatedFleet implements AutoCloseable {
     static final String OWNER = "owner";
 
-    private final Path folder;
+    private final SimulatedUsers users;
     private final DevServer server;
     private final TemporalConnection connection;
     private final Map<String, Program> workers = new TreeMap<>();
-    private final Map<String, String> signers = new TreeMap<>();
 
     SimulatedFleet(Path folder) {
-        this.folder = folder;
         this.server = DevServer.started(folder, List.of());
-        this.connection = SimulatedSite.patiently("the Temporal server")
-                .ignoreException(OperatorException.class)
-                .until(
-                        () -> TemporalConnection.open(ServerProfile.plain(server.address()), RpcDeadlines.COMMAND),
-                        any -> true);
+        this.users = new SimulatedUsers(folder, server.address());
+        this.connection = users.connect();
         allow(OWNER, "");
     }
 
     /** Kills the site's worker, if it has one, and starts another. */
     void startWorker(String site) {
+        startWorker(site, Map.of());
+    }
+
+    void startWorker(String site, Map<String, String> more) {
         Optional.ofNullable(workers.get(site)).ifPresent(Program::kill);
-        var environment = new TreeMap<>(environment("site-" + site));
+        var environment = new TreeMap<>(more);
         environment.put("KUBEONE_SITE", site);
-        environment.put(
-                "KUBEONE_ALLOWED_SIGNERS", folder.resolve("allowed_signers").toString());
         environment.put("KUBEONE_SIMULATION_SPEED", "1000");
-        environment.put("KUBEONE_WORKER_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
-        var worker = Program.start(environment, List.of(Checkout.WORKER.toString()));
-        workers.put(site, worker);
-        SimulatedSite.patiently("the worker to poll")
-                .until(() -> Pollers.any(temporal(), Names.atSite(Names.SIMULATED_TASK_QUEUE, site))
-                        && worker.text().contains(" is polling task queue "));
+        workers.put(site, users.startWorker("site-" + site, environment));
+        SimulatedSite.patiently("the server to list the worker")
+                .until(() -> Pollers.any(temporal(), Names.atSite(Names.SIMULATED_TASK_QUEUE, site)));
     }
 
     void restartServer() {
@@ -68,19 +57,16 @@ final class SimulatedFleet implements AutoCloseable {
     }
 
     void allow(String user, String options) {
-        var key = as(user, "key").mustSucceed().output().strip().split(" ", 2)[1];
-        signers.put(user, user + " " + options + " " + key);
-        write("allowed_signers", String.join("\n", signers.values()));
+        users.allow(user, options);
     }
 
     void revoke(String user) {
-        signers.remove(user);
-        write("allowed_signers", String.join("\n", signers.values()));
+        users.revoke(user);
     }
 
     /** Writes NAME.yaml for a cluster of one host. Its hostname is the cluster's name. */
     void cluster(String name, String site, String address, String version, String more) {
-        write(name + ".yaml", """
+        users.write(name + ".yaml", """
                 apiVersion: kubeone.k8c.io/v1beta2
                 kind: KubeOneCluster
                 name: %s
@@ -94,15 +80,15 @@ final class SimulatedFleet implements AutoCloseable {
 
     /** Writes fleet.yaml. */
     void fleet(String name, String site, String waves) {
-        write(
+        users.write(
                 "fleet.yaml",
                 "apiVersion: kubeone.k8c.io/v1beta2\nkind: KubeOneFleet\nname: " + name + "\nsite: " + site
                         + "\nwaves:\n" + waves);
     }
 
-    /** @param yaml the faults to inject on a cluster's host; "" for none */
-    void setFault(String site, String cluster, String yaml) {
-        write("site-" + site + "/kubeone/simulated/faults/" + cluster + ".yaml", yaml);
+    /** @param yaml the faults to inject on a host; "" for none */
+    void setFault(String site, String host, String yaml) {
+        users.write("site-" + site + "/kubeone/simulated/faults/" + host + ".yaml", yaml);
     }
 
     Program.Ended client(String... arguments) {
@@ -118,9 +104,7 @@ final class SimulatedFleet implements AutoCloseable {
     }
 
     Program start(String user, String... arguments) {
-        var command = new ArrayList<>(List.of("env", "-C", folder.toString(), Checkout.CLIENT.toString()));
-        command.addAll(List.of(arguments));
-        return Program.start(environment(user), command);
+        return users.start(user, arguments);
     }
 
     /** Returns a Temporal client that does not sign requests. */
@@ -138,27 +122,9 @@ final class SimulatedFleet implements AutoCloseable {
                         condition);
     }
 
-    private Map<String, String> environment(String user) {
-        return Map.of(
-                "TEMPORAL_ADDRESS",
-                server.address(),
-                "KUBEONE_HOSTS",
-                "simulated",
-                "HOSTNAME",
-                user,
-                "XDG_CONFIG_HOME",
-                folder.resolve(user + "/config").toString(),
-                "XDG_STATE_HOME",
-                folder.resolve(user).toString());
-    }
-
-    private void write(String name, String text) {
-        try {
-            Files.createDirectories(folder.resolve(name).getParent());
-            Files.writeString(folder.resolve(name), text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    static void assertEnds(Program.Ended ended, int code, String... texts) {
+        assertThat(ended.output()).contains(texts);
+        assertThat(ended.code()).as(ended.output()).isEqualTo(code);
     }
 
     @Override

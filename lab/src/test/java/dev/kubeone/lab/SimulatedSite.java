@@ -2,7 +2,6 @@ package dev.kubeone.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
@@ -20,15 +19,12 @@ import io.temporal.client.WorkflowOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -55,6 +51,7 @@ final class SimulatedSite implements AutoCloseable {
     private final Path folder;
     private final String address;
     private final Program server;
+    private final SimulatedUsers users;
     private final TemporalConnection connection;
     private final List<Program> workers = new ArrayList<>();
 
@@ -73,9 +70,8 @@ final class SimulatedSite implements AutoCloseable {
                         "127.0.0.1",
                         "--port",
                         port));
-        this.connection = patiently("the Temporal server")
-                .ignoreException(OperatorException.class)
-                .until(() -> TemporalConnection.open(ServerProfile.plain(address), RpcDeadlines.COMMAND), any -> true);
+        this.users = new SimulatedUsers(folder, address);
+        this.connection = users.connect();
         allow(OWNER, "*");
         addAddon("first");
         setVersion("1.33.13");
@@ -96,37 +92,27 @@ final class SimulatedSite implements AutoCloseable {
     /** Replaces the running worker with one that uses the given KUBEONE_TRUST. */
     void startWorker(String trust) {
         workers.forEach(Program::close);
-        var environment = new TreeMap<>(environment("worker"));
-        environment.put("KUBEONE_TRUST", trust);
-        environment.put(
-                "KUBEONE_ALLOWED_SIGNERS", folder.resolve("allowed_signers").toString());
-        environment.put("KUBEONE_SIMULATION_SPEED", "100");
-        environment.put("KUBEONE_WORKER_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
-        var worker = Program.start(environment, List.of(Checkout.WORKER.toString()));
-        workers.add(worker);
-        patiently("the worker to poll").until(() -> worker.text().contains(" is polling task queue "));
+        workers.add(users.startWorker("worker", Map.of("KUBEONE_TRUST", trust, "KUBEONE_SIMULATION_SPEED", "100")));
     }
 
     /** Creates a key for a user and grants it the given roles. */
     void allow(String user, String namespaces) {
-        var key = as(user, "key").mustSucceed().output().strip().split(" ", 2)[1];
-        write("allowed_signers", user + " namespaces=\"" + namespaces + "\" " + key + "\n", StandardOpenOption.APPEND);
+        users.allow(user, "namespaces=\"" + namespaces + "\"");
     }
 
     void setVersion(String version) {
-        write("kubeone.yaml", MANIFEST.formatted(version), StandardOpenOption.TRUNCATE_EXISTING);
+        users.write("kubeone.yaml", MANIFEST.formatted(version));
     }
 
     void addAddon(String name) {
-        write(
+        users.write(
                 "addons/" + name + ".yaml",
-                "{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + ", namespace: default}}\n",
-                StandardOpenOption.TRUNCATE_EXISTING);
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + ", namespace: default}}\n");
     }
 
     /** @param yaml the faults to inject on the cluster's host; "" for none */
     void setFault(String yaml) {
-        write("worker/kubeone/simulated/faults/cp-1.yaml", yaml, StandardOpenOption.TRUNCATE_EXISTING);
+        users.write("worker/kubeone/simulated/faults/cp-1.yaml", yaml);
     }
 
     /** Runs the client as the owner. */
@@ -136,18 +122,12 @@ final class SimulatedSite implements AutoCloseable {
 
     /** Runs the client in the directory of the manifest. */
     Program.Ended as(String user, String... arguments) {
-        return launch(Checkout.CLIENT, user, arguments);
+        return users.run(Checkout.CLIENT, user, arguments);
     }
 
     /** Runs the kubeone launcher as the owner. */
     Program.Ended kubeone(String... arguments) {
-        return launch(Checkout.KUBEONE, OWNER, arguments);
-    }
-
-    private Program.Ended launch(Path launcher, String user, String... arguments) {
-        var command = new ArrayList<>(List.of("env", "-C", folder.toString(), launcher.toString()));
-        command.addAll(List.of(arguments));
-        return Program.run(environment(user), command.toArray(String[]::new));
+        return users.run(Checkout.KUBEONE, OWNER, arguments);
     }
 
     /** Starts an apply that waits for approval, signed by a user. The client starts one only on a terminal. */
@@ -216,30 +196,6 @@ final class SimulatedSite implements AutoCloseable {
                 .until(() ->
                         temporal().newUntypedWorkflowStub(workflow).describe().getStatus()
                                 != WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING);
-    }
-
-    private Map<String, String> environment(String user) {
-        return Map.of(
-                "TEMPORAL_ADDRESS",
-                address,
-                "KUBEONE_HOSTS",
-                "simulated",
-                "HOSTNAME",
-                user,
-                "XDG_CONFIG_HOME",
-                folder.resolve(user + "/config").toString(),
-                "XDG_STATE_HOME",
-                folder.resolve(user).toString());
-    }
-
-    private void write(String name, String text, StandardOpenOption mode) {
-        try {
-            var file = folder.resolve(name);
-            Files.createDirectories(file.getParent());
-            Files.writeString(file, text, StandardOpenOption.CREATE, mode);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override

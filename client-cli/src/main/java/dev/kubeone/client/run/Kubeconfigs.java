@@ -1,15 +1,17 @@
 package dev.kubeone.client.run;
 
 import dev.kubeone.client.server.Server;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.sealing.RecipientKey;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.trust.RunStart;
 import dev.kubeone.workflows.trust.WorkflowTypes;
-import io.temporal.api.common.v1.WorkflowExecution;
-import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryRequest;
+import io.temporal.api.history.v1.HistoryEvent;
 
 /** Fetches admin kubeconfigs, encrypted with a key that exists only in this process. */
 public final class Kubeconfigs {
@@ -25,24 +27,31 @@ public final class Kubeconfigs {
         return requestOf(cluster).manifest();
     }
 
-    /** Returns the request that started the cluster's latest run. */
+    /**
+     * Returns the request that started the cluster's latest run. Any client can start a run under a cluster's name, so its hosts
+     * and secret references are used only if a worker has accepted it.
+     */
     public RunRequest requestOf(String cluster) {
-        var client = server.client();
-        new Runs(server).latest(cluster).describe();
-        var history = client.getWorkflowServiceStubs()
-                .blockingStub()
-                .getWorkflowExecutionHistory(GetWorkflowExecutionHistoryRequest.newBuilder()
-                        .setNamespace(client.getOptions().getNamespace())
-                        .setExecution(WorkflowExecution.newBuilder().setWorkflowId(Names.clusterWorkflow(cluster)))
-                        .setMaximumPageSize(1)
-                        .build());
-        var input = history.getHistory()
-                .getEvents(0)
-                .getWorkflowExecutionStartedEventAttributes()
-                .getInput();
-        return client.getOptions()
-                .getDataConverter()
-                .fromPayload(input.getPayloads(0), RunRequest.class, RunRequest.class);
+        var workflow = Names.clusterWorkflow(cluster);
+        var run = new Runs(server).latest(cluster).describe().runId();
+        var start = RunStart.read(server.client(), workflow, run);
+        if (!accepted(workflow, run)
+                && !(start.continued() && accepted(workflow, start.event().getContinuedExecutionRunId()))) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "use the manifest of the latest run",
+                    cluster,
+                    "no worker has accepted that run",
+                    "pass the manifest with -m FILE if the command has that flag, or run kubeone-client apply first");
+        }
+        return start.input(RunRequest.class);
+    }
+
+    /** A worker completes no activity of a run whose signature it refuses. */
+    private boolean accepted(String workflow, String run) {
+        return server.client()
+                .streamHistory(workflow, run)
+                .anyMatch(HistoryEvent::hasActivityTaskCompletedEventAttributes);
     }
 
     /** Returns the kubeconfig. The plaintext is available only in this process. */

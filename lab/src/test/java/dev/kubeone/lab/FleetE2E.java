@@ -1,18 +1,26 @@
 package dev.kubeone.lab;
 
+import static dev.kubeone.lab.SimulatedFleet.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Rolls a file out to two clusters of one host each. */
+/** Rolls changes out to two clusters of one host each, at a site. */
 @OnLabHosts
+@Chained
 @Tag(Tier.LIFECYCLE)
 class FleetE2E {
     private static final String FILE = "files: [{path: /etc/rolled-out, content: new}]\n";
@@ -27,64 +35,162 @@ class FleetE2E {
             END
             """;
 
-    @Test
-    void aWorkloadThatBreaksDuringTheSoakTimeKeepsTheNextClusterUntouched() {
-        try (var lab = new LabCluster(2, 0, Map.of())) {
-            var hosts = lab.hosts();
-            var first = cluster(lab, "first", hosts.controlPlane(1));
-            var second = cluster(lab, "second", hosts.controlPlane(2));
-            var file = fleet(
-                    lab, "- {name: all, concurrency: 2, clusters: [{manifest: first.yaml}, {manifest: second.yaml}]}");
-            System.out.println(
-                    lab.client("fleet", "apply", "-y", "-f", file).mustSucceed().output());
-            first.kubectl(WORKLOAD);
-            first.kubectl("rollout status deployment web --timeout 2m");
-            for (var cluster : List.of(first, second)) {
-                cluster.settings(FILE);
-                cluster.manifest();
-            }
-            fleet(
-                    lab,
-                    "- {name: canary, soak: 40s, clusters: [{manifest: first.yaml}]}\n- {name: rest, clusters: [{manifest: second.yaml}]}");
+    private static final String ONE_BY_ONE = """
+            - {name: canary, clusters: [{manifest: first.yaml}]}
+            - {name: rest, approval: true, clusters: [{manifest: second.yaml}]}
+            """;
+    private static final int WAITING = FailureKind.WAITING_FOR_DECISION.exitCode();
 
-            try (var client = lab.startClient(List.of("fleet", "apply", "-y", "-f", file))) {
-                UpgradedCluster.await(
-                        client, "the soak time", () -> client.text().contains("first: soaking"));
-                hosts.onHost(hosts.controlPlane(1), "touch /var/tmp/broken");
-                var stopped = client.await(Duration.ofMinutes(2));
-                System.out.println(stopped.output());
-                assertThat(stopped.output()).contains("first: unhealthy, Deployment default/web has 0 of 1 replicas");
-                assertThat(stopped.code()).isEqualTo(FailureKind.WAITING_FOR_DECISION.exitCode());
-            }
-            Awaitility.await("longer than the soak time")
-                    .during(Duration.ofSeconds(50))
-                    .atMost(Duration.ofMinutes(2))
-                    .pollInterval(Duration.ofSeconds(5))
-                    .until(() -> hosts.soon(hosts.controlPlane(2), "test ! -e /etc/rolled-out"));
+    private static LabCluster lab;
+    private static LabHosts hosts;
+    private static ChangingCluster first;
+    private static ChangingCluster second;
 
-            hosts.onHost(hosts.controlPlane(1), "rm /var/tmp/broken");
-            Awaitility.await("the rollout to continue by itself")
-                    .atMost(Duration.ofMinutes(4))
-                    .pollInterval(Duration.ofSeconds(2))
-                    .until(() -> hosts.soon(hosts.controlPlane(2), "test -e /etc/rolled-out"));
-            System.out.println(
-                    lab.client("fleet", "watch", "pair").mustSucceed().output());
-            assertThat(lab.client("fleet", "status", "-f", file).mustSucceed().output())
-                    .containsPattern("rest +second .* healthy +none");
+    @BeforeAll
+    static void install() {
+        lab = new LabCluster(2, 0, Map.of("KUBEONE_SITE", "lab"));
+        hosts = lab.hosts();
+        first = cluster("first", hosts.controlPlane(1));
+        second = cluster("second", hosts.controlPlane(2));
+        want("1.33.4", "");
+        var file = fleet("- {name: all, concurrency: 2, clusters: [{manifest: first.yaml}, {manifest: second.yaml}]}");
+        client("fleet", "apply", "-y", "-f", file).mustSucceed();
+    }
+
+    @AfterAll
+    static void remove() {
+        if (lab != null) {
+            lab.close();
         }
     }
 
-    private static ChangingCluster cluster(LabCluster lab, String name, String host) {
-        var cluster = new ChangingCluster(lab, name, lab.hosts().manifest(name), "");
+    @Test
+    @Order(1)
+    void aWorkloadThatBreaksDuringTheSoakTimeKeepsTheNextClusterUntouched() {
+        first.kubectl(WORKLOAD);
+        first.kubectl("rollout status deployment web --timeout 2m");
+        want("1.33.4", FILE);
+        var file = fleet("""
+                - {name: canary, soak: 40s, clusters: [{manifest: first.yaml}]}
+                - {name: rest, clusters: [{manifest: second.yaml}]}
+                """);
+
+        try (var client = lab.startClient(List.of("fleet", "apply", "-y", "-f", file))) {
+            UpgradedCluster.await(client, "the soak time", () -> client.text().contains("first: soaking"));
+            hosts.onHost(hosts.controlPlane(1), "touch /var/tmp/broken");
+            assertEnds(
+                    client.await(Duration.ofMinutes(2)),
+                    WAITING,
+                    "first: unhealthy, Deployment default/web has 0 of 1 replicas");
+        }
+        Awaitility.await("longer than the soak time")
+                .during(Duration.ofSeconds(50))
+                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(5))
+                .until(() -> hosts.soon(hosts.controlPlane(2), "test ! -e /etc/rolled-out"));
+
+        hosts.onHost(hosts.controlPlane(1), "rm /var/tmp/broken");
+        Awaitility.await("the rollout to continue by itself")
+                .atMost(Duration.ofMinutes(4))
+                .pollInterval(Duration.ofSeconds(2))
+                .until(() -> hosts.soon(hosts.controlPlane(2), "test -e /etc/rolled-out"));
+        client("fleet", "watch", "pair").mustSucceed();
+        assertThat(client("fleet", "status", "-f", file).mustSucceed().output())
+                .containsPattern("rest +second +lab .* healthy +none");
+    }
+
+    @Test
+    @Order(2)
+    void aHotfixSurvivesARolloutThatWasPlannedBeforeIt() {
+        want("1.33.4", FILE.replace("new", "newer"));
+        assertEnds(client("fleet", "apply", "-y", "-f", fleet(ONE_BY_ONE)), WAITING, "approval of wave rest");
+        second.settings(FILE.replace("new", "hotfix"));
+        second.apply().mustSucceed();
+
+        client("fleet", "approve", "pair", "-y").mustSucceed();
+        assertEnds(client("fleet", "watch", "pair"), WAITING, "another manifest was applied");
+        client("fleet", "cancel", "pair").mustSucceed();
+        client("cancel", "second").mustSucceed();
+
+        assertEnds(client("fleet", "watch", "pair"), FailureKind.CANCELLED.exitCode(), "cancelled");
+        assertThat(hosts.onHost(hosts.controlPlane(2), "cat /etc/rolled-out")).contains("hotfix");
+    }
+
+    @Test
+    @Order(3)
+    void anUpgradeFollowsARestoreAndWaitsForTheEndOfARotation() throws IOException {
+        first.writeData();
+        client("backup", "create", "--cluster", "first").mustSucceed();
+        client("restore", "latest", "-y", "-m", first.manifest().toString()).mustSucceed();
+        client("rotate", "ca", "--to", "trust", "-y", "-m", second.manifest().toString())
+                .mustSucceed();
+        var rotating =
+                lab.write("rotating", Files.readString(second.manifest())).toString();
+
+        want("1.34.3", FILE);
+        assertEnds(
+                client("fleet", "apply", "-y", "-f", fleet(ONE_BY_ONE)),
+                WAITING,
+                "second: failed",
+                "rotation",
+                "1 planned");
+        client("rotate", "ca", "--rollback", "-y", "-m", rotating).mustSucceed();
+        client("fleet", "retry", "pair").mustSucceed();
+        assertEnds(client("fleet", "watch", "pair"), WAITING, "first: done", "approval of wave rest");
+        client("fleet", "approve", "pair", "-y").mustSucceed();
+        client("fleet", "watch", "pair").mustSucceed();
+
+        first.assertHealthy();
+        assertThat(client("fleet", "status", "-f", fleet(ONE_BY_ONE))
+                        .mustSucceed()
+                        .output())
+                .containsPattern("first +lab +1.34.3 .* healthy +none")
+                .containsPattern("second +lab +1.34.3 .* healthy +none");
+    }
+
+    @Test
+    @Order(4)
+    void aPatchReachesTheSecondWaveOnlyAfterItsApproval() {
+        var sources = Stream.of(1, 2)
+                .map(number -> UpdateSource.on(hosts, hosts.controlPlane(number)))
+                .toList();
+        sources.forEach(source -> source.installed("libexample").offer("libexample", 2));
+
+        assertEnds(client("fleet", "patch", "-y", "-f", fleet(ONE_BY_ONE)), WAITING, "first: done");
+        assertThat(sources).map(source -> source.version("libexample")).containsExactly("2", "1");
+
+        client("fleet", "approve", "pair", "-y").mustSucceed();
+        client("fleet", "watch", "pair").mustSucceed();
+        assertThat(sources).map(source -> source.version("libexample")).containsExactly("2", "2");
+    }
+
+    private static Program.Ended client(String... arguments) {
+        var ended = lab.client(arguments);
+        System.out.println("$ kubeone-client " + String.join(" ", arguments) + "\n" + ended.output());
+        return ended;
+    }
+
+    private static void want(String version, String settings) {
+        for (var cluster : List.of(first, second)) {
+            cluster.version(version);
+            cluster.settings(settings);
+            cluster.manifest();
+        }
+    }
+
+    private static ChangingCluster cluster(String name, String host) {
+        var cluster = new ChangingCluster(
+                lab, name, hosts.manifest(name).replace("\nversions:", "\nsite: lab\nversions:"), "");
         cluster.controlPlanes.add(host);
         cluster.endpoint("host: " + cluster.addressOf(host));
-        cluster.manifest();
         return cluster;
     }
 
-    private static String fleet(LabCluster lab, String waves) {
+    private static String fleet(String waves) {
         return lab.write(
-                        "fleet", "apiVersion: kubeone.k8c.io/v1beta2\nkind: KubeOneFleet\nname: pair\nwaves:\n" + waves)
+                        "fleet",
+                        "apiVersion: kubeone.k8c.io/v1beta2\nkind: KubeOneFleet\nname: pair\nsite: lab\nwaves:\n"
+                                + waves)
                 .toString();
     }
 }

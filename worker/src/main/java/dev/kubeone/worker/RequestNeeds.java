@@ -7,6 +7,7 @@ import dev.kubeone.model.network.Cidr;
 import dev.kubeone.model.network.IpAddress;
 import dev.kubeone.model.secret.AllowedReferences;
 import dev.kubeone.model.secret.FreeValue;
+import dev.kubeone.model.secret.SecretRef;
 import dev.kubeone.model.secret.WorkerSecrets;
 import dev.kubeone.sealing.AllowedSigners;
 import dev.kubeone.sealing.ClusterSecrets;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Compares the names, hosts and secrets of a request with the limits of a signer. Whatever is not listed is refused. */
@@ -28,9 +28,6 @@ record RequestNeeds(Reach reach) implements AllowedSigners.Need {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
             .build();
-
-    /** Shorter text cannot be a ciphertext. */
-    private static final Pattern SEALED = Pattern.compile(Sealer.PREFIX + "[A-Za-z0-9+/=_-]{40,}");
 
     @Override
     public Optional<String> beyond(SignerLimits limits) {
@@ -93,7 +90,7 @@ record RequestNeeds(Reach reach) implements AllowedSigners.Need {
     private boolean sealedForItsCluster(Stream<String> texts) {
         var manifest = reach.manifest();
         return manifest == null
-                || texts.flatMap(text -> SEALED.matcher(text).results())
+                || texts.flatMap(text -> SecretRef.SEALED_IN_TEXT.matcher(text).results())
                         .allMatch(found -> ClusterSecrets.isFor(manifest.name(), found.group()));
     }
 

@@ -29,6 +29,7 @@ import dev.kubeone.simulation.SimulatedWorld;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.observe.HostObserver;
+import dev.kubeone.steps.plan.ManifestDigest;
 import dev.kubeone.steps.secrets.ManifestKeyAccess;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.secrets.WorkerSources;
@@ -135,7 +136,10 @@ final class Wiring implements AutoCloseable {
         }
         Optional<Signatures> signatures = config.allowedSigners().map(file -> new KnownKeys(file, Clock.systemUTC()));
         var schedules = new ScheduleActivitiesImpl(
-                connection.client(), new ScheduleProofs(signatures, key::codes), Clock.systemUTC());
+                connection.client(),
+                new ScheduleProofs(signatures, key::codes),
+                Clock.systemUTC(),
+                run -> ManifestDigest.of(run.manifest(), run.files(), secrets));
         var defragmentLock = new DefragmentLock(connection.client(), DefragmentLock.WAIT);
         var factory = WorkerSetup.newFactory(
                 connection.client(presence.identity()),

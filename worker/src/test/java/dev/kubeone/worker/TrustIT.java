@@ -9,11 +9,14 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.messages.Answer;
 import dev.kubeone.model.messages.ApproveRequest;
+import dev.kubeone.model.messages.CarriedRun;
 import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.messages.WorkerFacts;
+import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.sealing.RecipientKey;
@@ -35,6 +38,7 @@ import io.temporal.client.WorkflowTargetOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -119,6 +123,42 @@ class TrustIT {
                     start(connection.client(), "InstallWorkflow", "cluster/demo", request()),
                     "not currently authorized");
         }
+        assertThat(site.journals().jobs()).isEmpty();
+    }
+
+    @Test
+    void aRunCannotStartWithTheStateOfAnotherOrForAnotherSite() {
+        var planning = start(site.client(), "InstallWorkflow", "plan/demo/1", planOnly());
+        assertThat(planning.getResult(RunStatus.class).state()).isEqualTo(RunState.DONE);
+        var approved = new CarriedRun(
+                "0123456789ab",
+                1,
+                WorkerFacts.silent(true, "", ""),
+                true,
+                0,
+                -1,
+                "",
+                planning.query("plan", Plan.class),
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                0,
+                0,
+                "");
+
+        var resumed = start(
+                site.client(), "InstallWorkflow", "plan/demo/2", planOnly().from(approved));
+        Awaitility.await()
+                .atMost(60, TimeUnit.SECONDS)
+                .untilAsserted(() -> assertThat(
+                                resumed.query("status", RunStatus.class).waitingFor())
+                        .contains("a new run cannot have the state of an earlier one"));
+
+        var elsewhere = ExampleCluster.named("demo").toBuilder().site("berlin").build();
+        assertRefused(site.pinned(site.start(elsewhere)), "the request is for task queue kubeone-simulated@berlin");
         assertThat(site.journals().jobs()).isEmpty();
     }
 

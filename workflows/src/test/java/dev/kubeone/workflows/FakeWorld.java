@@ -13,6 +13,7 @@ import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.MachinesAnswer;
 import dev.kubeone.model.messages.MachinesRequest;
+import dev.kubeone.model.messages.ManifestRecord;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.messages.StepInput;
@@ -22,6 +23,7 @@ import dev.kubeone.model.plan.BatchStages;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Lane;
+import dev.kubeone.model.plan.ManifestDigests;
 import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
@@ -81,6 +83,9 @@ public final class FakeWorld implements ObservationActivities {
     public volatile String withoutApi = "";
 
     public volatile boolean briefFails;
+
+    /** The cluster's record of its manifest; if null, plans have no digests. That of every request is "wanted". */
+    public volatile String appliedManifest;
 
     public final List<RunNotice> told = new CopyOnWriteArrayList<>();
 
@@ -251,11 +256,17 @@ public final class FakeWorld implements ObservationActivities {
                 .hash("hash" + (stages.hashCode() ^ blockers.hashCode()))
                 .rollout(rollout)
                 .quarantined(Map.copyOf(quarantined))
+                .manifests(appliedManifest == null ? null : new ManifestDigests("wanted", appliedManifest))
                 .build();
     }
 
     private List<PlannedStep> left(Lane lane) {
         return lane.steps().stream().filter(step -> !done.contains(step.id())).toList();
+    }
+
+    @Override
+    public void recordManifest(ManifestRecord record) {
+        appliedManifest = record.digest();
     }
 
     @Override

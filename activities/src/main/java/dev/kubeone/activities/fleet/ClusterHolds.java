@@ -79,7 +79,8 @@ final class ClusterHolds {
             case AWAITING_APPROVAL ->
                 Optional.of(new Hold(
                         Kind.OPERATOR,
-                        "approval, because its plan has become more disruptive: kubeone-client approve " + cluster));
+                        "approval (" + status.planChange().stream().findFirst().orElse(status.waitingFor())
+                                + "): kubeone-client approve " + cluster));
             case PAUSED ->
                 Optional.of(new Hold(Kind.OPERATOR, "its run to be resumed: kubeone-client resume " + cluster));
             case RUNNING ->

@@ -58,6 +58,9 @@ public final class FleetActivitiesImpl implements FleetActivities {
     @Override
     public SoakCheck checkSoakingCluster(SoakCheck.Request request) {
         var workloads = workloads(request);
+        if (request.workloadsOnly()) {
+            return workloads;
+        }
         var worst = Collections.max(
                 List.of(ofSystem(request.manifest()), workloads.condition()), Comparator.comparing(Condition::health));
         if (worst.health() == request.known()) {

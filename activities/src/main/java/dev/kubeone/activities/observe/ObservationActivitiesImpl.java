@@ -17,6 +17,7 @@ import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.MachinesAnswer;
 import dev.kubeone.model.messages.MachinesRequest;
+import dev.kubeone.model.messages.ManifestRecord;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.messages.WorkerFacts;
@@ -155,7 +156,8 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
             var desired = new DesiredCluster(request.manifest(), components, request.files(), request.options())
                     .resolvedWith(secrets);
             var view = ClusterView.of(desired, request.facts(), catalog);
-            return Planner.plan(request.kind(), Inspections.added(request.kind(), view, services));
+            return AppliedManifest.addedTo(
+                    Planner.plan(request.kind(), Inspections.added(request.kind(), view, services)), request, secrets);
         } catch (OperatorException e) {
             throw FailureCodec.encode(e.failure(), e);
         }
@@ -173,6 +175,17 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
         } catch (OperatorException e) {
             // An unavailable API is itself a finding, but its first-seen time cannot be recorded.
             LOG.info("Could not record findings: {}", e.getMessage());
+        }
+    }
+
+    @Override
+    public void recordManifest(ManifestRecord record) {
+        try (var api = apis.connect(record.controlPlanes())) {
+            AppliedManifest.write(api, record.digest());
+        } catch (OperatorException e) {
+            // The run may be about to repair what keeps the API from accepting writes. It tries again after its last
+            // step.
+            LOG.warn("Could not record the applied manifest: {}", e.getMessage());
         }
     }
 

@@ -13,6 +13,7 @@ import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.MachinesAnswer;
 import dev.kubeone.model.messages.MachinesRequest;
+import dev.kubeone.model.messages.ManifestRecord;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.messages.WorkerFacts;
@@ -105,6 +106,11 @@ class ObservationHeartbeatsTest {
 
         @Override
         public Plan plan(PlanRequest request) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void recordManifest(ManifestRecord record) {
             throw new UnsupportedOperationException();
         }
 

@@ -9,6 +9,7 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.RolloutText;
 import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.client.watch.Detach;
+import dev.kubeone.client.watch.Watch;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.fleet.ClusterProgress;
@@ -25,11 +26,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Shows the plans of a rollout, prompts for approval, follows it, and sends decisions to it. */
 public final class RolloutDialogue {
-    private static final Duration POLL = Duration.ofSeconds(1);
 
     private final Screen screen;
     private final Server server;
@@ -154,20 +155,38 @@ public final class RolloutDialogue {
     }
 
     private int follow() {
-        var status = until(now -> now.state().waitsForPerson());
+        var status = until(
+                now -> now.state().waitsForPerson() && now.clusters().stream().noneMatch(this::decidedSince));
         screen.answer(status, RolloutText.outcome(status));
         return exitCode(status);
     }
 
+    /** The rollout checks its runs only every few seconds, so it may not know yet that an operator has decided. */
+    private boolean decidedSince(ClusterProgress cluster) {
+        return cluster.runAwaitsOperator()
+                && new Runs(server)
+                        .latest(cluster.cluster())
+                        .snapshot()
+                        .status()
+                        .filter(run -> !run.state().waitsForPerson())
+                        .isPresent();
+    }
+
     /** Prints what changes until the rollout is over or the condition holds. */
     private RolloutStatus until(Predicate<RolloutStatus> enough) {
+        var last = Optional.<RolloutStatus>empty();
+        var unchanged = Duration.ZERO;
         while (true) {
             var status = rollout.status();
             status.ifPresentOrElse(this::print, () -> print("", "waiting for the Temporal server or a worker"));
             if (status.filter(now -> now.state().over() || enough.test(now)).isPresent()) {
                 return status.get();
             }
-            Pause.of(POLL);
+            unchanged = status.equals(last) ? unchanged : Duration.ZERO;
+            last = status;
+            var pause = Watch.idlePause(unchanged);
+            Pause.of(pause);
+            unchanged = unchanged.plus(pause);
         }
     }
 

@@ -6,6 +6,8 @@ import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -80,9 +82,14 @@ public final class Watch {
                 && status.steps().stream().noneMatch(step -> step.state() == StepState.RUNNING);
     }
 
+    /** Returns how long to wait before the next query of something that has not changed for this time. */
+    public static Duration idlePause(Duration unchanged) {
+        return Collections.min(List.of(IDLE, Collections.max(List.of(SLOW, unchanged.dividedBy(IDLE_DIVISOR)))));
+    }
+
     /** Keeps the displayed times current without querying the run. */
     private void skipPolls(RunStatus status) {
-        var polls = Math.min(unchanged.dividedBy(IDLE_DIVISOR).dividedBy(SLOW), IDLE.dividedBy(SLOW));
+        var polls = idlePause(unchanged).dividedBy(SLOW);
         for (var skipped = 1; skipped < polls && !due(status); skipped++) {
             view.show(status, clock.millis());
             source.rest(SLOW);

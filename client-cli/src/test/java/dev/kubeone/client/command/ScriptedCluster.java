@@ -15,6 +15,7 @@ import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.MachinesAnswer;
 import dev.kubeone.model.messages.MachinesRequest;
+import dev.kubeone.model.messages.ManifestRecord;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.messages.StepResult;
@@ -92,6 +93,11 @@ final class ScriptedCluster implements ObservationActivities {
     @Override
     public Plan plan(PlanRequest request) {
         return plans.size() > 1 ? plans.remove(0) : plans.get(0);
+    }
+
+    @Override
+    public void recordManifest(ManifestRecord record) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param detail what it is waiting for, or why it failed; may be ""
  * @param runId the Temporal run ID of its latest run in this rollout, or ""
  * @param plan null until it is planned
+ * @param runAwaitsOperator whether its run was parked, paused or awaiting approval when the rollout last checked
  */
 public record ClusterProgress(
         String cluster,
@@ -16,7 +17,8 @@ public record ClusterProgress(
         State state,
         String detail,
         String runId,
-        @Nullable PlanSummary plan) {
+        @Nullable PlanSummary plan,
+        boolean runAwaitsOperator) {
     public enum State {
         PENDING,
         PLANNING,

@@ -1,6 +1,8 @@
 package dev.kubeone.model.fleet;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.kubeone.model.plan.Finding;
+import dev.kubeone.model.plan.ManifestDigests;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import java.util.Collections;
@@ -8,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a rollout keeps of a cluster's plan.
@@ -15,9 +18,15 @@ import java.util.stream.Stream;
  * @param action what the run does, as a verb phrase
  * @param interruptions the IDs of the steps that can interrupt a service
  * @param work the number of steps with each title, in plan order and without gates
+ * @param appliedManifest the {@link ManifestDigests#applied} that the plan replaces; null if it applies no manifest
  */
 public record PlanSummary(
-        String hash, String action, List<String> interruptions, Map<String, Integer> work, List<String> warnings) {
+        String hash,
+        String action,
+        List<String> interruptions,
+        Map<String, Integer> work,
+        List<String> warnings,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String appliedManifest) {
     public PlanSummary {
         interruptions = List.copyOf(interruptions);
         work = Collections.unmodifiableMap(new LinkedHashMap<>(work));
@@ -34,7 +43,8 @@ public record PlanSummary(
                 plan.action(),
                 plan.interruptions().map(PlannedStep::id).toList(),
                 work,
-                warnings.toList());
+                warnings.toList(),
+                plan.manifests() == null ? null : plan.manifests().applied());
     }
 
     /** @param workflowId of a run that has only planned */

@@ -19,11 +19,13 @@ public record SoakCheck(Condition condition, List<String> unavailable) {
     /**
      * @param ignored the workloads that were unavailable before the run
      * @param known if not null, the check waits for a different health
+     * @param workloadsOnly whether to leave out the hosts and the system components
      */
     public record Request(
             KubeOneCluster manifest,
             List<String> ignored,
-            @Nullable Health known) {
+            @Nullable Health known,
+            boolean workloadsOnly) {
         public Request {
             ignored = List.copyOf(ignored);
         }

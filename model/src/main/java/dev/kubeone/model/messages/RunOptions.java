@@ -7,15 +7,17 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.plan.ApproveEach;
 import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.model.plan.ManifestDigests;
 import dev.kubeone.model.plan.Plan;
-import dev.kubeone.model.plan.PlannedStep;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a request, as one flat JSON object. Each operation has its own record of them in {@code RunKind}. Those
@@ -39,6 +41,7 @@ public record RunOptions(
     public static final RunOptions NONE = new RunOptions(new TreeSet<>(), List.of(), false, 0, false, new TreeMap<>());
 
     private static final String APPROVED = "approvedInterruptions";
+    private static final String REPLACED = "approvedToReplace";
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -84,19 +87,30 @@ public record RunOptions(
                 .build();
     }
 
-    /** Limits an approval in advance to plans whose interrupting steps all have one of these IDs. */
-    public RunOptions approving(List<String> interruptions) {
+    /**
+     * Limits an approval in advance.
+     *
+     * @param interruptions the IDs of the interrupting steps that a plan may have
+     * @param appliedManifest the {@link ManifestDigests#applied} that a plan may replace, or null for any
+     */
+    public RunOptions approving(List<String> interruptions, @Nullable String appliedManifest) {
         var more = new TreeMap<>(own);
         more.put(APPROVED, interruptions);
+        more.compute(REPLACED, (key, any) -> appliedManifest);
         return RunOptionsBuilder.builder(this).own(more).build();
     }
 
-    /** Returns the steps of a plan that an approval in advance does not cover. */
-    public List<PlannedStep> unapproved(Plan plan) {
-        return own.get(APPROVED) instanceof List<?> approved
-                ? plan.interruptions()
-                        .filter(step -> !approved.contains(step.id()))
-                        .toList()
-                : List.of();
+    /** Describes what an approval in advance does not cover, one item per line. */
+    public List<String> unapproved(Plan plan) {
+        var lines = new ArrayList<String>();
+        if (own.get(REPLACED) instanceof String then && plan.manifests() != null) {
+            plan.manifests().changeSince(then).ifPresent(lines::add);
+        }
+        if (own.get(APPROVED) instanceof List<?> approved) {
+            plan.interruptions()
+                    .filter(step -> !approved.contains(step.id()))
+                    .forEach(step -> lines.add("now needed: " + step.host() + ": " + step.title()));
+        }
+        return lines;
     }
 }

@@ -1,11 +1,13 @@
 package dev.kubeone.model.plan;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.kubeone.model.failure.Failure;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The changes that a run will make, computed from the manifest and the facts.
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  * @param quarantined workers that are excluded from the start of the run, with the reason; absent from older histories
  * @param action what the run does, as a verb phrase; absent from older histories, and not part of the hash
  * @param next commands to run after a successful run, each with an explanation; like {@code action}
+ * @param manifests null in older histories, and unless the run brings the cluster to the state of its manifest; not part of the hash
  */
 @RecordBuilder
 public record Plan(
@@ -38,7 +41,8 @@ public record Plan(
         Rollout rollout,
         Map<String, Failure> quarantined,
         String action,
-        List<String> next) {
+        List<String> next,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ManifestDigests manifests) {
     public Plan {
         action = action == null ? "" : action;
         next = next == null ? List.of() : List.copyOf(next);

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
  * @param value a variable name, a file path or the sealed text
  */
 public record SecretRef(Source source, String value) {
+    /** Finds sealed references in a document. Shorter text cannot be a ciphertext. */
+    public static final Pattern SEALED_IN_TEXT = Pattern.compile("sealed:[A-Za-z0-9+/=_-]{40,}");
+
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
     private static final Pattern SEALED = Pattern.compile("[A-Za-z0-9+/=_-]+");
 

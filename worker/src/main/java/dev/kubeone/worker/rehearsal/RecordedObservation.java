@@ -12,6 +12,7 @@ import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.MachinesAnswer;
 import dev.kubeone.model.messages.MachinesRequest;
+import dev.kubeone.model.messages.ManifestRecord;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.messages.WorkerFacts;
@@ -70,6 +71,11 @@ final class RecordedObservation implements ObservationActivities {
     @Override
     public Plan plan(PlanRequest request) {
         return models.plan(request);
+    }
+
+    @Override
+    public void recordManifest(ManifestRecord record) {
+        models.recordManifest(record);
     }
 
     @Override

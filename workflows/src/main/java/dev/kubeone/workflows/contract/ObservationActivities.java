@@ -11,6 +11,7 @@ import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.MachinesAnswer;
 import dev.kubeone.model.messages.MachinesRequest;
+import dev.kubeone.model.messages.ManifestRecord;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.messages.WorkerFacts;
@@ -44,6 +45,9 @@ public interface ObservationActivities {
 
     /** Records findings and when they were first seen. Writes nothing if they have not changed. */
     void rememberFindings(FindingsRequest request);
+
+    /** Records which manifest the run applies, if the Kubernetes API accepts the write. */
+    void recordManifest(ManifestRecord record);
 
     /** Sends a notification to the worker's configured receiver. Fails if it is not accepted. */
     void tell(RunNotice notice);

@@ -10,6 +10,7 @@ import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.ConnectionsRequest;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.FindingsRequest;
+import dev.kubeone.model.messages.ManifestRecord;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Finding;
@@ -210,6 +211,19 @@ final class ClusterObservation {
         return HostObservations.begin(
                         "cluster: plan " + kind.verb(), activities -> Async.function(activities::plan, request))
                 .get();
+    }
+
+    /** Lets a rollout that was planned earlier see that its manifest would replace this one. */
+    void recordManifest(Plan plan) {
+        var digests = plan.manifests();
+        if (digests != null && digests.needRecording()) {
+            var record =
+                    new ManifestRecord(run.request().manifest().controlPlane().hosts(), digests.wanted());
+            HostObservations.begin(
+                            "cluster: record the applied manifest",
+                            activities -> Async.procedure(activities::recordManifest, record))
+                    .get();
+        }
     }
 
     /** Records the findings in the cluster, if the Kubernetes API is available. */

@@ -21,11 +21,8 @@ import io.temporal.failure.TimeoutFailure;
 import io.temporal.workflow.Async;
 import io.temporal.workflow.ChildWorkflowOptions;
 import io.temporal.workflow.ChildWorkflowStub;
-import io.temporal.workflow.Promise;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -35,34 +32,23 @@ import org.jspecify.annotations.Nullable;
 /** A cluster's way through a rollout: its plan, its run, and the checks of its health afterwards. */
 final class FleetMember {
     private static final Duration PLANNING = Duration.ofHours(1);
-    private static final int CHECKS_PER_SOAK = 20;
-    private static final Duration MOST_OFTEN = Duration.ofSeconds(2);
-    private static final Duration LEAST_OFTEN = Duration.ofMinutes(5);
-
-    /** Each change of health adds to the history, which has a limit. */
-    private static final int MOST_CHANGES = 20;
 
     private final FleetTask task = new FleetTask();
     private final FleetRequest rollout;
     private final FleetRequest.Cluster cluster;
-    private final Duration soak;
+    private final ClusterSoak soak;
     private State state = State.PENDING;
     private String detail = "";
     private String runId = "";
     private Survey.@Nullable Hold hold;
     private @Nullable PlanSummary plan;
-    private List<String> ignored = List.of();
     private long opensAtMs;
-    private long healthySinceMs;
-    private long checkedAtMs;
-    private int changes;
     private boolean watching;
-    private boolean broke;
 
     FleetMember(FleetRequest rollout, FleetRequest.Cluster cluster, Duration soak) {
         this.rollout = rollout;
         this.cluster = cluster;
-        this.soak = soak;
+        this.soak = new ClusterSoak(cluster.manifest(), soak);
     }
 
     String name() {
@@ -101,6 +87,10 @@ final class FleetMember {
 
     boolean heldBy(Survey.Kind kind) {
         return hold != null && hold.kind() == kind;
+    }
+
+    boolean runAwaitsOperator() {
+        return heldBy(Survey.Kind.PARKED) || heldBy(Survey.Kind.OPERATOR);
     }
 
     void hold(Survey.@Nullable Hold now) {
@@ -148,15 +138,17 @@ final class FleetMember {
 
     /** @param stillWanted asked again if the start has to wait for the site */
     void start(BooleanSupplier stillWanted) {
-        if (soak.isZero()) {
+        if (!soak.isWanted()) {
             run();
             return;
         }
         task.start(
-                () -> check("list unavailable workloads", null),
+                soak::listWorkloads,
                 before -> {
                     // What an earlier attempt has broken is not ignored.
-                    ignored = runId.isEmpty() ? before.unavailable() : ignored;
+                    if (runId.isEmpty()) {
+                        soak.ignore(before.unavailable());
+                    }
                     if (stillWanted.getAsBoolean()) {
                         run();
                     }
@@ -167,7 +159,8 @@ final class FleetMember {
     private void run() {
         enter(State.RUNNING, "");
         var request = rollout.run(cluster, false)
-                .with(rollout.options().approving(planned().interruptions()));
+                .with(rollout.options()
+                        .approving(planned().interruptions(), planned().appliedManifest()));
         var run = stub(child(Names.clusterWorkflow(name()), request).build());
         var result = run.executeAsync(RunStatus.class, request);
         task.start(
@@ -192,75 +185,55 @@ final class FleetMember {
         var why = status.failure() == null ? "" : status.failure().sentence();
         if (status.state() == RunState.DONE_IN_PART) {
             fail(why);
-        } else if (soak.isZero()) {
+        } else if (!soak.isWanted()) {
             enter(State.DONE, why);
         } else {
-            healthySinceMs = RunRecord.now();
+            soak.begin();
             enter(State.SOAKING, "");
             watch(Health.HEALTHY);
         }
     }
 
     private void watch(Health known) {
-        task.start(() -> check("watch its health", known), this::checked, failed("check the health"));
+        task.start(() -> soak.check(known), this::checked, failed("check the health"));
         watching = true;
     }
 
     /** Returns whether a check at or after this time has found it healthy, and starts one if not. */
     boolean healthyAt(long ms) {
-        if (checkedAtMs < ms && !working()) {
+        if (!soak.healthyAt(ms) && !working()) {
             checkNow();
         }
-        return checkedAtMs >= ms;
+        return soak.healthyAt(ms);
     }
 
     private void checkNow() {
         watching = false;
-        task.start(() -> check("check its health", null), this::checked, failed("check the health"));
+        task.start(() -> soak.check(null), this::checked, failed("check the health"));
     }
 
     private void checked(SoakCheck check) {
-        var health = check.condition().health();
-        if (health == Health.HEALTHY) {
-            checkedAtMs = RunRecord.now();
-            healthySinceMs = broke ? checkedAtMs : healthySinceMs;
-            broke = false;
-            enter(State.SOAKING, "");
+        var condition = check.condition();
+        var next = soak.found(condition.health());
+        if (next == State.FAILED) {
+            fail("it has failed " + soak.failedChecks() + " health checks, the last with " + condition.reason());
         } else {
-            broke |= health == Health.UNHEALTHY;
-            enter(
-                    health == Health.UNHEALTHY ? State.UNHEALTHY : State.UNKNOWN,
-                    check.condition().reason());
-        }
-        if (health != Health.HEALTHY && ++changes > MOST_CHANGES) {
-            fail("it has failed " + changes + " health checks, the last with "
-                    + check.condition().reason());
-        } else {
-            watch(health);
+            enter(next, next == State.SOAKING ? "" : condition.reason());
+            watch(condition.health());
         }
     }
 
     long soakedAtMs() {
-        return healthySinceMs + soak.toMillis();
-    }
-
-    private Promise<SoakCheck> check(String what, @Nullable Health known) {
-        var interval = Collections.min(
-                List.of(LEAST_OFTEN, Collections.max(List.of(MOST_OFTEN, soak.dividedBy(CHECKS_PER_SOAK)))));
-        var site = Workflow.newActivityStub(
-                FleetActivities.class, StepOptions.polling(name() + ": " + what, queue(), interval));
-        return Async.function(site::checkSoakingCluster, new SoakCheck.Request(cluster.manifest(), ignored, known));
+        return soak.endsAtMs();
     }
 
     /** Repeats what has failed. A cluster whose run has succeeded gets no second one. */
     void retry() {
-        if (healthySinceMs == 0) {
+        if (!soak.hasBegun()) {
             enter(plan == null ? State.PENDING : State.PLANNED, "");
             return;
         }
-        // Its health is unknown for the time in which it was not watched.
-        broke |= state == State.FAILED;
-        changes = 0;
+        soak.resume(state == State.FAILED);
         enter(State.SOAKING, "");
         checkNow();
     }
@@ -302,7 +275,8 @@ final class FleetMember {
                 state(),
                 awaited.map(text -> "waiting for " + text).orElse(detail),
                 runId,
-                plan);
+                plan,
+                runAwaitsOperator());
     }
 
     private void enter(State next, String why) {

@@ -4,7 +4,6 @@ import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.fleet.ClusterProgress.State;
 import dev.kubeone.model.fleet.FleetRequest;
 import dev.kubeone.model.fleet.RolloutStatus;
-import dev.kubeone.model.fleet.Survey;
 import dev.kubeone.model.fleet.Wave;
 import dev.kubeone.model.run.RunState;
 import java.time.Duration;
@@ -89,6 +88,11 @@ final class FleetRecord {
         enter(RunState.RUNNING);
     }
 
+    /** Returns when the soak time of the current wave ends, or 0. */
+    long soakEndsAtMs() {
+        return soakEndsAtMs;
+    }
+
     /** @param ms 0 while the wave has clusters to change */
     void soakUntil(long ms) {
         soakEndsAtMs = ms;
@@ -133,10 +137,10 @@ final class FleetRecord {
     }
 
     private List<FleetMember> attended() {
-        return where(member -> member.heldBy(Survey.Kind.PARKED) || member.heldBy(Survey.Kind.OPERATOR));
+        return where(FleetMember::runAwaitsOperator);
     }
 
-    private String waitingFor() {
+    String waitingFor() {
         return switch (state()) {
             case AWAITING_APPROVAL ->
                 awaitedWave.isEmpty() ? "approval of the plans" : "approval of wave " + awaitedWave;

@@ -20,7 +20,6 @@ final class FleetRunner {
     private final Runnable publish;
     private final FleetTask timer = new FleetTask();
     private long timerEndsAtMs;
-    private long soakEndsAtMs;
     private int seenDecisions;
 
     FleetRunner(FleetRecord fleet, Runnable publish) {
@@ -126,7 +125,7 @@ final class FleetRunner {
     private boolean soaked() {
         var soaking = fleet.where(member -> member.state() == State.SOAKING);
         var changing = fleet.where(member -> member.state() == State.PLANNED || member.hasOpenRun());
-        soakEndsAtMs = changing.isEmpty()
+        var soakEndsAtMs = changing.isEmpty()
                 ? soaking.stream().mapToLong(FleetMember::soakedAtMs).max().orElse(0)
                 : 0;
         fleet.soakUntil(soakEndsAtMs);
@@ -176,7 +175,7 @@ final class FleetRunner {
     private void setTimer() {
         var now = RunRecord.now();
         var next = LongStream.concat(
-                        LongStream.of(soakEndsAtMs),
+                        LongStream.of(fleet.soakEndsAtMs()),
                         fleet.where(FleetMember::idle).stream().mapToLong(FleetMember::opensAtMs))
                 .filter(ms -> ms > now)
                 .min();

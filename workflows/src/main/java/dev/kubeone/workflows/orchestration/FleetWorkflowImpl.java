@@ -35,8 +35,14 @@ public final class FleetWorkflowImpl implements FleetWorkflow {
                 .thenApply(
                         reason -> decisions.cancel(new DecisionRequest("", "Temporal", reason == null ? "" : reason)));
         Workflow.newDetachedCancellationScope(() -> {
-                    fleet.enter(new FleetRunner(fleet, this::publish).run());
+                    var notifier = new FleetNotifier(fleet);
+                    Runnable changed = () -> {
+                        publish();
+                        notifier.changed();
+                    };
+                    fleet.enter(new FleetRunner(fleet, changed).run());
                     publish();
+                    notifier.end();
                     Workflow.await(Workflow::isEveryHandlerFinished);
                 })
                 .run();

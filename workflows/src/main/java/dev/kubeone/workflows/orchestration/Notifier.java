@@ -2,13 +2,7 @@ package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.run.StepState;
-import dev.kubeone.workflows.contract.Names;
-import dev.kubeone.workflows.contract.NoticeWorkflow;
-import io.temporal.api.enums.v1.ParentClosePolicy;
 import io.temporal.failure.ActivityFailure;
-import io.temporal.workflow.Async;
-import io.temporal.workflow.ChildWorkflowCancellationType;
-import io.temporal.workflow.ChildWorkflowOptions;
 import io.temporal.workflow.Promise;
 import io.temporal.workflow.Workflow;
 import java.util.ArrayList;
@@ -35,9 +29,14 @@ final class Notifier {
     void changed() {
         var moment = momentOfWaiting();
         if (run.notifies() && !moment.isEmpty() && !moment.equals(notified)) {
-            notify(notice(RunNotice.WAITING, Waiting.of(run).text(), "kubeone-client status " + cluster(), List.of()));
+            notify(notice(RunNotice.WAITING, whatIsAwaited(), "kubeone-client status " + cluster(), List.of()));
         }
         notified = moment;
+    }
+
+    private String whatIsAwaited() {
+        var change = run.walking() ? List.<String>of() : run.planChange();
+        return Waiting.of(run).text() + (change.isEmpty() ? "" : " (" + change.get(0) + ")");
     }
 
     /** Returns the wait that was last reported, or "". */
@@ -79,19 +78,30 @@ final class Notifier {
         }
     }
 
-    /** Identifies the current wait for an operator. Empty for plan approval, when the operator is already present. */
+    /** Identifies the current wait for an operator. Empty for a plan approval that the requester expects, and is present for. */
     private String momentOfWaiting() {
         return switch (run.state()) {
             case NEEDS_ATTENTION ->
                 run.steps().parked().stream().map(step -> step.step().id()).collect(Collectors.joining(" "));
-            case AWAITING_APPROVAL -> run.phase().awaitedPart();
+            case AWAITING_APPROVAL ->
+                run.phase().awaitedPart().isEmpty()
+                        ? unexpectedApproval()
+                        : run.phase().awaitedPart();
             default -> "";
         };
     }
 
+    private String unexpectedApproval() {
+        return run.request().autoApprove()
+                        // Histories of older versions are silent about it.
+                        && Workflow.getVersion("unexpected-approvals-notify", Workflow.DEFAULT_VERSION, 1) == 1
+                ? run.plan().hash()
+                : "";
+    }
+
     private RunNotice notice(String event, String what, String next, List<String> done) {
         var state = run.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return new RunNotice(event, cluster(), run.kind(), Workflow.getInfo().getRunId(), state, what, next, done);
+        return new RunNotice(event, cluster(), run.kind(), Workflow.getInfo().getRunId(), state, what, next, done, "");
     }
 
     private String cluster() {
@@ -104,17 +114,7 @@ final class Notifier {
             pending.add(NoticeWorkflowImpl.begin(notice));
             return;
         }
-        var options = ChildWorkflowOptions.newBuilder()
-                .setWorkflowId(
-                        Names.noticeWorkflow(cluster(), Workflow.randomUUID().toString()))
-                .setWorkflowTaskTimeout(Names.WORKFLOW_TASK_TIMEOUT)
-                .setParentClosePolicy(ParentClosePolicy.PARENT_CLOSE_POLICY_ABANDON)
-                .setCancellationType(ChildWorkflowCancellationType.ABANDON)
-                .setStaticSummary(NoticeWorkflowImpl.summary(notice))
-                .build();
-        var workflow = Workflow.newChildWorkflowStub(NoticeWorkflow.class, options);
-        Async.procedure(workflow::tell, notice);
-        pending.add(Workflow.getWorkflowExecution(workflow));
+        pending.add(NoticeWorkflowImpl.startChild(cluster(), notice));
     }
 
     private static void arrived(Promise<?> notice) {

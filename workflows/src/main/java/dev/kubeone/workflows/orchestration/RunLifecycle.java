@@ -55,9 +55,7 @@ final class RunLifecycle {
         var plan = run.shown().orElseGet(this::observe);
         var change = run.planChange();
         while (!ended(plan)) {
-            var unapproved = run.request().options().unapproved(plan).stream()
-                    .map(step -> "+ " + step.host() + ": " + step.title())
-                    .toList();
+            var unapproved = run.request().options().unapproved(plan);
             run.show(plan, change.isEmpty() ? unapproved : change);
             if (run.request().autoApprove() && unapproved.isEmpty()) {
                 return;
@@ -122,6 +120,7 @@ final class RunLifecycle {
             run.startWalking();
             run.plan().quarantined().forEach(run.steps()::quarantine);
             schedule.beforeChanges();
+            observation.recordManifest(run.plan());
             runner.walk();
         }
         var readmission = new Readmission(run, targets, publish, continuation);
@@ -136,6 +135,7 @@ final class RunLifecycle {
         run.enterStage("Observe again");
         enter(RunState.RUNNING, "the final observation to confirm that no changes remain");
         var left = settled(observation.whatIsLeft());
+        observation.recordManifest(left);
         if (left.nothingToDo() && run.steps().quarantined().isEmpty()) {
             endOr(RunState.DONE, left);
         } else {

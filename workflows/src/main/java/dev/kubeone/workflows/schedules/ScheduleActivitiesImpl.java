@@ -35,8 +35,12 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
     private final ScheduleStore store;
     private final ScheduleProofs proofs;
     private final Clock clock;
+    private final Function<RunRequest, String> digest;
 
-    public ScheduleActivitiesImpl(WorkflowClient client, ScheduleProofs proofs, Clock clock) {
+    /** @param digest is equal for requests with the same manifest and files, however their secrets are encrypted */
+    public ScheduleActivitiesImpl(
+            WorkflowClient client, ScheduleProofs proofs, Clock clock, Function<RunRequest, String> digest) {
+        this.digest = digest;
         this.client = client;
         this.store = new ScheduleStore(client);
         this.proofs = proofs;
@@ -80,9 +84,17 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
             if (Names.runKind(start.type()).filter(RunKind::removesCluster).isPresent()) {
                 return store.change(schedule, now -> marked(now, RunName.of(start) + " removes the cluster"));
             }
-            var run = start.input(RunRequest.class);
+            var own = digest.apply(start.input(RunRequest.class));
             var reason = RunName.of(start) + " has a different manifest and has not succeeded";
-            return store.change(schedule, now -> now.hasManifestOf(run) ? now : marked(now, reason));
+            return store.change(
+                    schedule,
+                    now -> now.request()
+                                    .map(ScheduledRequest::run)
+                                    .map(digest)
+                                    .filter(own::equals)
+                                    .isPresent()
+                            ? now
+                            : marked(now, reason));
         });
     }
 

@@ -113,7 +113,7 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
     }
 
     /** Whether the schedule has this run's manifest and files. Sealed values differ each time they are sealed. */
-    public boolean hasManifestOf(RunRequest run) {
+    boolean hasManifestOf(RunRequest run) {
         return request()
                 .map(ScheduledRequest::run)
                 .filter(own ->

@@ -80,6 +80,12 @@ final class ProvenRuns {
     }
 
     private Rollout rollout(String workflow, String run) {
+        var rollout = verifiedRollout(workflow, run);
+        rollout.proof().requireAuthorized(site, signatures);
+        return rollout;
+    }
+
+    private Rollout verifiedRollout(String workflow, String run) {
         var rollout = rollouts.get(run);
         if (rollout == null) {
             var start = original(workflow, run);
@@ -90,7 +96,6 @@ final class ProvenRuns {
             rollout = new Rollout(principal, new RolloutProof(request, proof(start)));
             rollouts.put(run, rollout);
         }
-        rollout.proof().requireAuthorized(site, signatures);
         return rollout;
     }
 
@@ -169,6 +174,11 @@ final class ProvenRuns {
         var parent = start.event().getParentWorkflowExecution();
         var starter = RunStart.read(client, parent.getWorkflowId(), parent.getRunId());
         if (starter.type().equals(WorkflowTypes.FLEET.type())) {
+            if (start.type().equals(NOTICE)) {
+                // It may report that the signer is no longer authorized.
+                return verifiedRollout(parent.getWorkflowId(), parent.getRunId())
+                        .principal();
+            }
             var rollout = rollout(parent.getWorkflowId(), parent.getRunId());
             rollout.proof().requireOwn(workflow, start);
             return rollout.principal();

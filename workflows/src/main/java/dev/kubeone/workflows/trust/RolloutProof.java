@@ -58,7 +58,9 @@ record RolloutProof(FleetRequest request, Proof proof) {
         var run = child.input(RunRequest.class);
         Reach.of(run).requireSiteOf(child.taskQueue());
         var signed = request.clusters().contains(new FleetRequest.Cluster(run.manifest(), run.files()))
-                && run.options().approving(List.of()).equals(request.options().approving(List.of()));
+                && run.options()
+                        .approving(List.of(), null)
+                        .equals(request.options().approving(List.of(), null));
         var locked = run.planOnly() ? "" : run.manifest().name();
         if (!signed
                 || (request.planOnly() && !run.planOnly())

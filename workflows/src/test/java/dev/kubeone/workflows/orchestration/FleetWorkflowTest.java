@@ -64,6 +64,7 @@ class FleetWorkflowTest {
     private final Map<String, Condition> health = new ConcurrentHashMap<>();
     private final Map<String, Survey.Hold> holds = new ConcurrentHashMap<>();
     private final Map<String, AtomicInteger> checks = new ConcurrentHashMap<>();
+    private final FakeWorld coordinator = new FakeWorld();
     private FleetWorkflow rollout;
 
     @AfterEach
@@ -110,6 +111,11 @@ class FleetWorkflowTest {
 
         assertThat(rollout.status().state()).isEqualTo(RunState.NEEDS_ATTENTION);
         assertThat(progress("a").detail()).contains("shop/web");
+        assertThat(coordinator.told).singleElement().satisfies(notice -> {
+            assertThat(List.of(notice.event(), notice.fleet(), notice.cluster()))
+                    .containsExactly("waiting", "shops", "a");
+            assertThat(notice.what()).contains("shop/web");
+        });
         health.clear();
         environment.sleep(Duration.ofMinutes(50));
         assertThat(progress("a").state()).isEqualTo(State.SOAKING);
@@ -185,6 +191,27 @@ class FleetWorkflowTest {
     }
 
     @Test
+    void aManifestThatWasAppliedMeanwhileIsNotReplacedWithoutApproval() {
+        var wave = wave("all", 0, cluster("a"), cluster("b"), cluster("c"));
+        worlds.values().forEach(world -> world.appliedManifest = "old");
+        worlds.get("c").tells = true;
+        start(false, wave);
+        var planned = awaitState(RunState.AWAITING_APPROVAL);
+        worlds.get("b").appliedManifest = "wanted";
+        worlds.get("c").appliedManifest = "hotfix";
+
+        rollout.approve(ApproveRequest.ofPlan(planned.planHash(), "ann"));
+
+        Awaitility.await().until(() -> !worlds.get("c").told.isEmpty());
+        assertThat(worlds.get("c").told.get(0).what()).contains("approval of plan", "another manifest was applied");
+        assertThat(worlds.get("c").log).isEmpty();
+        assertThat(rollout.status().clusters())
+                .map(ClusterProgress::state)
+                .containsExactly(State.DONE, State.DONE, State.RUNNING);
+        assertThat(worlds.values()).map(world -> world.appliedManifest).containsExactly("wanted", "wanted", "hotfix");
+    }
+
+    @Test
     void aCancelledRolloutLetsItsRunFinishAndStartsNoOther() {
         var wave = wave("all", 0, cluster("a"), cluster("b"));
         worlds.get("a").holds("cp-1/Upgrade");
@@ -234,7 +261,7 @@ class FleetWorkflowTest {
         var world = new FakeWorld().wants("Upgrade", Example.lane(interrupting("Upgrade")));
         worlds.put(name, world);
         var worker = environment.newWorker(Names.atSite(Names.TASK_QUEUE, name));
-        worker.registerWorkflowImplementationTypes(ApplyWorkflowImpl.class);
+        worker.registerWorkflowImplementationTypes(ApplyWorkflowImpl.class, NoticeWorkflowImpl.class);
         worker.registerActivitiesImplementations(world.activities());
         worker.registerActivitiesImplementations(new Activities());
         var policy = UpgradePolicy.DEFAULT.toBuilder().windows(List.of(windows)).build();
@@ -250,8 +277,8 @@ class FleetWorkflowTest {
     @SuppressWarnings("varargs")
     private void start(boolean approved, Wave<FleetRequest.Cluster>... waves) {
         var worker = environment.newWorker(Names.TASK_QUEUE);
-        worker.registerWorkflowImplementationTypes(FleetWorkflowImpl.class);
-        worker.registerActivitiesImplementations(new Activities());
+        worker.registerWorkflowImplementationTypes(FleetWorkflowImpl.class, NoticeWorkflowImpl.class);
+        worker.registerActivitiesImplementations(new Activities(), coordinator);
         environment.start();
         rollout = environment
                 .getWorkflowClient()

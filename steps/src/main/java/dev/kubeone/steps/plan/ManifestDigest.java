@@ -1,0 +1,48 @@
+package dev.kubeone.steps.plan;
+
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.model.digest.Sha256;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.secret.SecretRef;
+import dev.kubeone.steps.secrets.Secrets;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+
+/** Identifies a manifest with its files. It covers the names of referenced variables and files, not their content. */
+public final class ManifestDigest {
+    private static final int DIGITS = 16;
+    private static final JsonMapper CANONICAL = JsonMapper.builder()
+            .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .build();
+
+    private ManifestDigest() {}
+
+    /** The client encrypts a secret differently each time, so a keyed digest of its value stands for it. */
+    public static String of(KubeOneCluster manifest, FileBundle files, Secrets secrets) {
+        var named = new TreeMap<String, String>();
+        files.named()
+                .fields()
+                .keySet()
+                .forEach(field -> named.put(field, files.named().text(field).orElse("")));
+        var content = CANONICAL.valueToTree(List.of(manifest, files.sha256(), files.credentials(), named));
+        return Sha256.hex(SecretRef.SEALED_IN_TEXT
+                        .matcher(content.toString())
+                        .replaceAll(sealedValue -> Matcher.quoteReplacement(code(sealedValue.group(), secrets))))
+                .substring(0, DIGITS);
+    }
+
+    private static String code(String ciphertext, Secrets secrets) {
+        try {
+            return secrets.code(secrets.resolve(ciphertext));
+        } catch (OperatorException otherKey) {
+            // It equals no other value. A step that needs it reports the failure.
+            return ciphertext;
+        }
+    }
+}

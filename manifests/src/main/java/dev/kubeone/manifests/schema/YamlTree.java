@@ -42,7 +42,7 @@ public final class YamlTree {
         try {
             return document(text, findings).filter(root -> TreeBounds.hold(root, findings));
         } catch (MarkedYAMLException e) {
-            findings.problem(e.getProblemMark(), "is not valid YAML: " + problem(e), "");
+            findings.problem(e.getProblemMark(), "is not valid YAML: " + problem(e), noBreakSpace(text));
         } catch (ReaderException e) {
             findings.problem((Mark) null, unreadable(e), "Save the file as UTF-8");
         } catch (YAMLException e) {
@@ -52,6 +52,15 @@ public final class YamlTree {
             findings.problem((Mark) null, "is not valid YAML: " + firstLine(String.valueOf(e.getMessage())), "");
         }
         return Optional.empty();
+    }
+
+    /** Text that was copied from a web page can have this invisible character, often lines before the error. */
+    private static String noBreakSpace(String text) {
+        var at = text.indexOf('\u00a0');
+        return at < 0
+                ? ""
+                : "Line " + text.substring(0, at + 1).lines().count()
+                        + " has a no-break space; replace it with a space";
     }
 
     private static boolean hasLongLine(String text) {

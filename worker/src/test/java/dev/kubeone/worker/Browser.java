@@ -101,9 +101,20 @@ final class Browser implements AutoCloseable {
 
     /** Returns the visible text of the page, including the iframes in which the Web UI renders Markdown. */
     String text() {
+        return evaluate(".map(part => part.body.innerText).join('\\n')");
+    }
+
+    /** Returns the absolute URL of the link with this text. */
+    String link(String text) {
+        return evaluate(".flatMap(part => [...part.links]).find(link => link.innerText === " + JSON.valueToTree(text)
+                + ").href");
+    }
+
+    /** @param operation JavaScript that is appended to the array of the page's documents */
+    private String evaluate(String operation) {
         var expression = """
                 [document, ...Array.from(document.querySelectorAll('iframe'), frame => frame.contentDocument)]
-                  .map(part => part && part.body ? part.body.innerText : '').join('\\n')""";
+                  .filter(part => part && part.body)""" + operation;
         return ask(session, "Runtime.evaluate", Map.of("expression", expression))
                 .path("result")
                 .path("value")

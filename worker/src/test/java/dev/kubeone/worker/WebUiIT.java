@@ -2,6 +2,9 @@ package dev.kubeone.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.fleet.FleetRequest;
+import dev.kubeone.model.fleet.RolloutStatus;
+import dev.kubeone.model.fleet.Wave;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.UpgradePolicy;
 import dev.kubeone.model.messages.Answer;
@@ -15,7 +18,9 @@ import dev.kubeone.model.run.StepState;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.testing.DevServer;
 import dev.kubeone.testing.Tier;
+import dev.kubeone.workflows.contract.Names;
 import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.client.WorkflowOptions;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -56,6 +61,47 @@ class WebUiIT {
 
             upgrade(browser, server, site);
         }
+    }
+
+    @Test
+    void aRolloutsPageShowsItsWavesAndLinksToTheirRuns(@TempDir Path folder) {
+        var server = DevServer.started(folder, List.of());
+        try (var browser = Browser.in(folder);
+                var site = new Site(folder, 1000, Map.of(), Optional.empty(), server)) {
+            site.startWorker();
+            site.awaitWorker();
+            var waves = List.of(wave("*canary*", false, "demo"), wave("rest", true, "other"));
+            var rollout = site.client()
+                    .newUntypedWorkflowStub(
+                            "FleetWorkflow",
+                            WorkflowOptions.newBuilder()
+                                    .setWorkflowId(Names.rollout("shops"))
+                                    .setTaskQueue(Names.SIMULATED_TASK_QUEUE)
+                                    .build());
+            var run = rollout.start(
+                    new FleetRequest("shops", "", RunKind.APPLY, RunOptions.NONE, false, true, "tester@test", waves));
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
+                    .until(() -> rollout.query("status", RolloutStatus.class)
+                            .awaitedWave()
+                            .equals("rest"));
+
+            new Look(browser, server, run)
+                    .at(
+                            "rollout-details",
+                            DETAILS,
+                            "waiting for approval of wave rest",
+                            "Wave *canary*",
+                            "demo: done",
+                            "other: planned");
+            browser.open(browser.link("demo") + DETAILS, "cluster/demo", "Completed", "Apply the manifest of demo");
+        }
+    }
+
+    private static Wave<FleetRequest.Cluster> wave(String name, boolean approval, String cluster) {
+        var member = new FleetRequest.Cluster(ExampleCluster.named(cluster, "1.34.4", 1), ExampleCluster.addons());
+        return new Wave<>(name, 1, 0, "0", approval, List.of(member));
     }
 
     private static void upgrade(Browser browser, DevServer server, Site site) throws IOException {

@@ -4,8 +4,6 @@ import static dev.kubeone.lab.SimulatedFleet.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.failure.FailureKind;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
@@ -111,7 +109,7 @@ class FleetIT {
 
     @Test
     @Order(3)
-    void aRevokedKeyAndAParkedRunEachStopNewStarts() throws IOException {
+    void aRevokedKeyAndAParkedRunEachStopNewStarts() {
         fleet.client("schedule", "create", "-m", "prod.yaml", "--every", "300d").mustSucceed();
         want("1.35.4", SECRET);
         fleet.allow("bob", "");
@@ -133,11 +131,7 @@ class FleetIT {
         assertThat(fleet.client("schedule", "describe", "prod").mustSucceed().output())
                 .contains("signed by", "@bob")
                 .doesNotContainIgnoringCase("outdated");
-        var history = fleet.temporal().fetchHistory("fleet/shops").toJson(true);
-        var kept = System.getProperty("kubeone.histories", "");
-        if (!kept.isEmpty()) {
-            Files.writeString(Path.of(kept, "fleet-revoked-and-parked.json"), history);
-        }
+        fleet.keepHistory("fleet/shops", "fleet-revoked-and-parked");
     }
 
     @Test

@@ -108,6 +108,7 @@ class LivedInFleetIT {
         fleet.client("approve", "prod", "-y").mustSucceed();
         assertEnds(fleet.client("fleet", "watch", "shops"), 0, "done (2 done)");
         fleet.setFault("west", "prod", "");
+        fleet.keepHistory("cluster/prod", "fleet-run-approved-again");
         want("1.33.13", "second");
         assertEnds(fleet.client("plan", "-m", "prod.yaml"), 0, "Nothing to do");
     }
@@ -172,6 +173,7 @@ class LivedInFleetIT {
         fleet.client("fleet", "skip", "shops", "prod").mustSucceed();
         assertEnds(fleet.client("fleet", "watch", "shops"), FailureKind.DONE_IN_PART.exitCode(), "1 done, 1 skipped");
         assertNotified("ended", "shops", "", "failed or skipped: prod", "kubeone-client fleet watch shops");
+        fleet.keepHistory("fleet/shops", "fleet-notifying");
     }
 
     @Test

@@ -122,6 +122,16 @@ final class SimulatedFleet implements AutoCloseable {
                         condition);
     }
 
+    /** With {@code -Dkubeone.histories=DIR}, saves a workflow's latest history for the replay test. */
+    void keepHistory(String workflow, String name) {
+        var kept = System.getProperty("kubeone.histories", "");
+        if (!kept.isEmpty()) {
+            LabCluster.write(
+                    Path.of(kept, name + ".json"),
+                    temporal().fetchHistory(workflow).toJson(false) + "\n");
+        }
+    }
+
     static void assertEnds(Program.Ended ended, int code, String... texts) {
         assertThat(ended.output()).contains(texts);
         assertThat(ended.code()).as(ended.output()).isEqualTo(code);

@@ -183,8 +183,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
         try (var api = apis.connect(record.controlPlanes())) {
             AppliedManifest.write(api, record.digest());
         } catch (OperatorException e) {
-            // The run may be about to repair what keeps the API from accepting writes. It tries again after its last
-            // step.
+            // The run may be about to repair the API. It tries again after its last step.
             LOG.warn("Could not record the applied manifest: {}", e.getMessage());
         }
     }

@@ -31,7 +31,6 @@ import java.util.function.Predicate;
 
 /** Shows the plans of a rollout, prompts for approval, follows it, and sends decisions to it. */
 public final class RolloutDialogue {
-
     private final Screen screen;
     private final Server server;
     private final Rollout rollout;

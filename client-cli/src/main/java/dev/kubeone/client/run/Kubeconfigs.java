@@ -1,5 +1,6 @@
 package dev.kubeone.client.run;
 
+import dev.kubeone.client.console.Pause;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -12,9 +13,12 @@ import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.trust.RunStart;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.api.history.v1.HistoryEvent;
+import java.time.Duration;
 
 /** Fetches admin kubeconfigs, encrypted with a key that exists only in this process. */
 public final class Kubeconfigs {
+
+    private static final int MOST_POLLS = 30;
 
     private final Server server;
 
@@ -33,18 +37,26 @@ public final class Kubeconfigs {
      */
     public RunRequest requestOf(String cluster) {
         var workflow = Names.clusterWorkflow(cluster);
-        var run = new Runs(server).latest(cluster).describe().runId();
-        var start = RunStart.read(server.client(), workflow, run);
-        if (!accepted(workflow, run)
-                && !(start.continued() && accepted(workflow, start.event().getContinuedExecutionRunId()))) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
-                    "use the manifest of the latest run",
-                    cluster,
-                    "no worker has accepted that run",
-                    "pass the manifest with -m FILE if the command has that flag, or run kubeone-client apply first");
+        for (var polls = 1; ; polls++) {
+            var run = new Runs(server).latest(cluster).describe();
+            var start = RunStart.read(server.client(), workflow, run.runId());
+            if (accepted(workflow, run.runId())
+                    || (start.continued() && accepted(workflow, start.event().getContinuedExecutionRunId()))) {
+                return start.input(RunRequest.class);
+            }
+            if (!run.state().open() || polls == MOST_POLLS) {
+                throw new OperatorException(
+                        run.state().open() ? FailureKind.HOST_UNREACHABLE : FailureKind.USAGE,
+                        "use the manifest of the latest run",
+                        cluster,
+                        "no worker has accepted that run",
+                        run.state().open()
+                                ? "check that a worker is running, then try again"
+                                : "pass the manifest with -m FILE if the command has that flag, or run kubeone-client apply first");
+            }
+            // A schedule may have started the run a moment ago.
+            Pause.of(Duration.ofSeconds(1));
         }
-        return start.input(RunRequest.class);
     }
 
     /** A worker completes no activity of a run whose signature it refuses. */

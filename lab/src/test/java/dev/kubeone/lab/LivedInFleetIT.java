@@ -180,6 +180,7 @@ class LivedInFleetIT {
     @Order(6)
     void aManifestWhoseSecretsAreOnlyEncryptedAgainCountsAsTheSame() {
         fleet.client("schedule", "create", "-m", "dev.yaml", "--every", "300d").mustSucceed();
+        fleet.client("certificates", "renew", "-y", "-m", "dev.yaml").mustSucceed();
         fleet.setFault("east", "dev", "facts: {sysctl.net.ipv4.ip_forward: '0'}\nfailing: {PrepareOs: {}}\n");
         assertEnds(fleet.client("apply", "-y", "-m", "dev.yaml"), WAITING, "prepare the operating system");
         fleet.client("cancel", "dev", "--now", "--reason", "a test").mustSucceed();

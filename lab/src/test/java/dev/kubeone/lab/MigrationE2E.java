@@ -42,7 +42,9 @@ class MigrationE2E {
         var hosts = lab.hosts();
         var drift = lab.client("drift", "-m", cluster.manifest().toString());
         assertThat(drift.code()).as(drift.output()).isEqualTo(25);
-        assertThat(drift.output()).contains("etcd would found an empty cluster", "etcd-servers");
+        assertThat(drift.output())
+                .containsPattern("initial-cluster-state: .* → existing")
+                .contains("etcd-servers");
         try (var probe = new ApiProbe(hosts, 10)) {
             cluster.repair("migrated");
             System.out.println("migration: " + probe.summary());

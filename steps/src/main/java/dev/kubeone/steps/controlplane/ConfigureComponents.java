@@ -90,19 +90,21 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
     }
 
     /**
-     * The flag that {@link ProtectEtcd} sets is not a reason for this step. Neither are the default corruption checks while a
-     * control plane is down, because the restart could cost the quorum.
+     * The flag that {@link ProtectEtcd} sets is listed only with other differences, because it is not a reason for this step.
+     * Neither are the default corruption checks while a control plane is down, because the restart could cost the quorum.
      */
     private static List<Difference> etcd(ClusterView view, HostView host, Map<String, String> seen, String version) {
         var flags = new TreeMap<>(seen);
-        flags.put(ComponentFlags.CLUSTER_STATE, ComponentFlags.EXISTING);
         if (!view.controlPlanes().stream().allMatch(HostView::observed)) {
             new ComponentArguments(view.manifest()).corruptionChecks().forEach(flags::putIfAbsent);
         }
         var image = EtcdVersion.selected(view).flatMap(tag -> NodeVersion.program(ComponentFlags.ETCD, version, tag));
-        return Stream.concat(
-                        image.stream(), ComponentFlags.differences(ComponentFlags.ETCD, flags, view, host).stream())
-                .toList();
+        var all = ComponentFlags.differences(ComponentFlags.ETCD, flags, view, host);
+        flags.put(ComponentFlags.CLUSTER_STATE, ComponentFlags.EXISTING);
+        var needed = image.isPresent()
+                || !ComponentFlags.differences(ComponentFlags.ETCD, flags, view, host)
+                        .isEmpty();
+        return needed ? Stream.concat(image.stream(), all.stream()).toList() : List.of();
     }
 
     private static boolean changedByHand(HostView host, String part) {

@@ -34,7 +34,8 @@ class SizesTest {
     private static final int ONCE = 16_000;
 
     private static final int PLAN_OF_A_HOST = 1_200;
-    private static final int PLAN_OF_A_HOST_OF_AN_ORDINARY_CLUSTER = 2_150;
+    private static final int PLAN_OF_A_HOST_OF_AN_ORDINARY_CLUSTER = 2_100;
+    private static final int MANIFEST_DIGESTS = 80;
     private static final int FACTS_OF_A_HOST = 1_000;
     private static final DataConverter JSON = WorkflowJson.dataConverter();
 
@@ -69,7 +70,9 @@ class SizesTest {
         assertThat(look.plan().blockers()).isEmpty();
         assertThat(back(look.plan())).isEqualTo(look.plan());
         assertThat(plan).isLessThan(ONCE + hosts * PLAN_OF_A_HOST);
-        assertThat(plan / hosts).isLessThan(PLAN_OF_A_HOST_OF_AN_ORDINARY_CLUSTER);
+        var digests = plan - size(look.plan().toBuilder().manifests(null).build());
+        assertThat(digests).isLessThan(MANIFEST_DIGESTS);
+        assertThat((plan - digests) / hosts).isLessThan(PLAN_OF_A_HOST_OF_AN_ORDINARY_CLUSTER);
         assertThat(facts).isLessThan(FACTS_OF_A_HOST);
     }
 

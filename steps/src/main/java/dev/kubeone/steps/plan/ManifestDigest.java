@@ -1,8 +1,5 @@
 package dev.kubeone.steps.plan;
 
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -16,10 +13,6 @@ import java.util.regex.Matcher;
 /** Identifies a manifest with its files. It covers the names of referenced variables and files, not their content. */
 public final class ManifestDigest {
     private static final int DIGITS = 16;
-    private static final JsonMapper CANONICAL = JsonMapper.builder()
-            .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
-            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-            .build();
 
     private ManifestDigest() {}
 
@@ -30,7 +23,7 @@ public final class ManifestDigest {
                 .fields()
                 .keySet()
                 .forEach(field -> named.put(field, files.named().text(field).orElse("")));
-        var content = CANONICAL.valueToTree(List.of(manifest, files.sha256(), files.credentials(), named));
+        var content = PlanDigest.CANONICAL.valueToTree(List.of(manifest, files.sha256(), files.credentials(), named));
         return Sha256.hex(SecretRef.SEALED_IN_TEXT
                         .matcher(content.toString())
                         .replaceAll(sealedValue -> Matcher.quoteReplacement(code(sealedValue.group(), secrets))))

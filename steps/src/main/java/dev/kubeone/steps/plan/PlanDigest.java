@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Computes the digest of a plan. Plans with the same actions have the same digest. */
 public final class PlanDigest {
-    private static final JsonMapper CANONICAL = JsonMapper.builder()
+    static final JsonMapper CANONICAL = JsonMapper.builder()
             .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .build();

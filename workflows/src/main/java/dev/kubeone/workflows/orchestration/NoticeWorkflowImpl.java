@@ -23,7 +23,7 @@ public final class NoticeWorkflowImpl implements NoticeWorkflow {
         return WorkerLoss.survived(() -> Async.procedure(activities::tell, notice));
     }
 
-    /** Returns a promise that completes when the notification no longer depends on its sender. */
+    /** Returns a promise that completes when the child workflow has started, after which its parent can close. */
     static Promise<?> startChild(String sender, RunNotice notice) {
         var options = ChildWorkflowOptions.newBuilder()
                 .setWorkflowId(

@@ -175,7 +175,7 @@ final class ProvenRuns {
         var starter = RunStart.read(client, parent.getWorkflowId(), parent.getRunId());
         if (starter.type().equals(WorkflowTypes.FLEET.type())) {
             if (start.type().equals(NOTICE)) {
-                // It may report that the signer is no longer authorized.
+                // The signer is not authorized again, because the notification can be about its revoked key.
                 return verifiedRollout(parent.getWorkflowId(), parent.getRunId())
                         .principal();
             }

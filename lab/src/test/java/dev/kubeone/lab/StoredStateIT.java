@@ -23,7 +23,8 @@ class StoredStateIT {
     @CsvSource({
         "6803070, false, 10, DRIFT_FOUND",
         "2f2b66ef, true, 0, NOTHING_TO_DO",
-        "c6061f34, true, 0, NOTHING_TO_DO"
+        "c6061f34, true, 0, NOTHING_TO_DO",
+        "411cd5c2, true, 0, NOTHING_TO_DO"
     })
     void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed, int code, String firing)
             throws IOException {

@@ -72,6 +72,19 @@ public final class Samples {
                 "0b1ec75aaaaaaaaa");
     }
 
+    /** A plan that replaces the machines of pool-a. */
+    public static Plan machines() {
+        var step = component("pool-a").toBuilder()
+                .id("cluster/ReplaceMachines/pool-a")
+                .name("ReplaceMachines")
+                .subject(new Subject(Subject.Kind.MACHINES, "pool-a"))
+                .build();
+        return plan(
+                List.of(Stage.of("Machines", List.of(new Lane("machines", List.of(step))))),
+                List.of(),
+                "3ac41e5aaaaaaaaa");
+    }
+
     private static PlannedStep component(String name, Difference... differences) {
         return PlannedStepBuilder.builder()
                 .id("cluster/ApplyComponent/" + name)

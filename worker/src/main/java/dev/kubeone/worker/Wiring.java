@@ -42,7 +42,7 @@ import dev.kubeone.workflows.connection.RpcDeadlines;
 import dev.kubeone.workflows.connection.ServerProfile;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.connection.WorkerSetup;
-import dev.kubeone.workflows.lock.DefragmentLock;
+import dev.kubeone.workflows.lock.RunExclusion;
 import dev.kubeone.workflows.payloads.UnneededPayloads;
 import dev.kubeone.workflows.schedules.ScheduleActivitiesImpl;
 import dev.kubeone.workflows.trust.RequestCheck;
@@ -140,7 +140,7 @@ final class Wiring implements AutoCloseable {
                 new ScheduleProofs(signatures, key::codes),
                 Clock.systemUTC(),
                 run -> ManifestDigest.of(run.manifest(), run.files(), secrets));
-        var defragmentLock = new DefragmentLock(connection.client(), DefragmentLock.WAIT);
+        var runExclusion = new RunExclusion(connection.client(), RunExclusion.WAIT);
         var factory = WorkerSetup.newFactory(
                 connection.client(presence.identity()),
                 config.taskQueue(),
@@ -150,7 +150,7 @@ final class Wiring implements AutoCloseable {
                                 Telemetry.from(environment).map(StepTraces::new),
                                 monitoring.map(Monitoring::interceptor),
                                 Optional.of(requestCheck(signatures, config, connection, key)),
-                                Optional.of(defragmentLock),
+                                Optional.of(runExclusion),
                                 Optional.of(new ObservationHeartbeats()))
                         .<WorkerInterceptor>flatMap(Optional::stream)
                         .toList(),
@@ -160,7 +160,7 @@ final class Wiring implements AutoCloseable {
                 new BackupActivitiesImpl(services.hosts(), backups, key),
                 new EtcdActivitiesImpl(services.hosts()),
                 new SupportActivitiesImpl(services.hosts(), logs, secrets),
-                defragmentLock,
+                runExclusion,
                 new HostKeyActivitiesImpl(world.firstContact(), config.forbidNewHostKeys()),
                 rehearsals,
                 schedules,

@@ -256,7 +256,7 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder(
                         "ClusterObservation",
                         "ConflictRetry",
-                        "DefragmentLock",
+                        "RunExclusion",
                         "ObjectApply",
                         "SimulatedClock",
                         "SshConnection",

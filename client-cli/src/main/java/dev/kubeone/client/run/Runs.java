@@ -12,7 +12,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunAttributes;
 import dev.kubeone.workflows.contract.RunSummary;
-import dev.kubeone.workflows.lock.DefragmentLock;
+import dev.kubeone.workflows.lock.RunExclusion;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowNotFoundException;
@@ -55,7 +55,7 @@ public final class Runs {
 
     /** The worker would only make the run wait. */
     private void requireNoDefragmentation(RunKind kind, String cluster) {
-        if (DefragmentLock.defragments(server.client(), cluster)) {
+        if (RunExclusion.defragments(server.client(), cluster)) {
             throw new OperatorException(
                     FailureKind.HELD_BY_ANOTHER_RUN,
                     kind.verb(),

@@ -14,7 +14,7 @@ import dev.kubeone.model.rehearsal.Rehearsal;
 import dev.kubeone.workflows.connection.WorkflowJson;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RehearseActivities;
-import dev.kubeone.workflows.lock.DefragmentLock;
+import dev.kubeone.workflows.lock.RunExclusion;
 import dev.kubeone.workflows.orchestration.ApplyWorkflowImpl;
 import dev.kubeone.workflows.orchestration.CertificatesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ClientCertificateWorkflowImpl;
@@ -99,7 +99,7 @@ abstract class CommandCase {
                     .setWorkerInterceptors(new WorkerInterceptorBase() {
                         @Override
                         public ActivityInboundCallsInterceptor interceptActivity(ActivityInboundCallsInterceptor next) {
-                            return defragmentLock().interceptActivity(next);
+                            return runExclusion().interceptActivity(next);
                         }
                     })
                     .build())
@@ -152,18 +152,12 @@ abstract class CommandCase {
                 RehearseWorkflowImpl.class,
                 WorkerKeyWorkflowImpl.class);
         worker.registerActivitiesImplementations(
-                cluster,
-                (RehearseActivities) this::rehearsed,
-                hostKeys,
-                access,
-                etcd,
-                defragmentLock(),
-                cluster.steps());
+                cluster, (RehearseActivities) this::rehearsed, hostKeys, access, etcd, runExclusion(), cluster.steps());
         temporal.start();
     }
 
-    private DefragmentLock defragmentLock() {
-        return new DefragmentLock(temporal.getWorkflowClient(), Duration.ofMillis(100));
+    private RunExclusion runExclusion() {
+        return new RunExclusion(temporal.getWorkflowClient(), Duration.ofMillis(100));
     }
 
     @AfterEach

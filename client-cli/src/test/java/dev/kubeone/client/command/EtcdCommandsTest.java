@@ -12,8 +12,8 @@ import dev.kubeone.model.health.Condition;
 import dev.kubeone.model.health.Health;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.workflows.connection.WorkflowJson;
-import dev.kubeone.workflows.contract.DefragmentLockActivities;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.contract.RunExclusionActivities;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
@@ -225,7 +225,7 @@ final class EtcdCommandsTest extends KubeOneCase {
                                         .getFailure()
                                         .getApplicationFailureInfo()
                                         .getType())
-                                .filter(DefragmentLockActivities.DEFERRED::equals)
+                                .filter(RunExclusionActivities.DEFERRED::equals)
                                 .count()
                         >= 2);
     }

@@ -45,6 +45,8 @@ final class ScriptedCluster implements ObservationActivities {
     private volatile CountDownLatch gate = new CountDownLatch(0);
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
     final List<String> ran = new CopyOnWriteArrayList<>();
+    final List<MachinesRequest> machineChanges = new CopyOnWriteArrayList<>();
+    volatile CountDownLatch machineGate = new CountDownLatch(0);
     final List<List<String>> remembered = new CopyOnWriteArrayList<>();
 
     /** Sets the plans to return, in order. The last one is repeated. */
@@ -113,6 +115,10 @@ final class ScriptedCluster implements ObservationActivities {
     /** Simulates one MachineDeployment that always has the most recently requested size. */
     @Override
     public MachinesAnswer machines(MachinesRequest request) {
+        if (request.change() != MachinesRequest.Change.NONE) {
+            machineChanges.add(request);
+            await(machineGate);
+        }
         var machine = new MachinesAnswer.Machine("pool-a-x2x", "1.34.4", "node-7", "Ready");
         var replicas = request.replicas() == 0 ? 1 : request.replicas();
         return new MachinesAnswer(List.of(new MachinesAnswer.Deployment(
@@ -137,7 +143,7 @@ final class ScriptedCluster implements ObservationActivities {
         return this::step;
     }
 
-    private void awaitGate() {
+    private static void await(CountDownLatch gate) {
         try {
             if (!gate.await(20, TimeUnit.SECONDS)) {
                 throw new IllegalStateException("the test never let the steps go");
@@ -149,7 +155,7 @@ final class ScriptedCluster implements ObservationActivities {
 
     private Object step(EncodedValues input) {
         var step = Activity.getExecutionContext().getInfo().getActivityType();
-        awaitGate();
+        await(gate);
         if (failing.contains(step)) {
             throw FailureCodec.encode(
                     new Failure(FailureKind.COMMAND_FAILED, step, "w-1", "no space left on device", "free space"),

@@ -74,6 +74,11 @@ public final class Names {
         return "etcd-defragment/" + cluster;
     }
 
+    /** Returns the ID of a change to a MachineDeployment. While it is open, the run's steps for machines wait. */
+    public static String machinesChange(String cluster) {
+        return "machines-change/" + cluster;
+    }
+
     /** Returns the ID of a cluster's schedule. The IDs of its firings have the firing time appended. */
     public static String schedule(String cluster) {
         return SCHEDULE + cluster;

@@ -1,9 +1,9 @@
 package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.plan.StepPolicy;
-import dev.kubeone.workflows.contract.DefragmentLockActivities;
 import dev.kubeone.workflows.contract.EtcdActivities;
 import dev.kubeone.workflows.contract.FailureCodec;
+import dev.kubeone.workflows.contract.RunExclusionActivities;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Async;
 import io.temporal.workflow.Functions.Func1;
@@ -26,10 +26,10 @@ final class EtcdCall {
         return result(EtcdActivities.class, what, call);
     }
 
-    /** See {@link DefragmentLockActivities#requireNoActiveRun}. */
+    /** See {@link RunExclusionActivities#requireNoActiveRun}. */
     static void requireNoActiveRun(String cluster) {
         result(
-                DefragmentLockActivities.class,
+                RunExclusionActivities.class,
                 "check for an active run",
                 lock -> Async.procedure(lock::requireNoActiveRun, cluster));
     }

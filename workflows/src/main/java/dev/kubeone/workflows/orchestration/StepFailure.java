@@ -2,8 +2,8 @@ package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.workflows.contract.DefragmentLockActivities;
 import dev.kubeone.workflows.contract.FailureCodec;
+import dev.kubeone.workflows.contract.RunExclusionActivities;
 import dev.kubeone.workflows.payloads.LargePayloads;
 import io.temporal.api.enums.v1.TimeoutType;
 import io.temporal.failure.ActivityFailure;
@@ -32,10 +32,10 @@ final class StepFailure {
                 && application.getType().endsWith(WORKER_SHUT_DOWN);
     }
 
-    /** Returns whether the activity did nothing but wait for a defragmentation. */
+    /** Returns whether the activity did nothing but wait for a request that excludes runs. */
     static boolean deferred(Exception thrown) {
         return thrown.getCause() instanceof ApplicationFailure application
-                && DefragmentLockActivities.DEFERRED.equals(application.getType());
+                && RunExclusionActivities.DEFERRED.equals(application.getType());
     }
 
     private static Failure guess(Exception thrown, String what, String where) {

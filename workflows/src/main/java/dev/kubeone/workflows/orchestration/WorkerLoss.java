@@ -6,7 +6,7 @@ import io.temporal.workflow.Workflow;
 
 /**
  * Restarts an activity with a new set of attempts when its worker is lost, because that is not a failure of the
- * activity. An activity that repeatedly loses its worker may be the cause, and eventually fails. One that a defragmentation
+ * activity. An activity that repeatedly loses its worker may be the cause, and eventually fails. One that another request
  * has deferred is restarted without a limit.
  */
 final class WorkerLoss {

@@ -89,7 +89,7 @@ public record Reach(
 
     /** Adds the cluster that a workflow ID locks. The requester chooses the ID, and activities find the schedule by it. */
     Reach locking(String workflow) {
-        return Stream.of(Names.clusterWorkflow(""), Names.defragmentWorkflow(""))
+        return Stream.of(Names.clusterWorkflow(""), Names.defragmentWorkflow(""), Names.machinesChange(""))
                 .filter(workflow::startsWith)
                 .findFirst()
                 .map(prefix -> and(workflow.substring(prefix.length())))

@@ -29,6 +29,8 @@ public record WorkflowDescriptor<I>(
         CLUSTER,
         /** Excludes other defragmentations. Runs wait for it. */
         DEFRAGMENTATION,
+        /** Excludes other changes to MachineDeployments. The steps of a run that change machines wait for it. */
+        MACHINES,
         /** The server skips a firing while the previous one is open. */
         SCHEDULE,
         /** Excludes the fleet's other rollouts. */
@@ -45,6 +47,7 @@ public record WorkflowDescriptor<I>(
             case NONE -> prefix + (cluster.isEmpty() ? "" : "/" + cluster) + "/" + UUID.randomUUID();
             case CLUSTER -> Names.clusterWorkflow(cluster);
             case DEFRAGMENTATION -> Names.defragmentWorkflow(cluster);
+            case MACHINES -> Names.machinesChange(cluster);
             case SCHEDULE -> prefix + "/" + cluster;
             case FLEET -> Names.rollout(cluster);
         };

@@ -101,7 +101,7 @@ public final class WorkflowTypes {
             "machines",
             request -> request.change() == MachinesRequest.Change.NONE ? Role.VIEW : Role.OPERATE,
             always(Duration.ofMinutes(2)),
-            always(Lock.NONE));
+            request -> request.change() == MachinesRequest.Change.NONE ? Lock.NONE : Lock.MACHINES);
 
     public static final WorkflowDescriptor<KubeconfigRequest> KUBECONFIG = declare(
             KubeconfigWorkflow.class,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -30,8 +31,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Sends reads and writes through the load balancer at a fixed rate, as the cluster admin and over a new connection each
- * time. Records the requests that fail or take more than three seconds.
+ * Sends reads and writes at a fixed rate as the cluster admin, either through the load balancer over a new connection each
+ * time, or through a {@link LongLivedClient}. Records the requests that fail or take more than three seconds.
  */
 final class ApiProbe implements AutoCloseable {
     private static final int SLOW_MS = 3000;
@@ -58,17 +59,26 @@ final class ApiProbe implements AutoCloseable {
 
     /** @param perSecond the request rate; every second request is a write */
     ApiProbe(LabHosts hosts, int perSecond) {
+        this(hosts, perSecond, endpoint(hosts));
+    }
+
+    ApiProbe(LabHosts hosts, int perSecond, URI base) {
         this.hosts = hosts;
+        this.base = base;
         var host = hosts.controlPlane(1);
         reloadKubeconfig();
-        base = URI.create(hosts.onHost(host, "awk '$1 == \"server:\" {print $2}' /etc/kubernetes/admin.conf")
-                .strip());
         hosts.onHost(host, """
                 printf -- '---\\n{apiVersion: v1, kind: ConfigMap, metadata: {name: probe-%%d}}\\n' $(seq 0 %d) |
                   kubectl --kubeconfig /etc/kubernetes/admin.conf -n default apply --server-side --validate=false -f -
                 """.formatted(OBJECTS - 1));
         lastAnswer.set(System.nanoTime());
         ticking = clock.scheduleAtFixedRate(this::send, 0, 1000 / perSecond, TimeUnit.MILLISECONDS);
+    }
+
+    static URI endpoint(LabHosts hosts) {
+        return URI.create(
+                hosts.onHost(hosts.controlPlane(1), "awk '$1 == \"server:\" {print $2}' /etc/kubernetes/admin.conf")
+                        .strip());
     }
 
     /** Continues with the current CAs and client certificate of the first control plane. */
@@ -134,16 +144,18 @@ final class ApiProbe implements AutoCloseable {
         }
     }
 
-    private HttpsURLConnection connection(String path) throws IOException {
-        var connection = (HttpsURLConnection) base.resolve(path).toURL().openConnection();
-        connection.setSSLSocketFactory(tls.getSocketFactory());
+    private HttpURLConnection connection(String path) throws IOException {
+        var connection = (HttpURLConnection) base.resolve(path).toURL().openConnection();
+        if (connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(tls.getSocketFactory());
+        }
         connection.setConnectTimeout(LIMIT_MS);
         connection.setReadTimeout(LIMIT_MS);
         connection.setRequestProperty("Connection", "close");
         return connection;
     }
 
-    private static int answer(HttpsURLConnection connection) throws IOException {
+    private static int answer(HttpURLConnection connection) throws IOException {
         var status = connection.getResponseCode();
         try (var body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             if (body != null) {

@@ -12,8 +12,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Takes one cluster from a single control plane to a virtual IP, and from there to a load balancer. */
+/** Takes one cluster from a single control plane to a virtual IP, through an upgrade and failures, and to a load balancer. */
 @OnLabHosts.HighlyAvailable
 @Chained
 @Tag(Tier.ROTATION)
@@ -33,6 +35,7 @@ class BuiltInEndpointE2E {
         cluster.controlPlanes.add(hosts.controlPlane(1));
         cluster.workers.add(hosts.worker(1));
         cluster.endpoint("");
+        cluster.version("1.33.4");
         cluster.apply().mustSucceed();
         cluster.writeData();
     }
@@ -81,13 +84,45 @@ class BuiltInEndpointE2E {
         }
 
         var other = hosts.controlPlane(2);
-        hosts.onHost(other, "systemctl disable --now api-endpoint-haproxy");
-        assertThat(drift()).contains("api-endpoint-haproxy is not running");
+        hosts.onHost(other, "systemctl disable --now api-endpoint-haproxy api-watchdog");
+        assertThat(drift()).contains("api-endpoint-haproxy is not running", "api-watchdog is not running");
         cluster.repair("haproxy stopped");
     }
 
     @Test
     @Order(4)
+    void anUpgradeFailsNoRequestOnNewOrLongLivedConnections() {
+        cluster.version("1.34.3");
+        try (var fresh = new ApiProbe(hosts, 5);
+                var client = new LongLivedClient(hosts, ApiProbe.endpoint(hosts));
+                var longLived = client.probe(5)) {
+            cluster.apply().mustSucceed();
+
+            System.out.println("upgrade: " + fresh.summary() + "; over one connection, " + longLived.summary());
+            assertThat(fresh.failed()).isEmpty();
+            assertThat(longLived.failed()).isEmpty();
+        }
+        cluster.assertHealthy();
+    }
+
+    @ParameterizedTest
+    @Order(5)
+    @EnumSource(names = {"ETCD_STOPPED", "ETCD_HUNG"})
+    void aFailureOfTheEtcdLeaderAffectsNoOtherNode(PartialFailure.Fault fault) {
+        var failure = new PartialFailure(hosts, cluster);
+        failure.assertContained(fault, failure.etcdLeader());
+    }
+
+    @ParameterizedTest
+    @Order(6)
+    @EnumSource
+    void aKubeletLeavesAControlPlaneThatCannotServeIt(PartialFailure.Fault fault) {
+        var failure = new PartialFailure(hosts, cluster);
+        failure.assertContained(fault, failure.usedByKubelet());
+    }
+
+    @Test
+    @Order(7)
     void poweringOffTheFirstHostWhileItHoldsTheAddressInterruptsTheApiBriefly() {
         var first = hosts.controlPlane(1);
         // A holder whose haproxy is killed gives up the address, and returns as a backup.
@@ -125,7 +160,7 @@ class BuiltInEndpointE2E {
     }
 
     @Test
-    @Order(5)
+    @Order(8)
     void theEndpointMovesToALoadBalancerAlthoughTheOldOneIsDead() {
         cluster.controlPlanes.forEach(host -> hosts.onHost(host, "systemctl stop api-endpoint-haproxy"));
         cluster.endpoint("host: " + cluster.address(0));

@@ -121,7 +121,7 @@ class TwoReleasesE2E {
 
         for (var host : cluster.controlPlanes) {
             assertThat(hosts.onHost(host, "ip -o address; ps -e; ls /etc/systemd/system"))
-                    .doesNotContain(virtualIp, "haproxy", "keepalived");
+                    .doesNotContain(virtualIp, "haproxy", "keepalived", "api-watchdog");
         }
     }
 

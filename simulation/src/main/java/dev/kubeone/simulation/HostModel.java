@@ -9,6 +9,7 @@ import dev.kubeone.steps.os.HostFiles;
 import dev.kubeone.steps.pki.TrustedCertificates;
 import dev.kubeone.steps.runtime.ContainerdConfig;
 import dev.kubeone.steps.runtime.InstallContainerd;
+import dev.kubeone.steps.watchdog.ConfigureWatchdog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,6 +150,11 @@ final class HostModel {
         file(BalancerFiles.KEEPALIVED, entry.variable("KEEPALIVED_CONFIG"));
         file(BalancerFiles.HAPROXY_UNIT, entry.variable("HAPROXY_SERVICE"));
         file(BalancerFiles.KEEPALIVED_UNIT, entry.variable("KEEPALIVED_SERVICE"));
+    }
+
+    void configureWatchdog(LedgerEntry entry) {
+        file(ConfigureWatchdog.SCRIPT, entry.variable("WATCHDOG_SCRIPT"));
+        file(ConfigureWatchdog.UNIT, entry.variable("WATCHDOG_SERVICE"));
     }
 
     void writeFiles(LedgerEntry entry) {

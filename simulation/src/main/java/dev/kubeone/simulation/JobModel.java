@@ -305,6 +305,13 @@ record JobModel(
                         environment -> List.of("kubeone: changed keepalived and haproxy"),
                         HostModel::configureBalancer));
         BY_NAME.put(
+                "ConfigureWatchdog",
+                new JobModel(
+                        Duration.ofSeconds(1),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed api-watchdog"),
+                        HostModel::configureWatchdog));
+        BY_NAME.put(
                 "WriteFiles",
                 new JobModel(
                         Duration.ofSeconds(1),

@@ -31,6 +31,7 @@ import dev.kubeone.steps.services.ServiceProxy;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Step;
+import dev.kubeone.steps.watchdog.ApiWatchdog;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -42,6 +43,7 @@ public final class Features {
             new RequiredTools(),
             new PackageRepositories(),
             new BuiltInEndpoint(),
+            new ApiWatchdog(),
             new Containerd(),
             new CustomFiles(),
             new KubernetesPackages(),

@@ -17,6 +17,7 @@ public final class HostChecks {
             dev.kubeone.steps.firewall.FirewallCheck.FIREWALL,
             dev.kubeone.steps.endpoint.EndpointCheck.ENDPOINT,
             dev.kubeone.steps.balancer.BalancerCheck.BALANCER,
+            dev.kubeone.steps.watchdog.WatchdogCheck.WATCHDOG,
             dev.kubeone.steps.network.NetworkCheck.NETWORK,
             dev.kubeone.steps.services.ServicesCheck.SERVICES,
             dev.kubeone.steps.dns.DnsCheck.DNS,

@@ -56,6 +56,7 @@ class StepContractTest {
                         "ConfigureKubeProxy",
                         "ConfigureKubelet",
                         "ConfigureRepositories",
+                        "ConfigureWatchdog",
                         "DecryptSecrets",
                         "DefragmentEtcd",
                         "DisarmEtcd",

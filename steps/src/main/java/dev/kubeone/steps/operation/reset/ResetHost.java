@@ -93,6 +93,7 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
                         "kubelet/static-pods.sh",
                         "join/earlier-node.sh",
                         "balancer/built-in.sh",
+                        "watchdog/unit.sh",
                         "operation/reset/functions.sh")
                 .then(Script.file("operation/reset/network.sh"))
                 .then(Script.file("operation/reset/files.sh"));

@@ -45,6 +45,7 @@ fi
 
 # ---- files
 remove_endpoint
+remove_watchdog
 wipe /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/cni /etc/cni/net.d /run/flannel /run/calico /run/nodeagent \
   /var/lib/calico /var/log/calico /run/cilium /var/run/kubernetes /var/log/pods /var/log/containers /run/kubeone-discovery.conf /etc/kubeone
 give_others_back

@@ -1,0 +1,111 @@
+package dev.kubeone.steps.watchdog;
+
+import dev.kubeone.model.manifest.ApiEndpoint;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.kubeadm.ComponentArguments;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.scripts.ScriptFiles;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.ManagedFiles;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Installs, updates or removes the API watchdog on a host. It interrupts nothing. */
+public final class ConfigureWatchdog implements HostStep<ConfigureWatchdog.Inputs>, ScriptStep {
+    public static final String SCRIPT = "/etc/kubeone/api-watchdog.sh";
+    public static final String UNIT = "/etc/systemd/system/api-watchdog.service";
+
+    private static final String HEADER = "# Written by kubeone. Changes are overwritten.\n";
+
+    /** @param otherServers the URLs of the other API servers, separated by spaces; "" to remove the watchdog */
+    public record Inputs(String otherServers) {}
+
+    /** The contents of the files, which would make plans too large. */
+    public record Files(String watchdogScript, String watchdogService) {}
+
+    @Override
+    public String title() {
+        return "configure the API watchdog";
+    }
+
+    @Override
+    public boolean wanted(ClusterView view, HostView host) {
+        return !inputs(view, host).otherServers().isEmpty();
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var inputs = inputs(view, host);
+        var files = files(inputs);
+        var differences = Stream.of(
+                        ManagedFiles.differing(host, SCRIPT, files.watchdogScript()),
+                        ManagedFiles.differing(host, UNIT, files.watchdogService()),
+                        Optional.of(Difference.because("api-watchdog is not running, or not enabled"))
+                                .filter(any -> WatchdogCheck.WATCHDOG.of(host).stopped()))
+                .flatMap(Optional::stream)
+                .toList();
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .title(wanted(view, host) ? title() : "remove the API watchdog")
+                        .inputs(inputs)
+                        .planned();
+    }
+
+    private static Inputs inputs(ClusterView view, HostView host) {
+        return new Inputs(view.manifest().controlPlane().hosts().stream()
+                .map(HostConfig::privateAddress)
+                .filter(address ->
+                        host.controlPlane() && !address.equals(host.config().privateAddress()))
+                .sorted()
+                .map(address -> "https://" + ComponentArguments.inUrl(address) + ":" + ApiEndpoint.API_SERVER_PORT)
+                .collect(Collectors.joining(" ")));
+    }
+
+    private static Files files(Inputs inputs) {
+        if (inputs.otherServers().isEmpty()) {
+            return new Files("", "");
+        }
+        return new Files(
+                HEADER + ScriptFiles.text("watchdog/api-watchdog.sh"),
+                HEADER + """
+                [Unit]
+                Description=Disconnects the clients of a Kubernetes API server that cannot serve them
+                StartLimitIntervalSec=0
+
+                [Service]
+                ExecStart=/bin/bash %s %s
+                SyslogIdentifier=api-watchdog
+                Restart=always
+                RestartSec=1
+                OOMScoreAdjust=-999
+
+                [Install]
+                WantedBy=multi-user.target
+                """.formatted(SCRIPT, inputs.otherServers()));
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("watchdog/unit.sh");
+    }
+
+    @Override
+    public Class<? extends Record> environment() {
+        return Files.class;
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), files(inputs));
+    }
+}

@@ -35,6 +35,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -90,8 +91,12 @@ final class StepHarness {
     /** Runs a plan without verifying its steps. */
     void runAll(KubeOneCluster manifest, Plan plan) {
         assertThat(plan.blockers()).isEmpty();
+        runAll(manifest, plan.steps().toList());
+    }
+
+    void runAll(KubeOneCluster manifest, List<PlannedStep> steps) {
         var fence = ++runs;
-        plan.steps().forEach(step -> run(manifest, step, FIRST + fence, fence));
+        steps.forEach(step -> run(manifest, step, FIRST + fence, fence));
     }
 
     private void prove(RunKind kind, KubeOneCluster manifest, PlannedStep step, String run, int fence) {

@@ -17,12 +17,13 @@ import java.util.Optional;
 
 /**
  * Restores a node's kubelet, kubeadm and kubectl to the cluster's version if they were changed. Pods keep running while
- * the kubelet restarts.
+ * the kubelet restarts. A running kubelet of another minor release is replaced as in an upgrade, on a drained node.
  */
 public final class RestorePackages implements HostStep<RestorePackages.Inputs>, ScriptStep {
     private static final String KUBELET = "kubelet";
 
-    public record Inputs(KubernetesPrograms programs, String node) {}
+    /** @param endsStaticPods present if the restored kubelet restarts the control plane's pods */
+    public record Inputs(KubernetesPrograms programs, String node, Optional<Boolean> endsStaticPods) {}
 
     @Override
     public String title() {
@@ -38,17 +39,28 @@ public final class RestorePackages implements HostStep<RestorePackages.Inputs>, 
         var programs = moved.stream().map(Difference::path).toList();
         return Need.of(this, host, moved)
                 .inputs(new Inputs(
-                        KubernetesPrograms.of(view, host, view.version(), String.join(" ", programs)), host.nodeName()))
+                        KubernetesPrograms.of(view, host, view.version(), String.join(" ", programs)),
+                        host.nodeName(),
+                        drainReason(view, host)
+                                .filter(any -> host.controlPlane())
+                                .map(any -> true)))
                 .timeoutSeconds(900)
                 .skippable()
                 .mayInterrupt(programs.contains(KUBELET))
                 .planned();
     }
 
+    @Override
+    public Optional<String> drainReason(ClusterView view, HostView host) {
+        return !host.facts().software().kubelet().equals(view.version()) && UpgradeKubelet.changesMinor(view, host)
+                ? Optional.of("its kubelet will be replaced by one of another minor release")
+                : Optional.empty();
+    }
+
     /** Includes the script that restarts a running kubelet. */
     @Override
     public Script script(String variant) {
-        return InstallKubernetes.installing(variant).then(Script.of(UpgradeKubelet.class));
+        return new UpgradeKubelet().script(variant);
     }
 
     @Override

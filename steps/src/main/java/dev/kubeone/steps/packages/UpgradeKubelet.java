@@ -50,10 +50,15 @@ public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, Sc
      * fields in every minor release.
      */
     private static boolean endsStaticPods(ClusterView view, HostView host) {
+        return host.controlPlane() && changesMinor(view, host);
+    }
+
+    /** Whether the running kubelet belongs to another minor release than the manifest's version. */
+    static boolean changesMinor(ClusterView view, HostView host) {
         var runs = host.node() == null
                 ? host.facts().software().kubelet()
                 : host.node().kubeletVersion();
-        return host.controlPlane() && !minor(runs).equals(minor(view.version()));
+        return !minor(runs).equals(minor(view.version()));
     }
 
     private static Optional<Integer> minor(String version) {

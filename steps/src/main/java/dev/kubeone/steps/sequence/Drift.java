@@ -15,6 +15,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.versions.PendingUpgrade;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,23 +76,17 @@ public final class Drift {
         oneByOne.end().end();
     }
 
-    /** An upgrade has omitted this worker. Repairing its packages would replace its kubelet without a drain. */
+    /** Only an upgrade may change such a node. Repairing its packages would skip the upgrade's guards and steps. */
     private Optional<Finding> awaitedUpgrade(HostView host) {
-        var recorded = host.facts().record().version();
-        if (host.controlPlane()
-                || recorded.isEmpty()
-                || recorded.equals(view.version())
-                || host.facts().software().kubelet().equals(view.version())) {
-            return Optional.empty();
-        }
         var id = host.name() + "/upgrade";
-        return Optional.of(Finding.of(
-                id,
-                DriftKind.packages,
-                host.name(),
-                List.of(Difference.because("the node runs Kubernetes " + recorded + ", not " + view.version())),
-                "run kubeone-client start-upgrade",
-                FindingTimes.since(view, id)));
+        return PendingUpgrade.of(view, host)
+                .map(why -> Finding.of(
+                        id,
+                        DriftKind.packages,
+                        host.name(),
+                        List.of(Difference.because(why)),
+                        "run kubeone-client start-upgrade",
+                        FindingTimes.since(view, id)));
     }
 
     private void host(OutlineBuilder.LaneBuilder oneByOne, HostView host) {

@@ -4,6 +4,7 @@ import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.versions.PendingUpgrade;
 
 /**
  * The changes that a cluster needs, apart from drift repair.
@@ -17,7 +18,7 @@ public record Needs(boolean creates, boolean upgrades, boolean joins) {
         var creates = view.controlPlanes().stream().noneMatch(Needs::whole);
         return new Needs(
                 creates,
-                !creates && view.hosts().stream().anyMatch(host -> whole(host) && moves(host, view.version())),
+                !creates && view.hosts().stream().anyMatch(host -> whole(host) && moves(view, host)),
                 view.hosts().stream().anyMatch(host -> host.facts().reachable() && !host.member()));
     }
 
@@ -37,10 +38,10 @@ public record Needs(boolean creates, boolean upgrades, boolean joins) {
     }
 
     /** If the host's files are recorded at this version, manual changes are drift and do not require an upgrade. */
-    private static boolean moves(HostView host, String version) {
+    private static boolean moves(ClusterView view, HostView host) {
         var facts = host.facts();
-        return !facts.components().unfinished().isEmpty()
-                || (!facts.record().version().equals(version) && !runs(host, facts, version));
+        return PendingUpgrade.of(view, host).isPresent()
+                || (!facts.record().version().equals(view.version()) && !runs(host, facts, view.version()));
     }
 
     private static boolean runs(HostView host, HostFacts facts, String version) {

@@ -32,6 +32,12 @@ public final class ComponentArguments {
      */
     private static final String SHUTDOWN_WATCHES = "10s";
 
+    private static final Map<String, String> CORRUPTION_CHECKS =
+            Map.of("feature-gates", "InitialCorruptCheck=true,CompactHashCheck=true", "corrupt-check-time", "240m");
+
+    private static final Map<String, String> EXPERIMENTAL_CORRUPTION_CHECKS =
+            Map.of("experimental-compact-hash-check-enabled", "true", "experimental-corrupt-check-time", "240m");
+
     private final KubeOneCluster manifest;
 
     public ComponentArguments(KubeOneCluster manifest) {
@@ -196,10 +202,12 @@ public final class ComponentArguments {
         var renamed = etcd.filter(tag -> tag.matches("3\\.[56]\\..*")).isEmpty()
                 || own.sets("corrupt-check-time")
                 || own.sets("feature-gates");
-        return renamed
-                ? Map.of(
-                        "feature-gates", "InitialCorruptCheck=true,CompactHashCheck=true", "corrupt-check-time", "240m")
-                : Map.of("experimental-compact-hash-check-enabled", "true", "experimental-corrupt-check-time", "240m");
+        return renamed ? CORRUPTION_CHECKS : EXPERIMENTAL_CORRUPTION_CHECKS;
+    }
+
+    /** Whether the flag of etcd is one of the {@link #corruptionChecks} of any release, with its default value. */
+    public static boolean isCorruptionCheck(String name, String value) {
+        return value.equals(CORRUPTION_CHECKS.get(name)) || value.equals(EXPERIMENTAL_CORRUPTION_CHECKS.get(name));
     }
 
     /** @param arguments default flags, which the component's flags in the manifest override */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.steps.render.Yaml;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -81,10 +82,18 @@ public final class KubeadmSettings {
         return Stream.of(BY_NAME.matcher(path).matches() ? path : path + ": " + value.asText());
     }
 
-    /** Arguments are a map before v1beta4, and a list of names and values from v1beta4. */
+    /**
+     * Arguments are a map before v1beta4, and a list of names and values from v1beta4. The default corruption checks are
+     * omitted, because an upgrade replaces them by those of the new release.
+     */
     private static Stream<String> flags(JsonNode arguments) {
-        return arguments.isArray()
-                ? arguments.valueStream().map(each -> each.path("name").asText())
-                : arguments.propertyStream().map(each -> each.getKey());
+        var values = arguments.isArray()
+                ? arguments
+                        .valueStream()
+                        .map(each -> Map.entry(each.path("name").asText(), each.path("value")))
+                : arguments.propertyStream();
+        return values.filter(flag -> !ComponentArguments.isCorruptionCheck(
+                        flag.getKey(), flag.getValue().asText()))
+                .map(Map.Entry::getKey);
     }
 }

@@ -78,9 +78,7 @@ public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig
     private boolean flag(Setting setting, PodSettings stated) {
         var wanted = ComponentFlags.wanted(manifest, setting.component()).get(setting.name());
         if (wanted == null) {
-            // The checks of etcd 3.7 have other names.
-            return setting.name().matches("(experimental-)?(corrupt-check-time|compact-hash-check-enabled)")
-                    && setting.value().matches("240m|true");
+            return ComponentArguments.isCorruptionCheck(setting.name(), setting.value());
         }
         if (setting.name().equals("feature-gates")) {
             return items(wanted.replaceAll("=\\w+", ""))

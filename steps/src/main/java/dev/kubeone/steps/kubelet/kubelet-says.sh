@@ -9,12 +9,17 @@ kubelet_refuses() {
   local said
   said=$(timeout 20 "$@" --config /nonexistent 2>&1 || true)
   if [[ $said != *'err='* || $said == *'failed to load kubelet config file'* ]]; then return 0; fi
-  said=${said##*err=}
+  exit_error "$said"
+}
+
+# exit_error <output of the kubelet>: prints the error with which it exited
+exit_error() {
+  local said=${1##*err=}
   said=$(tr -s '[:space:]' ' ' <<<"${said#[\"<]}" | sed -E 's/^ //; s/[">]? $//; s/\\"/"/g')
   echo "${said:0:300}"
 }
 
-# try_kubelet_flags [binary]: validates user-managed kubelet flags and feature gates before anything depends on the kubelet
+# try_kubelet_flags [binary]: validates user-managed kubelet flags before anything depends on the kubelet
 try_kubelet_flags() {
   local file flags said program=${1:-kubelet}
   for file in /etc/default/kubelet /etc/sysconfig/kubelet; do
@@ -27,14 +32,6 @@ try_kubelet_flags() {
         "fix KUBELET_EXTRA_ARGS in that file, then retry"
     fi
   done
-  file=/var/lib/kubelet/config.yaml
-  flags=$(sed -nE '/^featureGates:/,/^[^ ]/ s/^ +([A-Za-z0-9]+): *(true|false).*/\1=\2/p' "$file" 2>/dev/null | paste -sd , || true)
-  if [[ -z $flags ]]; then return 0; fi
-  said=$(kubelet_refuses "$program" "--feature-gates=$flags")
-  if [[ -n $said ]]; then
-    fail --decision "the kubelet${KUBERNETES_VERSION:+ $KUBERNETES_VERSION} rejects its configuration: $said" \
-      "remove the feature gate from the ConfigMap kubelet-config in kube-system and from $file on every node, then retry"
-  fi
 }
 
 # why_kubeadm_failed <output file> <command…>: the command must succeed if the host's API server responds

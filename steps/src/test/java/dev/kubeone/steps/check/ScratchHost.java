@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -103,6 +104,20 @@ public final class ScratchHost {
     /** Runs a step's script, which must succeed. */
     public void runJob(Script script) {
         run(functions + "(\n" + relocated(script.text()) + "\n) >" + root + "/job.log");
+    }
+
+    /** Runs a step's script, and returns its output followed by a line such as "exit code 0". */
+    public String tryJob(Script script, Map<String, String> inputs) {
+        var exports = new StringBuilder();
+        inputs.forEach(
+                (name, value) -> exports.append("export %s='%s'\n".formatted(name, value.replace("'", "'\\''"))));
+        return output(functions + exports.toString() + "(\n" + relocated(script.text()) + "\n)\necho \"exit code $?\"")
+                .strip();
+    }
+
+    /** Runs commands with the functions of {@link #command}, and returns their output. They must succeed. */
+    public String commands(String script) {
+        return output(functions + script);
     }
 
     /** Runs the script and parses its output. */

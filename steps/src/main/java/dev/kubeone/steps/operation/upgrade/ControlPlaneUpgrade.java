@@ -25,6 +25,7 @@ final class ControlPlaneUpgrade {
                         "controlplane/health.sh",
                         "kubeadm/render.sh",
                         "kubeadm/patches.sh",
+                        "kubelet/kubeadm-flags.sh",
                         "kubelet/respawn.sh",
                         "operation/upgrade/prepare-etcd.sh")
                 .with("operation/upgrade/upgrade.sh", "operation/upgrade/render-pods.sh")

@@ -11,6 +11,8 @@
 if [[ $ROLE == worker ]]; then
   rm -rf "$KUBEONE_STATE/record"
   upgrade node
+  flags=$(upgraded_kubeadm_flags)
+  write_file "${kubeadm_flags:?}" "0$(stat -c %a "$kubeadm_flags")" "$flags"$'\n' as-it-is || true
   exit 0
 fi
 if control_plane_done; then

@@ -2,6 +2,7 @@ package dev.kubeone.steps.operation.upgrade;
 
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.packages.KubernetesPrograms;
 import dev.kubeone.steps.packages.PullImages;
 import dev.kubeone.steps.plan.ClusterView;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Downloads the new packages and images on every host before any component stops, so that downloads do not extend
- * downtime.
+ * downtime. The new binaries then check the configuration that they will get.
  */
 public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, ScriptStep {
     /** Unpacking images loads the disk that etcd uses. */
@@ -28,13 +29,17 @@ public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, 
     /**
      * @param atOnce the number of concurrent image pulls
      * @param featureGates control plane gates as "A=true,B=false"; absent in histories of older versions
+     * @param kubeadmConfig present on the host that will upload it, if it has feature gates
+     * @param kubeletConfigFrom "manifest" or "cluster", if kubeadm will replace the host's kubelet configuration
      */
     public record Inputs(
             KubernetesPrograms programs,
             PullImages.Images images,
             String addonImages,
             int atOnce,
-            @Nullable String featureGates) {}
+            @Nullable String featureGates,
+            Optional<String> kubeadmConfig,
+            Optional<String> kubeletConfigFrom) {}
 
     @Override
     public String title() {
@@ -55,13 +60,22 @@ public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, 
     }
 
     private Optional<PlannedStep> planned(ClusterView view, HostView host, String packages) {
+        var first = view.controlPlanesLeaderFirst().get(0);
+        var uploads = NodeVersion.controlPlaneDiffers(view, first);
+        var kubeadmGates = !view.manifest().kubeadm().featureGates().isEmpty();
+        var kubeadmConfig = Optional.of(host)
+                .filter(any -> uploads && kubeadmGates && host.equals(first))
+                .map(new KubeadmConfig(view)::upgrade);
+        var rewritten = !packages.isEmpty() && (!host.controlPlane() || NodeVersion.controlPlaneDiffers(view, host));
         return Need.of(this, host, "the host is about to run " + view.version())
                 .inputs(new Inputs(
                         KubernetesPrograms.of(view, host, view.version(), packages),
                         PullImages.images(view, host),
                         "",
                         AT_ONCE,
-                        host.controlPlane() ? featureGates(view) : ""))
+                        host.controlPlane() ? featureGates(view) : "",
+                        kubeadmConfig,
+                        Optional.of(uploads ? "manifest" : "cluster").filter(any -> rewritten)))
                 .timeoutSeconds(1800)
                 .planned();
     }
@@ -78,7 +92,9 @@ public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, 
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass(), variant).with("kubelet/kubelet-says.sh").then(PullImages.script());
+        return Script.of(getClass(), variant)
+                .with("kubelet/kubelet-says.sh", "kubelet/kubeadm-flags.sh", "operation/upgrade/try-config.sh")
+                .then(PullImages.script());
     }
 
     @Override

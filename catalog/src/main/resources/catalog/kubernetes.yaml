@@ -10,6 +10,10 @@ machineSupport: {newestMinor: "1.36", machineController: v1.66.2, operatingSyste
 # The patch versions that etcd's upgrade guides require before the next minor release: https://etcd.io/docs/v3.7/upgrades/
 etcdUpgradesFrom: [3.5.32, 3.6.11]
 
+# From these patch versions, and in all later releases, the API server reaches kubelets only through kubeadm's ClusterRoleBinding
+# kubeadm:apiserver-kubelet-client: https://github.com/kubernetes/kubernetes/pull/138957
+kubeletClientBindingFrom: [1.33.12, 1.34.8, 1.35.5, 1.36.1]
+
 # Oldest first. imageTags has the output of "kubeadm config images list" by range of patch versions, in ascending order.
 # Extend a range only after checking the new patch version's own kubeadm; the tags change within a release.
 releases:

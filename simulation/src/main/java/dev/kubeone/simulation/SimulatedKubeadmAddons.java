@@ -8,7 +8,7 @@ import java.util.Map;
 /** kubeadm's addons in a simulated cluster, which never drift. */
 record SimulatedKubeadmAddons() implements KubeadmAddons {
     @Override
-    public List<Difference> differences() {
+    public List<Difference> differences(String version) {
         return List.of();
     }
 

@@ -3,6 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.kubernetes.KubeadmAddons;
+import dev.kubeone.steps.kubernetes.KubeadmObject;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Gettable;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 /** Checks and configures the objects that kubeadm deploys. */
 record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
     @Override
-    public List<Difference> differences() {
+    public List<Difference> differences(String version) {
         return api.call("check the objects managed by kubeadm", client -> {
             var system = Fabric8ClusterApi.SYSTEM;
             var deployments = client.apps().deployments().inNamespace(system);
@@ -31,7 +32,12 @@ record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
                     .map(name -> "ConfigMap " + name);
             var kubeadms = Stream.of(missing(configMaps, "kubeadm-config"), missing(configMaps, "kubelet-config"))
                     .flatMap(Optional::stream);
-            var missing = Stream.of(whole.stream(), configuration, kubeadms, rights(client))
+            var rights = KubeadmObject.of(version).stream()
+                    .filter(object ->
+                            missing(among(client, object.kind()), object.name()).isPresent())
+                    .map(KubeadmObject::path);
+            var info = missing(client.configMaps().inNamespace("kube-public"), "cluster-info");
+            var missing = Stream.of(whole.stream(), configuration, kubeadms, rights, info.stream())
                     .flatMap(names -> names)
                     .map(Difference::missing);
             return Stream.concat(missing, DnsService.differences(client).stream())
@@ -39,27 +45,15 @@ record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
         });
     }
 
-    /**
-     * Without these objects, nothing crashes, but DNS and kube-proxy stop updating, hosts cannot join, and kubelets
-     * cannot renew their certificates.
-     */
-    private static Stream<String> rights(KubernetesClient client) {
-        var bindings = Stream.of(
-                        "system:coredns",
-                        "kubeadm:node-proxier",
-                        "kubeadm:kubelet-bootstrap",
-                        "kubeadm:get-nodes",
-                        "kubeadm:node-autoapprove-bootstrap",
-                        "kubeadm:node-autoapprove-certificate-rotation")
-                .flatMap(name -> missing(client.rbac().clusterRoleBindings(), name).stream())
-                .map("ClusterRoleBinding "::concat);
-        var roles = missing(client.rbac().clusterRoles(), "system:coredns").map("ClusterRole "::concat);
-        var configs = Stream.of("kubeadm:kubelet-config", "kubeadm:nodes-kubeadm-config")
-                .flatMap(name ->
-                        missing(client.rbac().roleBindings().inNamespace(Fabric8ClusterApi.SYSTEM), name).stream())
-                .map("RoleBinding "::concat);
-        var info = missing(client.configMaps().inNamespace("kube-public"), "cluster-info");
-        return Stream.of(bindings, roles.stream(), configs, info.stream()).flatMap(names -> names);
+    private static Nameable<? extends Gettable<?>> among(KubernetesClient client, KubeadmObject.Kind kind) {
+        var system = Fabric8ClusterApi.SYSTEM;
+        return switch (kind) {
+            case ClusterRoleBinding -> client.rbac().clusterRoleBindings();
+            case ClusterRole -> client.rbac().clusterRoles();
+            case RoleBinding -> client.rbac().roleBindings().inNamespace(system);
+            case Role -> client.rbac().roles().inNamespace(system);
+            case ServiceAccount -> client.serviceAccounts().inNamespace(system);
+        };
     }
 
     private static Optional<String> missing(Nameable<? extends Gettable<?>> among, String name) {

@@ -75,6 +75,18 @@ final class LoopbackApiServer implements AutoCloseable {
         return new KubernetesClientBuilder().withConfig(config()).build();
     }
 
+    /** Returns the content of a kubeconfig for kubectl and kubeadm. */
+    String kubeconfig() {
+        return """
+                apiVersion: v1
+                kind: Config
+                clusters: [{name: test, cluster: {server: "https://127.0.0.1:%d", certificate-authority: %s}}]
+                users: [{name: test, user: {token: %s}}]
+                contexts: [{name: test, context: {cluster: test, user: test}}]
+                current-context: test
+                """.formatted(port, folder.resolve("certificates/apiserver.crt"), TOKEN);
+    }
+
     private Config config() {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl("https://127.0.0.1:" + port)

@@ -1,5 +1,6 @@
 package dev.kubeone.catalog.releases;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,18 +10,21 @@ import java.util.Optional;
  * @param programs the versions of other software installed with Kubernetes
  * @param machineSupport the releases that the bundled machine controllers support
  * @param etcdUpgradesFrom for each minor release of etcd, the oldest patch version from which upstream supports the next
+ * @param kubeletClientBindingFrom see {@link #bindsKubeletClient}
  * @param releases oldest first
  */
 public record KubernetesReleases(
         Programs programs,
         MachineSupport machineSupport,
         List<String> etcdUpgradesFrom,
+        List<String> kubeletClientBindingFrom,
         List<KubernetesRelease> releases) {
     /** Where Kubernetes publishes its images. */
     public static final String REGISTRY = "registry.k8s.io";
 
     public KubernetesReleases {
         etcdUpgradesFrom = List.copyOf(etcdUpgradesFrom);
+        kubeletClientBindingFrom = List.copyOf(kubeletClientBindingFrom);
         releases = List.copyOf(releases);
     }
 
@@ -50,6 +54,16 @@ public record KubernetesReleases(
     /** Whether the bundled machine-controller and operating-system-manager support the release. */
     public boolean machinesSupport(KubernetesRelease release) {
         return releases.indexOf(release) <= minors().indexOf(machineSupport.newestMinor());
+    }
+
+    /** Whether this version's kubeadm grants the API server its access to kubelets with a binding instead of a group. */
+    public boolean bindsKubeletClient(KubernetesVersion version) {
+        return kubeletClientBindingFrom.stream()
+                .map(first -> KubernetesVersion.parse(first).orElseThrow())
+                .filter(first -> first.minor() <= version.minor())
+                .max(Comparator.naturalOrder())
+                .filter(first -> first.compareTo(version) <= 0)
+                .isPresent();
     }
 
     /** {@code 1.33}, {@code 1.34}, … */

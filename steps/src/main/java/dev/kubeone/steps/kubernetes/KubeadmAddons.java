@@ -9,10 +9,12 @@ public interface KubeadmAddons {
 
     /**
      * Returns the missing objects by name: "coredns", "kube-proxy", "kubeadm-config", "kubelet-config", "kube-dns",
-     * "cluster-info", or "ConfigMap coredns" if only the configuration is missing. Roles and bindings include their
+     * "cluster-info", or "ConfigMap coredns" if only the configuration is missing. Accounts, roles and bindings include their
      * kind. Other problems of the "kube-dns" Service that break DNS are reported with the field after the name.
+     *
+     * @param version the running version of the control plane, which determines the {@link KubeadmObject}s
      */
-    List<Difference> differences();
+    List<Difference> differences(String version);
 
     /**
      * Compares kube-proxy's configuration with these fields. Returns nothing if kube-proxy is absent, because another

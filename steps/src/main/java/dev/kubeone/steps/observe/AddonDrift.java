@@ -72,7 +72,7 @@ public final class AddonDrift {
         drift.put(CloudCredentials.ADDON, credentials(api, request, secrets));
         drift.put(MachineCredentials.ADDON, machineCredentials(api, request, secrets));
         drift.put(ConfigureKubeProxy.NAME, kubeProxy(api, KubeProxyDocument.stated(request.manifest())));
-        drift.put(RestoreAddons.NAME, missing(api, request.manifest()));
+        drift.put(RestoreAddons.NAME, missing(api, facts.version(), request.manifest()));
         drift.values().removeIf(List::isEmpty);
         return facts.withObjectDrift(drift).toBuilder()
                 .leftovers(comparison.leftovers())
@@ -83,11 +83,11 @@ public final class AddonDrift {
     }
 
     /** A user-managed pod network may replace kube-proxy, in which case a missing kube-proxy is not drift. */
-    private static List<Difference> missing(ClusterApi api, KubeOneCluster manifest) {
+    private static List<Difference> missing(ClusterApi api, String version, KubeOneCluster manifest) {
         var network = manifest.clusterNetwork();
         var proxied = !network.kubeProxy().skipInstallation()
                 && !network.cni().named().contains("external");
-        return api.kubeadmAddons().differences().stream()
+        return api.kubeadmAddons().differences(version).stream()
                 .filter(each -> proxied
                         || Stream.of(ConfigureKubeProxy.NAME, "node-proxier").noneMatch(each.path()::endsWith))
                 .toList();

@@ -12,6 +12,7 @@ import dev.kubeone.steps.endpoint.PreviousEndpoints;
 import dev.kubeone.steps.etcd.data.RestartNodeAgents;
 import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.kubernetes.KubeadmObject;
 import dev.kubeone.steps.network.CheckPodNetwork;
 import dev.kubeone.steps.network.RenewPodRange;
 import dev.kubeone.steps.nodes.SetNodeMetadata;
@@ -26,6 +27,7 @@ import dev.kubeone.steps.rotation.PublishCa;
 import dev.kubeone.steps.rotation.RestartWorkloads;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,7 +70,8 @@ final class AfterRestore {
         podRanges(view, nodes, outline);
         addons(view, first, point.backup()).ifPresent(step -> {
             var lane = outline.stage("Update kubeadm's objects").lane("cluster").planned(step);
-            if (!point.backup().kubernetesVersion().equals(view.version())) {
+            if (followsManifest(view, first)
+                    && !point.backup().kubernetesVersion().equals(view.version())) {
                 coreDns(view).forEach(lane::planned);
             }
             lane.end().end();
@@ -110,29 +113,43 @@ final class AfterRestore {
                 .filter(step -> step.subject().equals(Subject.component("coredns")));
     }
 
-    /** Joins render their static pods from kubeadm's configuration. A backup from before an upgrade also has older addons. */
+    /** Whether kubeadm's configuration from the manifest describes the hosts. */
+    private static boolean followsManifest(ClusterView view, HostView host) {
+        return RestorePoint.inPlace(view).stream()
+                        .allMatch(each -> each.facts().components().allAt(view.version()))
+                && PreviousEndpoints.on(view, host).isEmpty();
+    }
+
+    /**
+     * Joins render their static pods from kubeadm's configuration. A backup from before an upgrade also has older addons,
+     * and may lack the binding that the API servers' certificates now rely on.
+     */
     private Optional<PlannedStep> addons(ClusterView view, HostView host, Backup backup) {
-        var upgraded = RestorePoint.inPlace(view).stream()
-                .allMatch(each -> each.facts().components().allAt(view.version()));
-        if (!upgraded || PreviousEndpoints.on(view, host).isPresent()) {
-            return Optional.empty();
+        var names = new ArrayList<String>();
+        var why = new ArrayList<Difference>();
+        if (followsManifest(view, host) && backup.kubernetesVersion().equals(view.version())) {
+            names.add("kubeadm-config");
+            why.add(Difference.because("control planes that join would get the backup's settings"));
+        } else if (followsManifest(view, host)) {
+            var proxy = view.manifest().clusterNetwork().kubeProxy().skipInstallation() ? "" : " kube-proxy-image";
+            names.add("kubeadm-config kubelet-config coredns" + proxy);
+            why.add(Difference.of("version of kubeadm's objects", backup.kubernetesVersion(), view.version()));
         }
-        if (backup.kubernetesVersion().equals(view.version())) {
-            return Need.of(addons, host, "control planes that join would get the backup's settings")
-                    .inputs(new RestoreAddons.Inputs(new KubeadmConfig(view).init(host), "kubeadm-config"))
-                    .timeoutSeconds(180)
-                    .skippable()
-                    .planned();
+        if (RestorePoint.inPlace(view).stream().anyMatch(AfterRestore::needsKubeletBinding)) {
+            names.add(KubeadmObject.KUBELET_CLIENT.path().replace(' ', '/'));
+            why.add(Difference.because("the backup may lack the " + KubeadmObject.KUBELET_CLIENT.path()));
         }
-        var proxy = view.manifest().clusterNetwork().kubeProxy().skipInstallation() ? "" : " kube-proxy-image";
-        return Need.of(
-                        addons,
-                        host,
-                        Difference.of("version of kubeadm's objects", backup.kubernetesVersion(), view.version()))
-                .inputs(new RestoreAddons.Inputs(
-                        new KubeadmConfig(view).init(host), "kubeadm-config kubelet-config coredns" + proxy))
-                .timeoutSeconds(180)
-                .skippable()
-                .planned();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Need.of(addons, host, why)
+                        .inputs(new RestoreAddons.Inputs(new KubeadmConfig(view).init(host), String.join(" ", names)))
+                        .timeoutSeconds(180)
+                        .skippable()
+                        .planned();
+    }
+
+    private static boolean needsKubeletBinding(HostView host) {
+        return KubeadmObject.of(host.facts().components().version("kube-apiserver"))
+                .contains(KubeadmObject.KUBELET_CLIENT);
     }
 }

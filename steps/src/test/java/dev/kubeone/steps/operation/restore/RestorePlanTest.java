@@ -7,6 +7,7 @@ import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupBuilder;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Plan;
@@ -26,6 +27,7 @@ import dev.kubeone.steps.restore.RestorePoint;
 import dev.kubeone.steps.rotation.KeySet;
 import dev.kubeone.steps.snapshots.SnapshotObjects;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -200,6 +202,40 @@ class RestorePlanTest {
         assertThat(inputs(plan, "RestoreAddons"))
                 .containsEntry("ADDONS", "kubeadm-config kubelet-config coredns kube-proxy-image");
         assertThat(inputs(inPlace(point(BACKUP, 900)), "RestoreAddons")).containsEntry("ADDONS", "kubeadm-config");
+    }
+
+    /** The manifest has 1.34.4, so kubeadm's other objects are left alone. */
+    @ParameterizedTest
+    @CsvSource({"1.35.4,false", "1.35.5,true"})
+    void createsTheKubeletBindingIfTheRunningVersionNeedsIt(String running, boolean creates) {
+        var view = InstalledCluster.view(OPTIONS, List.of(), host -> running(host, running));
+
+        var plan = Planner.plan(RunKind.RESTORE, view.inspecting(point(BACKUP, 900)));
+
+        assertThat(plan.blockers()).isEmpty();
+        assertThat(plan.steps().flatMap(step -> Stream.ofNullable(step.inputs().get("ADDONS"))))
+                .isEqualTo(creates ? List.of("ClusterRoleBinding/kubeadm:apiserver-kubelet-client") : List.of());
+    }
+
+    @Test
+    void createsTheKubeletBindingWithKubeadmsOtherObjectsAfterAnUpgrade() {
+        var view = InstalledCluster.view(OPTIONS, List.of(), host -> running(host, "1.35.5"));
+
+        assertThat(inputs(
+                        Planner.plan(RunKind.RESTORE, view.to("1.35.5").inspecting(point(BACKUP, 900))),
+                        "RestoreAddons"))
+                .containsEntry(
+                        "ADDONS",
+                        "kubeadm-config kubelet-config coredns kube-proxy-image"
+                                + " ClusterRoleBinding/kubeadm:apiserver-kubelet-client");
+    }
+
+    private static HostFacts running(HostFacts host, String version) {
+        var versions = new HashMap<>(host.components().versions());
+        versions.replaceAll((pod, old) -> version);
+        return host.toBuilder()
+                .components(host.components().toBuilder().versions(versions).build())
+                .build();
     }
 
     @Test

@@ -86,8 +86,8 @@ containerd_io() { # <version-revision> <root with usr/bin>
     $'Provides: containerd, runc\nConflicts: containerd, runc\nReplaces: containerd, runc'
 }
 
-# Builds two versions, Debian's and the current one, so that containerd upgrades can be tested.
-containerd_debs() {
+# Debian's version is a 1.x release, which reads an older configuration format.
+debian_containerd_deb() {
   local root=$mirror/build/containerd-root download=$mirror/build/debian-containerd old
   if [[ -s $mirror/deb/containerd/InRelease ]]; then return; fi
   mkdir -p "$download"
@@ -100,8 +100,18 @@ containerd_debs() {
   install -D -m 755 -t "$root/usr/bin" "$root"/x/usr/bin/{containerd,containerd-shim-runc-v2,ctr} "$root/x/usr/sbin/runc"
   rm -rf "$root/x"
   containerd_io "${old%%[~+-]*}-1" "$root"
-  install -D -m 755 -t "$root/usr/bin" "$mirror"/build/containerd/{containerd,containerd-shim-runc-v2,ctr} "$mirror/build/runc/runc"
-  containerd_io "${containerd_version#v}-1" "$root"
+  index_repository "$mirror/deb/containerd"
+}
+
+has_containerd() { grep -qsxF "Version: ${2#v}-1" "$1/Packages"; } # <directory of the index> <version>
+
+containerd_deb() { # <version>
+  local root=$mirror/build/containerd-root
+  if has_containerd "$mirror/deb/containerd" "$1"; then return; fi
+  containerd "$1"
+  rm -rf "$root"
+  install -D -m 755 -t "$root/usr/bin" "$mirror/build/containerd-$1"/{containerd,containerd-shim-runc-v2,ctr} "$mirror/build/runc/runc"
+  containerd_io "${1#v}-1" "$root"
   index_repository "$mirror/deb/containerd"
 }
 

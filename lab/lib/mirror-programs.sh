@@ -93,9 +93,9 @@ coredns_with() { # <name> <plugin…>
   CGO_ENABLED=0 go_build "$name" "" "github.com/coredns/coredns@$coredns_source" coredns=.
 }
 
-containerd() {
+containerd() { # <version>
   local base=github.com/containerd/containerd/v2
-  CGO_ENABLED=0 go_build containerd "-X $base/version.Version=$containerd_version" "$base@$containerd_version" \
+  CGO_ENABLED=0 go_build "containerd-$1" "-X $base/version.Version=$1" "$base@$1" \
     containerd=$base/cmd/containerd containerd-shim-runc-v2=$base/cmd/containerd-shim-runc-v2 ctr=$base/cmd/ctr
 }
 

@@ -26,11 +26,12 @@ make_rpm() {
   rm -rf "$work"
 }
 
-# rpm_repository <directory> <Debian package…>
+# rpm_repository <directory> <Debian package…>: adds the packages that are newer than the repository
 rpm_repository() {
-  local folder=$1 package name version header
-  if [[ -s $folder/repodata/repomd.xml.key ]]; then return; fi
+  local folder=$1 key=$1/repodata/repomd.xml.key package name version header added=false
   for package in "${@:2}"; do
+    if [[ $key -nt $package ]]; then continue; fi
+    added=true
     IFS=_ read -r name version _ <<<"${package##*/}"
     case $name in
       kubelet) header='Requires: kubernetes-cni' ;;
@@ -39,8 +40,9 @@ rpm_repository() {
     esac
     make_rpm "$folder" "$name" "${version%-*}" "$header" "$package"
   done
+  if [[ -s $key && $added == false ]]; then return; fi
   createrepo_c --quiet "$folder"
-  cp "$mirror/gnupg/public.asc" "$folder/repodata/repomd.xml.key"
+  cp "$mirror/gnupg/public.asc" "$key"
 }
 
 rpm_repositories() {

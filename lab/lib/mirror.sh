@@ -35,7 +35,8 @@ mirror=$cache
 # shellcheck disable=SC2034 # these are used by the files sourced above
 {
   cni_version=v1.9.1
-  containerd_version=v2.2.9
+  # The line that released builds install, and two patch versions of the catalog's line.
+  containerd_versions=(v2.2.9 v2.3.8 v2.3.9)
   runc_version=v1.3.6
   coredns_source=v1.14.3
   metrics_server_version=v0.9.0
@@ -71,12 +72,12 @@ build() {
   part "CoreDNS $coredns_source" coredns
   part "node-local DNS cache" node_cache
   part "runc $runc_version" runc
-  part "containerd $containerd_version" containerd
   part "metrics-server $metrics_server_version" metrics_server
   part "flannel $flannel_version" flannel
   part "apt signing key" signing_key
   for version in "${versions[@]}"; do part "apt repository of $version" kubernetes_debs "$version"; done
-  part "apt repository of containerd.io" containerd_debs
+  part "containerd.io with Debian's binaries" debian_containerd_deb
+  for version in "${containerd_versions[@]}"; do part "containerd.io $version" containerd_deb "$version"; done
   part "containerd.io in the vendor's layout" vendor_layout debian "$suite"
   part "keepalived and haproxy" distribution_debs
   part "files at well-known URLs" well_known_files
@@ -160,6 +161,9 @@ check() {
   for reference in registry.k8s.io/lab/cni:1 docker.io/library/busybox:1.35 "registry.k8s.io/metrics-server/metrics-server:$metrics_server_version" \
     "registry.k8s.io/dns/k8s-dns-node-cache:$node_cache_version" "ghcr.io/flannel-io/flannel:$flannel_version" "ghcr.io/flannel-io/flannel-cni-plugin:$flannel_plugin_version"; do
     if [[ ! -s $(archive_of "$reference") ]]; then missing+=("$reference"); fi
+  done
+  for version in "${containerd_versions[@]}"; do
+    if ! has_containerd "$mirror/deb/docker.com/linux/debian/dists/$suite/stable/binary-amd64" "$version"; then missing+=("containerd $version"); fi
   done
   for file in deb/distribution/InRelease deb/docker.com/linux/debian/dists/$suite/InRelease build/registry/docker-registry build/base.tar "cni-plugins-linux-amd64-$cni_version.tgz.sha256"; do
     if [[ ! -s $mirror/$file ]]; then missing+=("$file"); fi

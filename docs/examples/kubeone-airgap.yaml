@@ -21,7 +21,7 @@ packageSources:
     binariesURL: https://mirror.example.com/kubernetes-release
   containerd:
     repositoryURL: https://mirror.example.com/docker
-    version: "2.2"
+    version: "2.3"
   cniPlugins:
     baseURL: https://mirror.example.com/cni-plugins
 

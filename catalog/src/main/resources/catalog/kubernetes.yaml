@@ -1,7 +1,8 @@
 # The Kubernetes releases that can be installed. A release is added here and nowhere else.
 
-# Installed next to Kubernetes unless the manifest or the host specifies another version.
-programs: {containerd: "2.2", cniPlugins: v1.9.1}
+# Installed next to Kubernetes unless the manifest or the host specifies another version. Existing clusters keep their
+# release line of containerd.
+programs: {containerd: "2.3", cniPlugins: v1.9.1}
 
 # The newest release that these versions of the two controllers support, according to machine-controller's README.md and
 # operating-system-manager's docs/compatibility-matrix.md. New clusters get this release by default.

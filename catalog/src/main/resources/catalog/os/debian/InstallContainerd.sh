@@ -1,16 +1,17 @@
 #!/usr/bin/env bash
 # Purpose: install the desired containerd version and hold the package.
-# Inputs:  CONTAINERD_VERSION   a prefix: "2.2"
+# Inputs:  CONTAINERD_VERSION   a line such as "2.3", or an exact version
 # Effect:  package containerd.io installed and held
 
 finish_packages
 if [[ -z $(apt-mark showhold containerd.io) ]]; then remember unheld containerd.io; fi
-installed=$(installed_version containerd.io)
-if [[ $installed != "$CONTAINERD_VERSION"[.-]* ]]; then
-  require_packages "containerd.io=$CONTAINERD_VERSION.*"
+pattern=$(package_pattern "$CONTAINERD_VERSION")
+# shellcheck disable=SC2053 # a pattern
+if [[ $(installed_version containerd.io) != $pattern ]]; then
+  require_packages "containerd.io=$pattern"
   unhold containerd.io
   apt_get -y -o Dpkg::Options::=--force-confold \
-    --allow-downgrades install "containerd.io=$CONTAINERD_VERSION.*"
+    --allow-downgrades install "containerd.io=$pattern"
   changed "containerd.io $(installed_version containerd.io)"
 fi
 if [[ -z $(apt-mark showhold containerd.io) ]]; then

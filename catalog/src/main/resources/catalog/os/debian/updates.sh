@@ -6,12 +6,12 @@
 
 update_options=(-y --no-remove --no-install-recommends --mark-auto -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold)
 
-# refresh_updates: omits the managed sources, whose packages are never updated here and whose keys expire.
+# refresh_updates: omits the source of Kubernetes, whose packages are never updated here and whose key expires.
 refresh_updates() {
   local others file output code=0
   others=$(mktemp -d)
   for file in /etc/apt/sources.list.d/*; do
-    if [[ -e $file && $file != */kubeone-* ]]; then ln -s "$file" "$others/"; fi
+    if [[ -e $file && $file != "$KUBERNETES_REPOSITORY_FILE" ]]; then ln -s "$file" "$others/"; fi
   done
   output=$(apt_get -o "Dir::Etc::sourceparts=$others" -o APT::Get::List-Cleanup=0 -o APT::Update::Error-Mode=any \
     -o Acquire::http::Timeout=20 -o Acquire::https::Timeout=20 update 2>&1) || code=$?
@@ -58,6 +58,22 @@ list_updates() {
   unfinished_packages
 }
 
+# newer_containerd: prints "NAME VERSION" for each version that is newer than the installed package, the newest last
+newer_containerd() {
+  local installed version
+  installed=$(installed_version containerd.io)
+  if [[ -z $installed ]]; then return 0; fi
+  apt-cache madison containerd.io | while IFS='| ' read -r _ version _; do
+    if dpkg --compare-versions "$version" gt "$installed"; then echo "containerd.io $version"; fi
+  done | sort -uV
+}
+
+# despite_hold <NAME=VERSION…>: prints the option that lets apt update containerd, if that is among them
+despite_hold() { echo "-oAPT::Get::allow-change-held-packages=$([[ " $*" == *' containerd.io='* ]] && echo true || echo false)"; }
+
+# hold_containerd: apt releases the hold of a package that it updates.
+hold_containerd() { unlocked apt-mark -qq hold containerd.io; }
+
 # pending_updates <NAME=VERSION…>: prints those that are not installed in that or a later version
 pending_updates() {
   local update state installed
@@ -70,16 +86,16 @@ pending_updates() {
 }
 
 # resolve_updates <NAME=VERSION…>: prints "NAME INSTALLED VERSION" for everything that their installation would change
-resolve_updates() { simulate install "$@"; }
+resolve_updates() { simulate "$(despite_hold "$@")" install "$@"; }
 
 remove_old_kernels_command() { echo "apt-get autoremove --purge"; }
 
-download_updates() { apt_get "${update_options[@]}" --download-only install "$@"; }
+download_updates() { apt_get "${update_options[@]}" "$(despite_hold "$@")" --download-only install "$@"; }
 
 # install_updates [NAME=VERSION…]: also completes an installation that failed or was interrupted
 install_updates() {
   if [[ -n $(ls /var/lib/dpkg/updates) ]]; then configure_packages || return; fi
-  if (($#)); then apt_get "${update_options[@]}" install "$@" || return; fi
+  if (($#)); then apt_get "${update_options[@]}" "$(despite_hold "$@")" install "$@" || return; fi
   unlocked dpkg --force-confdef --force-confold --configure -a
 }
 

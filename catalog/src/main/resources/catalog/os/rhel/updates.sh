@@ -3,10 +3,22 @@
 # Inputs:  none
 # Effect:  none by itself
 
-# dnf_upgrade <arguments…>: omits the managed repositories, whose packages are never updated here and whose keys expire.
-dnf_upgrade() {
-  dnf --disablerepo='kubeone-*' --setopt='*.skip_if_unavailable=0' --setopt=install_weak_deps=0 --setopt=obsoletes=0 upgrade "$@"
+# dnf_updates <arguments…>: omits the repository of Kubernetes, whose packages are never updated here and whose key expires.
+# It uses a copy of the version locks without that of containerd, which would hide containerd's other versions.
+dnf_updates() {
+  local plugins code=0
+  plugins=$(mktemp -d)
+  cp -rL /etc/dnf/plugins/. "$plugins" || exit 1
+  if [[ -e $plugins/versionlock.list ]]; then
+    sed -i '/containerd\.io/d' "$plugins/versionlock.list" || exit 1
+    sed -i "s|/etc/dnf/plugins/|$plugins/|" "$plugins/versionlock.conf" || exit 1
+  fi
+  dnf --disablerepo='kubeone-kubernetes*' --setopt='*.skip_if_unavailable=0' --setopt="pluginconfpath=$plugins" "$@" || code=$?
+  rm -rf "$plugins"
+  return "$code"
 }
+
+dnf_upgrade() { dnf_updates --setopt=install_weak_deps=0 --setopt=obsoletes=0 upgrade "$@"; }
 
 # dnf_error: prints the first error in dnf's output, or else its last line
 dnf_error() { awk '/^(Error|Problem repository)/ && !left {left = /^Error/ ? 3 : 1; found = 1} left {print; if (!--left) exit} {last = $0} END {if (!found) print last}'; }
@@ -37,6 +49,19 @@ list_updates() {
   if [[ $1 == true ]]; then options+=(--security); fi
   for name in "${@:2}"; do options+=("--exclude=$name"); done
   simulate "${options[@]}"
+}
+
+# newer_containerd: prints "NAME VERSION" for each version that is newer than the installed package, the newest last
+newer_containerd() {
+  if [[ -z $(versions_of containerd.io) ]]; then return 0; fi
+  dnf_updates -q repoquery --upgrades --qf '%{name}.%{arch} %{version}-%{release}' containerd.io | sort -uV ||
+    fail "dnf cannot list the versions of containerd.io" "run dnf repoquery containerd.io on the host and fix what it reports"
+}
+
+# hold_containerd: a version lock names the version that was installed.
+hold_containerd() {
+  if grep -qs containerd.io /etc/dnf/plugins/versionlock.list; then dnf -q --disablerepo='*' versionlock delete containerd.io; fi
+  dnf -q --disablerepo='*' versionlock add containerd.io
 }
 
 # pending_updates <NAME=VERSION…>: prints those that are not installed in that or a later version

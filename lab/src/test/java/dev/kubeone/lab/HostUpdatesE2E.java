@@ -1,5 +1,8 @@
 package dev.kubeone.lab;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.kubeone.model.plan.RunKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.scripts.Script;
@@ -11,8 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,19 +32,14 @@ class HostUpdatesE2E {
 
     private static LabHosts hosts;
 
-    @BeforeAll
-    static void start() {
-        hosts = new LabHosts(0, 2, "bookworm dnf");
-    }
-
-    @AfterAll
-    static void remove() {
+    @AfterEach
+    void remove() {
         hosts.close();
     }
 
     @Test
     void apt() {
-        var host = hosts.worker(1);
+        var host = start("bookworm");
         var source = UpdateSource.on(hosts, host).installed("lab-ssl", "lab-tool", "lab-held", "kubelet", "lab-late");
         hosts.onHost(host, "apt-mark hold lab-held; apt-mark auto lab-ssl");
         source.offer("lab-security", "lab-ssl", 2, "", "")
@@ -75,13 +72,13 @@ class HostUpdatesE2E {
         assertThat(install(host, planned).mustSucceed().output()).doesNotContain("kubeone: changed");
 
         hosts.onHost(host, "echo 'deb [trusted=yes] copy:/srv/gone ./' >/etc/apt/sources.list.d/gone.list");
-        assertThat(failure(run(host, UpdatesReader.SCRIPT, "SECURITY_ONLY=false")))
+        assertThat(failure(run(host, UpdatesReader.SCRIPT, "CONTAINERD_LINE= SECURITY_ONLY=false")))
                 .contains("apt-get update failed", "/srv/gone");
     }
 
     @Test
     void dnf(@TempDir Path directory) {
-        var host = hosts.worker(2);
+        var host = start("dnf");
         Stream.of("lab-ssl", "lab-tool", "lab-late", "kubelet")
                 .forEach(name -> rpm(directory, "base", name, 1, "", ""));
         rpm(directory, "updates", "lab-ssl", 2, "", "");
@@ -121,8 +118,57 @@ class HostUpdatesE2E {
         hosts.onHost(
                 host,
                 "printf '[gone]\\nname=gone\\nbaseurl=file:///srv/gone\\ngpgcheck=0\\nskip_if_unavailable=1\\n' >/etc/yum.repos.d/gone.repo");
-        assertThat(failure(run(host, UpdatesReader.SCRIPT, "SECURITY_ONLY=false")))
+        assertThat(failure(run(host, UpdatesReader.SCRIPT, "CONTAINERD_LINE= SECURITY_ONLY=false")))
                 .contains("repository 'gone'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bookworm, containerd.io, apt-mark showhold", "dnf, containerd.io.x86_64, cat /etc/dnf/plugins/versionlock.list"})
+    void containerd(String system, String name, String holds, @TempDir Path directory) {
+        var host = start(system);
+        try (var product = new InProcess("updates", directory)) {
+            installContainerd(product, "2.2.9", 1);
+            assertThat(runningContainerd(host)).isEqualTo("v2.2.9");
+            assertThat(containerdUpdates(host, "2.2")).containsExactly("omitted 2.3.8-1", "omitted 2.3.9-1");
+            installContainerd(product, "2.3", 2);
+            assertThat(runningContainerd(host)).isEqualTo("v2.3.9");
+            installContainerd(product, "2.3.8", 3);
+            assertThat(runningContainerd(host)).isEqualTo("v2.3.8");
+        }
+        assertThat(containerdUpdates(host, "")).containsExactly("omitted 2.3.9-1");
+        assertThat(containerdUpdates(host, "2.3")).containsExactly("update " + name + " 2.3.8-1 2.3.9-1");
+
+        var planned = name + "=2.3.9-1";
+        run(host, new FetchUpdates().script(""), "UPDATES=" + planned).mustSucceed();
+        assertThat(hosts.onHost(host, "containerd --version; " + holds)).contains("v2.3.8", "containerd.io");
+        install(host, planned).mustSucceed();
+
+        assertThat(runningContainerd(host)).isEqualTo("v2.3.9");
+        assertThat(hosts.onHost(host, holds)).contains("containerd.io").doesNotContain("2.3.8");
+        assertThat(containerdUpdates(host, "2.3")).isEmpty();
+        assertThat(install(host, planned).mustSucceed().output()).doesNotContain("kubeone: changed");
+    }
+
+    private static String start(String system) {
+        hosts = new LabHosts(1, 0, system);
+        return hosts.controlPlane(1);
+    }
+
+    private static void installContainerd(InProcess product, String version, int fence) {
+        var manifest = product.manifest(hosts.manifest("updates") + "packageSources: {containerd: {version: '" + version + "'}}\n");
+        var plan = product.plan(RunKind.INSTALL, manifest);
+        assertThat(plan.blockers()).isEmpty();
+        plan.steps()
+                .filter(step -> step.name().matches("PrepareOs|ConfigureRepositories|InstallContainerd"))
+                .forEach(step -> product.run(manifest, step, "run-" + fence, fence));
+    }
+
+    private static String runningContainerd(String host) {
+        return hosts.onHost(host, "ctr version | awk '/^Server/ {getline; print $2}'").strip();
+    }
+
+    private static List<String> containerdUpdates(String host, String line) {
+        return run(host, UpdatesReader.SCRIPT, "SECURITY_ONLY=true CONTAINERD_LINE=" + line).mustSucceed().output().lines().toList();
     }
 
     /** The host's rpm database has no shell, so each package claims to provide it. */
@@ -170,7 +216,7 @@ class HostUpdatesE2E {
     }
 
     private static List<String> list(String host, boolean securityOnly) {
-        return run(host, UpdatesReader.SCRIPT, "SECURITY_ONLY=" + securityOnly)
+        return run(host, UpdatesReader.SCRIPT, "CONTAINERD_LINE= SECURITY_ONLY=" + securityOnly)
                 .mustSucceed()
                 .output()
                 .lines()

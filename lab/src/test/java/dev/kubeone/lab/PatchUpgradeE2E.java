@@ -1,5 +1,6 @@
 package dev.kubeone.lab;
 
+import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.testing.Tier;
@@ -9,7 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a full upgrade to a patch version that was published, with a new signing key, after the cluster was installed.
+ * Tests a full upgrade to a patch version that was published, with a new signing key, after the cluster was installed, and
+ * a patch of containerd.
  */
 @OnLabHosts
 @Tag(Tier.UPGRADES)
@@ -33,6 +35,30 @@ class PatchUpgradeE2E {
                             cluster.hosts().controlPlane(1),
                             "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes --no-headers | awk '{print $2, $5}'");
             assertThat(versions.lines()).containsExactly("Ready v1.34.3", "Ready v1.34.3");
+        }
+    }
+
+    @Test
+    void containerdIsPatchedWhileItsNodeIsDrainedUnlessItIsPinned() {
+        try (var cluster = new LabCluster(1, 1, Map.of())) {
+            var hosts = cluster.hosts();
+            var manifest = hosts.manifest("patch");
+            var pinned = cluster.write("patch", manifest + "packageSources: {containerd: {version: 2.3.8}}\n");
+            cluster.install(pinned).mustSucceed();
+            assertThat(cluster.client("patch", "-y", "-m", pinned.toString()).mustSucceed().output())
+                    .contains("containerd 2.3.9 is available", "Nothing to do");
+
+            var unpinned = cluster.write("patch", manifest).toString();
+            assertThat(cluster.client("patch", "-y", "-m", unpinned).mustSucceed().output())
+                    .containsSubsequence(
+                            hosts.worker(1) + " drain the node: done", "containerd.io 2.3.9-1", hosts.worker(1) + " uncordon the node: done");
+
+            var nodes = "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o wide --no-headers | awk '{print $2, $NF}'";
+            Awaitility.await("the kubelets to report the new containerd")
+                    .atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(hosts.onHost(hosts.controlPlane(1), nodes).lines())
+                            .containsExactly("Ready containerd://2.3.9", "Ready containerd://2.3.9"));
+            cluster.client("drift", "-m", unpinned).mustSucceed();
         }
     }
 }

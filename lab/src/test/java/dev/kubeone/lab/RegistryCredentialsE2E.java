@@ -50,7 +50,7 @@ class RegistryCredentialsE2E {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.6, password", "1.6, token", "2.2, password", "2.2, token"})
+    @CsvSource({"1.6, password", "1.6, token", "2.3, password", "2.3, token"})
     void imagesArePulled(String containerd, String kind) {
         configure(
                 containerd,
@@ -72,7 +72,7 @@ class RegistryCredentialsE2E {
 
     @Test
     void aRejectedTokenIsReportedWithTheRegistrysResponse() {
-        configure("2.2", "identityToken: " + secret("token", "expired"));
+        configure("2.3", "identityToken: " + secret("token", "expired"));
 
         assertThat(pull("require_image").output())
                 .contains("kubeone: failed could not pull image " + image(), "401 Unauthorized");

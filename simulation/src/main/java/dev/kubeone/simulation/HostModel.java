@@ -126,6 +126,14 @@ final class HostModel {
         file(repositories.containerd().path(), entry.variable("CONTAINERD_LIST"));
     }
 
+    void installUpdates(LedgerEntry entry) {
+        for (var update : entry.variable("UPDATES").split(" ", -1)) {
+            if (update.startsWith("containerd.io=")) {
+                containerd = update.substring(update.indexOf('=') + 1);
+            }
+        }
+    }
+
     void installContainerd(LedgerEntry entry) {
         var wanted = entry.variable("CONTAINERD_VERSION");
         containerd = wanted.matches("\\d+\\.\\d+") ? wanted + ".1" : wanted;

@@ -1,5 +1,6 @@
 package dev.kubeone.simulation;
 
+import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.CommandResult;
 import java.nio.charset.StandardCharsets;
@@ -86,12 +87,25 @@ final class SimulatedCommand {
         return success("");
     }
 
-    /** Every simulated host has one update. */
+    /** Every simulated host has one update. The newest containerd of each release line has the patch version 1. */
     private CommandResult updates() {
         var installed = host.jobs().stream()
                 .anyMatch(job -> job.name().equals("InstallUpdates")
                         && job.succeeded(world.clock().nowMs()));
-        return success(installed ? "" : "update openssl 3.0.17-1 3.0.18-1\n");
+        return success((installed ? "" : "update openssl 3.0.17-1 3.0.18-1\n") + containerdUpdates());
+    }
+
+    private String containerdUpdates() {
+        var installed = host.model().containerd();
+        var lines = "";
+        if (installed.endsWith(".0")) {
+            var newest = installed.replaceFirst("0$", "1");
+            lines = newest.equals(command.environment().get("CONTAINERD_LINE") + ".1")
+                    ? "update containerd.io " + installed + " " + newest + "\n"
+                    : "omitted " + newest + "\n";
+        }
+        var supported = ContainerdVersion.ofNewClusters();
+        return ContainerdVersion.hasNewerLine(supported, installed) ? lines + "omitted " + supported + ".1\n" : lines;
     }
 
     private CommandResult health() {

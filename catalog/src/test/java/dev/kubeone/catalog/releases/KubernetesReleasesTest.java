@@ -24,7 +24,7 @@ class KubernetesReleasesTest {
     @Test
     void eachReleaseKnowsItsKubeadmAndWhatIsInstalledBesideIt() {
         assertThat(releases.kubeadmApi("1.34.4")).isEqualTo("kubeadm.k8s.io/v1beta4");
-        assertThat(releases.programs()).isEqualTo(new Programs("2.2", "v1.9.1"));
+        assertThat(releases.programs()).isEqualTo(new Programs("2.3", "v1.9.1"));
         assertThatIllegalArgumentException().isThrownBy(() -> releases.kubeadmApi("1.20.0"));
     }
 

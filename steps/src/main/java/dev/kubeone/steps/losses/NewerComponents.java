@@ -1,6 +1,6 @@
 package dev.kubeone.steps.losses;
 
-import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Loss;
@@ -72,7 +72,6 @@ public final class NewerComponents implements Guard {
 
     /** A version in the manifest is the user's decision. */
     private static Optional<Problem> containerd(ClusterView view) {
-        var wanted = KubernetesReleases.bundled().programs().containerd();
         return view.hosts().stream()
                 .filter(host ->
                         view.manifest().packageSources().containerd().version().isEmpty())
@@ -80,11 +79,11 @@ public final class NewerComponents implements Guard {
                         && host.supported()
                         && host.family().packages().isPresent())
                 .filter(host ->
-                        ImageVersions.isNewer(":" + host.facts().software().containerd(), ":" + wanted))
+                        ImageVersions.isNewer(":" + host.facts().software().containerd(), ":" + ContainerdVersion.wanted(view, host)))
                 .findFirst()
                 .map(host -> new Problem(
                         "containerd on " + host.name() + " would be downgraded from "
-                                + host.facts().software().containerd() + " to " + wanted,
+                                + host.facts().software().containerd() + " to " + ContainerdVersion.wanted(view, host),
                         "set packageSources.containerd.version"));
     }
 }

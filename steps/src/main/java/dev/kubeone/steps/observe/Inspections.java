@@ -36,7 +36,7 @@ public final class Inspections {
         var patch = view.options(RunKind.PatchOptions.class);
         if (kind.needs(RunKind.Facts.UPDATES) || (kind.needs(RunKind.Facts.UPDATES_IF_REQUESTED) && patch.patch())) {
             return view.inspecting(new UpdatesReader(services.hosts())
-                    .read(Maintenance.toPatch(view).open(), patch.securityOnly()));
+                    .read(view, Maintenance.toPatch(view).open(), patch.securityOnly()));
         }
         return view;
     }

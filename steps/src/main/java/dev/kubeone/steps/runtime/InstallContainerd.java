@@ -1,7 +1,6 @@
 package dev.kubeone.steps.runtime;
 
 import dev.kubeone.catalog.os.PackageManager;
-import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
@@ -41,7 +40,7 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        var version = version(view, host);
+        var version = ContainerdVersion.wanted(view, host);
         var config = new ContainerdConfig(view.manifest(), version);
         var differences = differences(host, version, config);
         return differences.isEmpty()
@@ -61,7 +60,7 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass(), variant);
+        return Script.of(getClass(), variant).with("runtime/version.sh");
     }
 
     @Override
@@ -72,21 +71,13 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
                 () -> RegistryCredentials.values(inputs.registryAuth().values(), context.secrets()));
     }
 
-    private static String version(ClusterView view, HostView host) {
-        if (host.family().packages().isEmpty()) {
-            return host.facts().software().containerd();
-        }
-        var version = view.manifest().packageSources().containerd().version();
-        return version.isEmpty() ? KubernetesReleases.bundled().programs().containerd() : version;
-    }
-
     private static List<Difference> differences(HostView host, String version, ContainerdConfig config) {
         var software = host.facts().software();
         if (software.containerd().isEmpty()) {
             return List.of(Difference.because("containerd is not installed"));
         }
         var found = new ArrayList<Difference>();
-        if (!software.containerd().startsWith(version)) {
+        if (!ContainerdVersion.satisfies(software.containerd(), version)) {
             found.add(Difference.of("containerd", software.containerd(), version));
         }
         if (!software.activeUnits().contains("containerd")) {

@@ -4,7 +4,7 @@
 #          REGISTRIES          hosts of the configured registries, separated by spaces; "_default" for all others
 #          REGISTRY_<n>        content of hosts.toml for the n-th registry; may contain @@SECRET@@ placeholders
 # Effect:  writes files under /etc/containerd and backs up user-managed ones for a reset. containerd is running, and is
-#          restarted if config.toml changed.
+#          restarted if config.toml or its binary changed.
 
 # keep_theirs <path>: backs up a user-managed file for a reset
 keep_theirs() {
@@ -39,9 +39,9 @@ for folder in /etc/containerd/certs.d/*/; do
   fi
 done
 
-if [[ -e $restart ]]; then
+if [[ -e $restart ]] || containerd_replaced; then
   unit_does restart containerd
-  rm "$restart"
+  rm -f "$restart"
 fi
 unit_on containerd
 wait_until 30 "containerd's socket" test -S /run/containerd/containerd.sock

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.updates;
 
+import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -13,13 +14,15 @@ import java.util.Optional;
 /**
  * The package updates that are available on hosts, by display name.
  *
+ * @param omitted the versions of containerd that are newer than the one that a host will have, the newest last
  * @param unknown why those of a host could not be listed
  */
-public record HostUpdates(Map<String, List<Update>> available, Map<String, Problem> unknown) {
-    public static final HostUpdates NONE = new HostUpdates(Map.of(), Map.of());
+public record HostUpdates(Map<String, List<Update>> available, Map<String, List<String>> omitted, Map<String, Problem> unknown) {
+    public static final HostUpdates NONE = new HostUpdates(Map.of(), Map.of(), Map.of());
 
     public HostUpdates {
         available = Map.copyOf(available);
+        omitted = Map.copyOf(omitted);
         unknown = Map.copyOf(unknown);
     }
 
@@ -36,6 +39,29 @@ public record HostUpdates(Map<String, List<Update>> available, Map<String, Probl
 
     public List<Update> on(HostView host) {
         return available.getOrDefault(host.name(), List.of());
+    }
+
+    /** Names the newest omitted containerd, except of a line that is newer than both the host's and the catalog's. */
+    public Optional<String> omittedContainerd(ClusterView view, HostView host) {
+        var installed = host.facts().software().containerd();
+        return omitted.getOrDefault(host.name(), List.of()).stream()
+                .map(version -> version.replaceFirst("-.*", ""))
+                .filter(version -> !ContainerdVersion.hasNewerLine(version, installed)
+                        || !ContainerdVersion.hasNewerLine(version, ContainerdVersion.ofNewClusters()))
+                .reduce((older, newer) -> newer)
+                .map(version -> "containerd " + version + " is available but is not installed, because "
+                        + whyOmitted(view, host, version));
+    }
+
+    private static String whyOmitted(ClusterView view, HostView host, String version) {
+        var wanted = ContainerdVersion.wanted(view, host);
+        if (!ContainerdVersion.satisfies(host.facts().software().containerd(), wanted)) {
+            return "a patch does not change to the manifest's " + wanted + "; an upgrade or apply does";
+        }
+        return ContainerdVersion.lineToPatch(view, host).isEmpty()
+                ? "packageSources.containerd.version pins " + wanted + "; change it and run apply"
+                : "a patch keeps the release line; set packageSources.containerd.version to \""
+                        + ContainerdVersion.line(version).orElse(version) + "\" and run apply";
     }
 
     /** Returns a host's updates as NAME=VERSION, the form that the scripts read. */

@@ -1,10 +1,19 @@
 #!/usr/bin/env bash
 # Purpose: installs the planned updates, and no others.
 # Inputs:  UPDATES   NAME=VERSION words
-# Family:  install_updates
-# Effect:  the packages have these or later versions; changed configuration files are kept
+# Family:  install_updates, hold_containerd
+# Effect:  the packages have these or later versions; changed configuration files are kept. containerd runs its installed version.
 
 pending=()
 select_pending
 package_manager "could not install the updates" "fix the cause on the host, then retry" install_updates "${pending[@]}"
 for update in "${pending[@]}"; do changed "${update/=/ }"; done
+
+if [[ " $UPDATES" == *' containerd.io'[.=]* ]]; then
+  package_manager "could not hold containerd.io at its new version" "fix the cause on the host, then retry" hold_containerd
+  unit_on containerd
+fi
+if containerd_replaced; then
+  unit_does restart containerd
+  changed "containerd restarted"
+fi

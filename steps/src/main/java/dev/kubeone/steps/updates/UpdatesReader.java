@@ -1,5 +1,8 @@
 package dev.kubeone.steps.updates;
 
+import java.util.regex.Matcher;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Hosts;
@@ -28,34 +31,39 @@ public record UpdatesReader(Hosts hosts) {
     /** A repository chooses the names and versions, and they become arguments of commands. */
     private static final Pattern LINE = Pattern.compile("update (\\w[\\w.+:-]*) ([\\w.+:~^-]+) (\\w[\\w.+:~^-]*)");
 
+    private static final Pattern OMITTED = Pattern.compile("omitted (\\d[\\w.+:~^-]*)");
+
     private static final String WHAT = "list the updates";
 
-    private record Listing(String host, List<HostUpdates.Update> updates, Optional<Problem> problem) {}
+    private record Listing(String host, List<HostUpdates.Update> updates, List<String> omitted, Optional<Problem> problem) {}
 
     /** Omits hosts that guards report, and those without a package manager. */
-    public HostUpdates read(List<HostView> selected, boolean securityOnly) {
+    public HostUpdates read(ClusterView view, List<HostView> selected, boolean securityOnly) {
         var asked = selected.stream()
                 .filter(host -> host.observed()
                         && host.supported()
                         && host.family().packages().isPresent())
                 .toList();
         var available = new HashMap<String, List<HostUpdates.Update>>();
+        var omitted = new HashMap<String, List<String>>();
         var unknown = new HashMap<String, Problem>();
         try {
-            for (var listing : Parallel.map(MOST_AT_ONCE, asked, host -> list(host, securityOnly))) {
+            for (var listing : Parallel.map(MOST_AT_ONCE, asked, host -> list(view, host, securityOnly))) {
                 available.put(listing.host(), listing.updates());
+                omitted.put(listing.host(), listing.omitted());
                 listing.problem().ifPresent(problem -> unknown.put(listing.host(), problem));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new HostException(HostException.Kind.UNREACHABLE, "", "listing updates was interrupted", "retry", e);
         }
-        return new HostUpdates(available, unknown);
+        return new HostUpdates(available, omitted, unknown);
     }
 
-    private Listing list(HostView host, boolean securityOnly) {
+    private Listing list(ClusterView view, HostView host, boolean securityOnly) {
+        var line = ContainerdVersion.lineToPatch(view, host).orElse("");
         var command = new Command(
-                "list-updates", SCRIPT.text(), Map.of("SECURITY_ONLY", String.valueOf(securityOnly)), LIMIT);
+                "list-updates", SCRIPT.text(), Map.of("SECURITY_ONLY", String.valueOf(securityOnly), "CONTAINERD_LINE", line), LIMIT);
         try {
             var result = hosts.session(HostAddresses.of(host.config())).run(command);
             if (result.succeeded()) {
@@ -78,10 +86,15 @@ public record UpdatesReader(Hosts hosts) {
             }
             updates.add(new HostUpdates.Update(parts.group(1), parts.group(2), parts.group(3)));
         }
-        return new Listing(host, List.copyOf(updates), Optional.empty());
+        var omitted = output.lines()
+                .map(OMITTED::matcher)
+                .filter(Matcher::matches)
+                .map(parts -> parts.group(1))
+                .toList();
+        return new Listing(host, List.copyOf(updates), omitted, Optional.empty());
     }
 
     private static Listing unknown(String host, String why, String next) {
-        return new Listing(host, List.of(), Problem.of("could not " + WHAT + ": " + why, next));
+        return new Listing(host, List.of(), List.of(), Problem.of("could not " + WHAT + ": " + why, next));
     }
 }

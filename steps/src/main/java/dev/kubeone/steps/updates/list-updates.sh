@@ -1,17 +1,33 @@
 #!/usr/bin/env bash
-# Purpose: lists the updates of the operating system's packages.
-# Inputs:  SECURITY_ONLY   true or false
-# Family:  list_updates
-# Effect:  the package lists are refreshed; prints "update NAME INSTALLED VERSION" lines
+# Purpose: lists the updates of the operating system's packages and of containerd.
+# Inputs:  SECURITY_ONLY     true or false
+#          CONTAINERD_LINE   such as "2.3"; "" if containerd keeps its version
+# Family:  list_updates, newer_containerd, resolve_updates
+# Effect:  the package lists are refreshed; prints "update NAME INSTALLED VERSION" lines, and "omitted VERSION" for each
+#          version of containerd that is newer than the one that the host will have, the newest last
 
 # These are omitted even if their hold was removed.
 kept=(kubelet kubeadm kubectl kubernetes-cni cri-tools containerd.io containerd)
 
 declare -F list_updates >/dev/null || fail "updates are not supported for this operating system" "update the host with its own tools"
-updates=$(list_updates "$SECURITY_ONLY" "${kept[@]}" | sort -u -k1,1) || exit 1
+updates=$(list_updates "$SECURITY_ONLY" "${kept[@]}") || exit 1
+
+# The vendor does not mark its security fixes, so every patch version counts as one.
+newer=$(newer_containerd) || exit 1
+containerd='' omitted=()
+while read -r name version; do
+  if [[ -n $CONTAINERD_LINE && $version == "$CONTAINERD_LINE".* ]]; then
+    containerd=$name=$version omitted=()
+  elif [[ -n $name ]]; then
+    omitted+=("$version")
+  fi
+done <<<"$newer"
+if [[ -n $containerd ]]; then updates+=$'\n'$(resolve_updates "$containerd") || exit 1; fi
+
 while read -r name installed version; do
-  if [[ " ${kept[*]} " == *" ${name%:*} "* ]]; then
+  if [[ " ${kept[*]} " == *" ${name%:*} "* && $name=$version != "$containerd" ]]; then
     fail "an update also needs $name $version, which only an upgrade may change" "hold the package that depends on it"
   fi
   if [[ -n $name ]]; then echo "update $name $installed $version"; fi
-done <<<"$updates"
+done < <(sort -u -k1,1 <<<"$updates")
+for version in "${omitted[@]}"; do echo "omitted $version"; done

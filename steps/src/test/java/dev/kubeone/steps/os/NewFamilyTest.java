@@ -35,7 +35,7 @@ class NewFamilyTest {
         assertThat(repositories.get("KUBERNETES_LIST"))
                 .contains("baseurl=https://pkgs.k8s.io/core:/stable:/v1.34/rpm/");
         assertThat(repositories.get("CONTAINERD_LIST")).contains("linux/sles/15/$basearch/stable");
-        assertThat(step(plan, "InstallContainerd").inputs()).containsEntry("CONTAINERD_VERSION", "2.2");
+        assertThat(step(plan, "InstallContainerd").inputs()).containsEntry("CONTAINERD_VERSION", "2.3");
         assertThat(step(plan, "InstallKubernetes").inputs()).containsEntry("VARIANT", "opensuse");
     }
 

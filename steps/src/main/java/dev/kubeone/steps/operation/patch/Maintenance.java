@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.patch;
 
+import dev.kubeone.steps.updates.HostUpdates;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
@@ -153,7 +154,7 @@ public record Maintenance(ClusterView view, RunKind kind, String request, boolea
         stage.end();
     }
 
-    /** Names what else updates or reboots the selected hosts. */
+    /** Names what else updates or reboots the selected hosts, and the updates of containerd that they do not get. */
     public List<String> notes() {
         var hostsBy = new TreeMap<String, Set<String>>();
         open().forEach(host -> UpdatesCheck.UPDATES
@@ -162,12 +163,20 @@ public record Maintenance(ClusterView view, RunKind kind, String request, boolea
                 .forEach(program ->
                         hostsBy.computeIfAbsent(program, any -> new TreeSet<>()).add(host.name())));
         var notes = new ArrayList<String>();
-        hostsBy.forEach((program, hosts) -> notes.add(program + " also reboots " + Count.of(hosts.size(), "host")
-                + " (" + hosts.stream().limit(5).collect(Collectors.joining(", ")) + (hosts.size() > 5 ? ", …" : "")
-                + ") without checking etcd or this run; turn that off first"));
+        hostsBy.forEach((program, hosts) -> notes.add(program + " also reboots " + named(hosts) + " without checking etcd or this run; turn that off first"));
         if (!open().isEmpty() && view.facts().api().components().contains("unattended-upgrades")) {
             notes.add("the unattended-upgrades addon also installs updates, without a drain");
         }
+        var omitted = new TreeMap<String, Set<String>>();
+        open().forEach(host -> HostUpdates.of(view)
+                .omittedContainerd(view, host)
+                .ifPresent(why -> omitted.computeIfAbsent(why, any -> new TreeSet<>()).add(host.name())));
+        omitted.forEach((why, hosts) -> notes.add("on " + named(hosts) + ", " + why));
         return notes;
+    }
+
+    private static String named(Set<String> hosts) {
+        return Count.of(hosts.size(), "host") + " (" + hosts.stream().limit(5).collect(Collectors.joining(", "))
+                + (hosts.size() > 5 ? ", …" : "") + ")";
     }
 }

@@ -176,3 +176,18 @@ install_packages() {
   require_packages "$@"
   apt_get -y --no-install-recommends install "$@"
 }
+
+# boot_files_command <kernel version>: the package's script builds the initramfs and updates the boot loader.
+boot_files_command() {
+  local owner
+  if owner=$(dpkg-query -S "/boot/vmlinuz-$1" 2>/dev/null); then
+    owner=${owner%%[:,]*}
+    if [[ ! -s /boot/vmlinuz-$1 ]]; then
+      echo "apt-get -y --reinstall install $owner"
+    else
+      echo "dpkg --force-confold --configure -a && dpkg-reconfigure $owner"
+    fi
+  else
+    echo "update-initramfs -c -k $1"
+  fi
+}

@@ -30,3 +30,6 @@ dnf_install() {
 
 # install_packages <package…>: from the distribution
 install_packages() { dnf_install "$@"; }
+
+# boot_files_command <kernel version>: this is what the kernel package runs after its transaction.
+boot_files_command() { echo "depmod -a $1 && kernel-install add $1 /lib/modules/$1/vmlinuz"; }

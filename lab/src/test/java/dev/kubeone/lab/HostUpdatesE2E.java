@@ -1,5 +1,7 @@
 package dev.kubeone.lab;
 
+import java.util.regex.Pattern;
+import dev.kubeone.steps.updates.RebootHost;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import dev.kubeone.model.plan.RunKind;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.HOSTS)
 class HostUpdatesE2E {
     private static final String BREAKS = "test -e /var/tmp/fixed || { echo the database is locked; exit 1; }";
+    private static final String BUILDS = BREAKS + "; echo new >/boot/%s";
     private static final String ADVISORY = """
             <updates><update type="security" status="final" version="1"><id>LAB-1</id><title>lab</title><pkglist><collection>
             <package name="lab-ssl" epoch="0" version="2" release="1" arch="noarch"><filename>lab-ssl.rpm</filename></package>
@@ -147,6 +150,62 @@ class HostUpdatesE2E {
         assertThat(hosts.onHost(host, holds)).contains("containerd.io").doesNotContain("2.3.8");
         assertThat(containerdUpdates(host, "2.3")).isEmpty();
         assertThat(install(host, planned).mustSucceed().output()).doesNotContain("kubeone: changed");
+    }
+
+    @Test
+    void aptRebootsNoKernelWithoutItsInitramfs() {
+        var host = startWithKernel("bookworm", "initrd.img-$(uname -r)");
+        UpdateSource.on(hosts, host).offer("updates", "linux-image-99", 1, "", BUILDS.formatted("initrd.img-99"));
+        hosts.onHost(host, """
+                cd /srv/updates; dpkg-deb -R linux-image-99_1.deb /tmp/kernel
+                mkdir /tmp/kernel/boot; echo kernel >/tmp/kernel/boot/vmlinuz-99
+                dpkg-deb -b /tmp/kernel linux-image-99_1.deb; apt-ftparchive packages . >Packages; apt-get -qq update
+                """);
+
+        assertBootFilesAreRequired(host, "linux-image-99=1", "/boot/initrd.img-99");
+    }
+
+    @Test
+    void dnfRebootsNoKernelWithoutItsInitramfs(@TempDir Path directory) {
+        var host = startWithKernel("dnf", "initramfs-$(uname -r).img");
+        rpm(directory, "base", "kernel-core", 1, "", "");
+        rpm(directory, "updates", "kernel-core", 2, "", "%posttrans\nkernel-install add 99 /lib/modules/99/vmlinuz");
+        publish(directory, host);
+        // The plugin stands for those of GRUB and dracut.
+        hosts.onHost(host, """
+                rpm -i --nodeps /srv/base/noarch/*.rpm
+                printf '[updates]\\nname=updates\\nbaseurl=file:///srv/updates\\ngpgcheck=0\\n' >/etc/yum.repos.d/updates.repo
+                mkdir -p /lib/modules/99 /etc/kernel/install.d; echo kernel >/lib/modules/99/vmlinuz
+                printf '%%s\\n' '#!/bin/sh -e' 'cp "$4" /boot/vmlinuz-$2' '%s' >/etc/kernel/install.d/20-lab.install
+                chmod +x /etc/kernel/install.d/20-lab.install
+                """.formatted(BUILDS.formatted("initramfs-99.img")));
+
+        assertBootFilesAreRequired(host, "kernel-core.noarch=2-1", "/boot/initramfs-99.img");
+    }
+
+    private static void assertBootFilesAreRequired(String host, String planned, String initramfs) {
+        assertThat(failure(install(host, planned))).contains("the database is locked");
+        assertThat(failure(install(host, planned))).as("a retry").contains("the database is locked");
+        assertThat(failure(reboot(host))).contains("kernel 99 cannot boot: /boot has no initramfs");
+
+        hosts.onHost(host, "touch /var/tmp/fixed");
+        install(host, planned).mustSucceed();
+        hosts.onHost(host, "rm " + initramfs);
+        var advice = Pattern.compile("build its boot files \\((.+)\\) or").matcher(reboot(host).output());
+        assertThat(advice.find()).isTrue();
+        hosts.onHost(host, advice.group(1));
+        assertThat(failure(reboot(host))).contains("systemd refused to reboot");
+    }
+
+    /** The host's reboot.target is masked, so that the script ends where it would reboot. */
+    private static String startWithKernel(String system, String initramfs) {
+        var host = start(system);
+        hosts.onHost(host, "systemctl mask reboot.target; mkdir -p /var/lib/kubeone; cd /boot; echo old | tee vmlinuz-$(uname -r) " + initramfs);
+        return host;
+    }
+
+    private static Program.Ended reboot(String host) {
+        return run(host, new RebootHost().script(""), "REQUEST=one IF_REQUIRED=true CONTROL_PLANE=false");
     }
 
     private static String start(String system) {

@@ -18,7 +18,7 @@ check_boot_space() {
 pending=()
 select_pending
 if ((${#pending[@]} == 0)); then exit 0; fi
-if [[ -d /boot && " ${pending[*]}" =~ \ (linux-image|kernel-core|kernel\.) ]]; then check_boot_space; fi
+if [[ -d /boot ]] && has_kernel "${pending[@]}"; then check_boot_space; fi
 package_manager "could not download the updates" \
   "retry; if the repository no longer has these versions, cancel the run and run the command again" download_updates "${pending[@]}"
 changed "downloaded ${#pending[@]} of the planned packages"

@@ -58,6 +58,7 @@ if reboot_begun && [[ $(before_reboot boot) != "$(boot_id)" ]]; then
 fi
 if [[ $IF_REQUIRED == true && -z $(reboot_reasons) ]]; then exit 0; fi
 
+require_boot_files "the host was not rebooted"
 endpoint_stopped=false
 record_boot
 if [[ $CONTROL_PLANE == true ]]; then leave_service; fi

@@ -18,6 +18,9 @@ select_pending() {
   done <<<"$resolved"
 }
 
+# has_kernel <NAME=VERSION…>
+has_kernel() { [[ " $*" =~ \ (linux-image|kernel-core|kernel\.) ]]; }
+
 # package_manager <what failed> <next action> <command…>: fails with the package manager's own words.
 package_manager() {
   local log=${0%/*}/packages.log

@@ -31,7 +31,8 @@ public final class ApproveDialogue {
      */
     public int run(String cluster, String hash, boolean sure, Server server) {
         var runs = new Runs(server);
-        var run = runs.latest(cluster);
+        var reference = runs.find(cluster, "");
+        var run = runs.run(reference);
         var plan = plan(run, cluster);
         var part = run.awaitSnapshot().status().map(RunStatus::awaitedPart).orElse("");
         if (!part.isEmpty()) {
@@ -43,7 +44,7 @@ public final class ApproveDialogue {
                     "the plan was not approved",
                     "the run is still waiting for approval");
         }
-        var answer = runs.decisions(new RunReference(Names.clusterWorkflow(cluster), ""))
+        var answer = runs.decisions(reference)
                 .approve(new ApproveRequest(plan.hash(), screen.around().who(), part));
         screen.answer(answer, List.of(cluster + ": " + answer.message()));
         return 0;

@@ -18,8 +18,9 @@ public final class DecisionDialogue {
 
     /** @param limit how many workers of each group may be unavailable at once, such as "2" or "25%" */
     public int setMaxUnavailable(String cluster, String limit, String reason, Server server) {
-        var answer = new Runs(server)
-                .decisions(new RunReference(Names.clusterWorkflow(cluster), ""))
+        var runs = new Runs(server);
+        var answer = runs
+                .decisions(runs.find(cluster, ""))
                 .setMaxUnavailable(new LimitRequest(limit, screen.around().who(), reason));
         screen.answer(answer, List.of(cluster + ": " + answer.message()));
         return 0;
@@ -31,8 +32,9 @@ public final class DecisionDialogue {
      */
     public int run(String verb, String cluster, String stepId, String reason, Server server) {
         var request = new DecisionRequest(stepId, screen.around().who(), reason);
-        var answer = new Runs(server)
-                .decisions(new RunReference(Names.clusterWorkflow(cluster), ""))
+        var runs = new Runs(server);
+        var answer = runs
+                .decisions(runs.find(cluster, ""))
                 .decide(verb, request);
         screen.answer(answer, List.of(cluster + ": " + answer.message()));
         return 0;

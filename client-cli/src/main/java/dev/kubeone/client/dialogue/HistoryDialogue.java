@@ -44,7 +44,8 @@ public final class HistoryDialogue {
 
     /** @param runId the run to show, or "" for the latest */
     public int run(String cluster, String runId, Server server) {
-        var run = new Runs(server).run(new RunReference(Names.clusterWorkflow(cluster), runId));
+        var runs = new Runs(server);
+        var run = runs.run(runs.find(cluster, runId));
         var description = run.describe();
         var snapshot = run.awaitSnapshot();
         var others = server.complete() ? new RunCatalogue(server).runsOf(cluster) : List.of(description);

@@ -20,9 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class LockReport {
     private LockReport() {}
 
-    static int give(Screen screen, Server server, Runs runs, String cluster, RunReference holder) {
-        // The server may return only the workflow ID. In that case, the latest run holds the lock.
-        var run = runs.run(new RunReference(holder.workflowId(), ""));
+    static int give(Screen screen, Server server, Runs runs, String cluster) {
+        var run = runs.latest(cluster);
         var description = run.describe();
         var snapshot = new RunSnapshot(run.snapshot().answer(), "", description);
         var link = server.link(description.workflowId(), description.runId()).orElse("");

@@ -164,7 +164,7 @@ public final class RolloutDialogue {
     private boolean decidedSince(ClusterProgress cluster) {
         return cluster.runAwaitsOperator()
                 && new Runs(server)
-                        .latest(cluster.cluster())
+                        .run(new RunReference(Names.clusterWorkflow(cluster.cluster()), cluster.runId()))
                         .snapshot()
                         .status()
                         .filter(run -> !run.state().waitsForPerson())

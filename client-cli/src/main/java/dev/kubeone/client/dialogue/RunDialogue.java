@@ -64,7 +64,7 @@ public final class RunDialogue {
         try {
             return follow(server, runs, started(server, runs, request(file, false)), cluster);
         } catch (ClusterHeldException held) {
-            return LockReport.give(screen, server, runs, cluster, held.holder());
+            return LockReport.give(screen, server, runs, cluster);
         }
     }
 
@@ -114,7 +114,7 @@ public final class RunDialogue {
         } catch (ClusterHeldException held) {
             var takeover = new Takeover(screen, server, runs, approved);
             if (!kind.removesCluster()
-                    || !takeover.take(held.holder(), request.manifest().name())) {
+                    || !takeover.take(request.manifest().name())) {
                 throw held;
             }
             return runs.start(kind, request);

@@ -73,9 +73,8 @@ public final class SignDialogue {
      */
     private List<Candidate> candidates() {
         return Stream.concat(
-                        runs.list().stream().map(this::candidate),
-                        schedules.needingSignature().stream().map(this::candidate))
-                .filter(each -> cluster.isEmpty() || each.request().cluster().equals(cluster))
+                        runs.list(cluster).stream().map(this::candidate),
+                        schedules.needingSignature(cluster).stream().map(this::candidate))
                 .toList();
     }
 

@@ -30,11 +30,10 @@ final class Takeover {
      * Returns true once the run has finished and the cluster is unlocked. Returns false if the user declines, or if the
      * other run is a reset that is making progress.
      */
-    boolean take(RunReference holder, String cluster) {
-        // The server may return only the workflow ID. In that case, the latest run holds the lock.
-        var run = runs.run(new RunReference(holder.workflowId(), ""));
+    boolean take(String cluster) {
+        var run = runs.latest(cluster);
         var description = run.describe();
-        var reference = new RunReference(holder.workflowId(), description.runId());
+        var reference = description.reference();
         var status = run.awaitSnapshot().status();
         if (status.filter(Takeover::isActiveReset).isPresent()) {
             return false;

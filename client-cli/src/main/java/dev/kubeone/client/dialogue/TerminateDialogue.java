@@ -30,7 +30,7 @@ public final class TerminateDialogue {
                     "run " + description.runId() + " has already finished (" + description.stateText() + ")",
                     ""));
         }
-        var run = runs.run(new RunReference(Names.clusterWorkflow(cluster), description.runId()));
+        var run = runs.run(description.reference());
         var running = run.runningSteps();
         var record = screen.around().who() + ": " + reason;
         run.terminate(record);

@@ -17,9 +17,7 @@ public final class WatchDialogue {
 
     public int run(String cluster, Server server) {
         var runs = new Runs(server);
-        // Pin the current run, so that a later run is not followed instead.
-        var description = runs.latest(cluster).describe();
-        var reference = new RunReference(Names.clusterWorkflow(cluster), description.runId());
+        var reference = runs.find(cluster, "");
         var follow = new RunFollower(screen, server, runs.run(reference));
         server.link(reference.workflowId(), reference.runId()).ifPresent(link -> screen.say("Web UI: " + link));
         return Detach.possibleDuring(

@@ -82,13 +82,9 @@ public final class Rollout {
     /** @throws OperatorException of kind USAGE if the fleet has no rollout */
     public static Rollout latest(Server server, String fleet) {
         try {
-            return new Rollout(
-                    server,
-                    fleet,
-                    server.client()
-                            .newUntypedWorkflowStub(Names.rollout(fleet))
-                            .describe()
-                            .getExecution());
+            var latest = server.client().newUntypedWorkflowStub(Names.rollout(fleet)).describe();
+            server.requireSameHosts("rollout", fleet, latest.getTaskQueue());
+            return new Rollout(server, fleet, latest.getExecution());
         } catch (WorkflowNotFoundException none) {
             throw new OperatorException(
                     new Failure(

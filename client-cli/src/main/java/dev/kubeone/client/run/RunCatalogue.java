@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lists runs from the server's visibility store. */
+/** Lists the runs for this client's kind of hosts from the server's visibility store. */
 public final class RunCatalogue {
     private static final Comparator<RunDescription> NEWEST_FIRST =
             Comparator.comparingLong(RunDescription::startedAtMs).reversed().thenComparing(RunDescription::runId);
@@ -49,6 +49,7 @@ public final class RunCatalogue {
         }
         return server.client()
                 .listExecutions(query + " AND " + LAST_PARTS)
+                .filter(run -> server.sameHosts(run.getTaskQueue()))
                 .map(RunDescription::of)
                 .sorted(NEWEST_FIRST);
     }

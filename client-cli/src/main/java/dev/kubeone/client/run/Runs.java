@@ -1,5 +1,6 @@
 package dev.kubeone.client.run;
 
+import io.temporal.client.WorkflowExecutionMetadata;
 import static io.temporal.api.enums.v1.WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_FAIL;
 import static io.temporal.api.enums.v1.WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE;
 
@@ -47,9 +48,7 @@ public final class Runs {
         try {
             return startWithAttributes(kind, id, request);
         } catch (WorkflowExecutionAlreadyStarted held) {
-            var execution = held.getExecution();
-            throw new ClusterHeldException(
-                    cluster, new RunReference(execution.getWorkflowId(), execution.getRunId()), held);
+            throw new ClusterHeldException(cluster, held);
         }
     }
 
@@ -92,6 +91,7 @@ public final class Runs {
         return new RunReference(execution.getWorkflowId(), execution.getRunId());
     }
 
+    /** @param reference of a run that this client has started, listed or {@linkplain #find found} */
     public TemporalRun run(RunReference reference) {
         return new TemporalRun(server.client(), stub(reference));
     }
@@ -103,10 +103,40 @@ public final class Runs {
 
     /** Returns the latest run of the cluster, in any state. */
     public TemporalRun latest(String cluster) {
-        return run(new RunReference(Names.clusterWorkflow(cluster), ""));
+        return run(find(cluster, ""));
     }
 
-    /** Returns the run that currently locks the cluster. */
+    /**
+     * Finds a run by the name of its cluster. The result has a run ID, so that it never refers to a later run.
+     *
+     * @param runId "" for the latest run
+     * @throws OperatorException of kind USAGE if it does not exist, or is for the other kind of hosts
+     */
+    public RunReference find(String cluster, String runId) {
+        try {
+            var execution = describe(cluster, runId).getExecution();
+            return new RunReference(execution.getWorkflowId(), execution.getRunId());
+        } catch (WorkflowNotFoundException cause) {
+            throw TemporalRun.noSuchRun(cause);
+        }
+    }
+
+    /** Returns empty if the cluster has no run. */
+    Optional<WorkflowExecutionMetadata> describeLatest(String cluster) {
+        try {
+            return Optional.of(describe(cluster, ""));
+        } catch (WorkflowNotFoundException none) {
+            return Optional.empty();
+        }
+    }
+
+    private WorkflowExecutionMetadata describe(String cluster, String runId) {
+        var run = stub(new RunReference(Names.clusterWorkflow(cluster), runId)).describe();
+        server.requireSameHosts(runId.isEmpty() ? "latest run" : "run", cluster, run.getTaskQueue());
+        return run;
+    }
+
+    /** Returns the run that currently locks the cluster. Real and simulated clusters of one name share the lock. */
     public Optional<RunDescription> atWork(String cluster) {
         try {
             return Optional.of(RunDescription.of(stub(new RunReference(Names.clusterWorkflow(cluster), ""))
@@ -119,13 +149,7 @@ public final class Runs {
 
     /** Returns the site of the cluster's latest run, or "" if it has no site or no run. */
     public String siteOf(String cluster) {
-        try {
-            return Names.siteOf(stub(new RunReference(Names.clusterWorkflow(cluster), ""))
-                    .describe()
-                    .getTaskQueue());
-        } catch (WorkflowNotFoundException none) {
-            return "";
-        }
+        return describeLatest(cluster).map(run -> Names.siteOf(run.getTaskQueue())).orElse("");
     }
 
     public Decisions decisions(RunReference reference) {

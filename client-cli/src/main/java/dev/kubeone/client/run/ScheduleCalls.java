@@ -33,13 +33,7 @@ record ScheduleCalls(Server server, String noun, String every, String instead) {
     }
 
     StoredSchedule ofThisQueue(StoredSchedule schedule) {
-        if (!Names.sameHosts(schedule.taskQueue(), server.taskQueue())) {
-            throw refused(
-                    schedule.cluster(),
-                    "it belongs to task queue " + schedule.taskQueue() + ", and this client uses " + server.taskQueue(),
-                    "set KUBEONE_HOSTS to the value it had when the schedule was created",
-                    null);
-        }
+        server.requireSameHosts(noun, schedule.cluster(), schedule.taskQueue());
         return schedule;
     }
 

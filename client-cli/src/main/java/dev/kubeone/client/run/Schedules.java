@@ -50,7 +50,7 @@ public final class Schedules {
         var cluster = run.manifest().name();
         return calls.of(
                 cluster,
-                () -> views.of(store.change(calls.ofThisQueue(store.read(cluster)), current -> {
+                () -> views.of(store.change(read(cluster), current -> {
                     var wanted = run.with(change.apply(options(current)));
                     return signed(times.appliedTo(current).withRun(wanted, now));
                 })));
@@ -63,11 +63,15 @@ public final class Schedules {
                 .orElse(RunOptions.NONE);
     }
 
-    /** Returns the schedules that are unsigned or whose signature a worker has rejected. */
-    public List<StoredSchedule> needingSignature() {
+    /**
+     * Returns the schedules that are unsigned or whose signature a worker has rejected.
+     *
+     * @param cluster "" for all clusters
+     */
+    public List<StoredSchedule> needingSignature(String cluster) {
         return calls.of(
-                "",
-                () -> all().filter(schedule -> schedule.request().isPresent())
+                cluster,
+                () -> (cluster.isEmpty() ? all() : store.find(cluster).map(calls::ofThisQueue).stream()).filter(schedule -> schedule.request().isPresent())
                         .filter(views::needsSignature)
                         .toList());
     }
@@ -82,7 +86,7 @@ public final class Schedules {
         var cluster = shown.cluster();
         return calls.of(
                 cluster,
-                () -> views.of(store.change(store.read(cluster), current -> {
+                () -> views.of(store.change(read(cluster), current -> {
                     if (!current.input().equals(shown.input())) {
                         throw new OperatorException(
                                 FailureKind.USAGE,
@@ -105,7 +109,7 @@ public final class Schedules {
                 .orElse(schedule);
     }
 
-    /** Returns all schedules, sorted by cluster. */
+    /** Returns the schedules for this client's kind of hosts, sorted by cluster. */
     public List<ScheduleView> list() {
         return calls.of("", () -> all().map(views::of).toList());
     }
@@ -117,12 +121,13 @@ public final class Schedules {
                 .map(one -> Names.clusterOfSchedule(one.getScheduleId()))
                 .filter(cluster -> !cluster.isEmpty())
                 .sorted()
-                .flatMap(cluster -> store.find(cluster).stream());
+                .flatMap(cluster -> store.find(cluster).stream())
+                .filter(schedule -> server.sameHosts(schedule.taskQueue()));
     }
 
     /** Returns the schedule of a cluster with the outcome of its last firing. */
     public ScheduleView describe(String cluster) {
-        return calls.of(cluster, () -> views.of(store.read(cluster)));
+        return calls.of(cluster, () -> views.of(read(cluster)));
     }
 
     /** The schedule that this client's runs of the cluster update, if there is one. */
@@ -133,8 +138,13 @@ public final class Schedules {
     /** Applies an action to the schedule of a cluster. */
     public void with(String cluster, Consumer<ScheduleHandle> action) {
         calls.of(cluster, () -> {
+            var schedule = read(cluster);
             action.accept(calls.client().getHandle(Names.schedule(cluster)));
-            return cluster;
+            return schedule;
         });
+    }
+
+    private StoredSchedule read(String cluster) {
+        return calls.ofThisQueue(store.read(cluster));
     }
 }

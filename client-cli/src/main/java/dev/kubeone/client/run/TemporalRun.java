@@ -284,7 +284,7 @@ public final class TemporalRun implements RunSource {
         return reason.isEmpty() ? "" : " (" + reason + ")";
     }
 
-    private OperatorException noSuchRun(WorkflowNotFoundException cause) {
+    static OperatorException noSuchRun(WorkflowNotFoundException cause) {
         if (cause.getCause() instanceof StatusRuntimeException reported && ServerFailures.noSuchNamespace(reported)) {
             return ServerFailures.of("", reported);
         }

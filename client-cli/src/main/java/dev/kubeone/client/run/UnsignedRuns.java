@@ -15,10 +15,16 @@ public final class UnsignedRuns {
         this.server = server;
     }
 
-    /** Returns the unsigned runs of all clusters, sorted by cluster. */
-    public List<RunDescription> list() {
-        return new RunCatalogue(server)
-                .clusters().stream().filter(this::contains).toList();
+    /**
+     * Returns the unsigned runs, sorted by cluster.
+     *
+     * @param cluster "" for all clusters
+     */
+    public List<RunDescription> list(String cluster) {
+        var runs = cluster.isEmpty()
+                ? new RunCatalogue(server).clusters().stream()
+                : new Runs(server).describeLatest(cluster).map(RunDescription::of).stream();
+        return runs.filter(this::contains).toList();
     }
 
     public boolean contains(RunDescription run) {

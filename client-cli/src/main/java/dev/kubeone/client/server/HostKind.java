@@ -31,6 +31,10 @@ public enum HostKind {
         };
     }
 
+    static HostKind ofQueue(String queue) {
+        return Names.sameHosts(queue, SIMULATED.queue()) ? SIMULATED : REAL;
+    }
+
     /** "real" or "simulated". */
     public String word() {
         return word;

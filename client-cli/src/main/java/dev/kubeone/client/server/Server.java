@@ -85,6 +85,31 @@ public final class Server implements AutoCloseable {
         return new Server(client, address, webUi, complete, Names.atSite(taskQueue, site), end, local);
     }
 
+    /** Whether a run or schedule on that task queue is for this client's kind of hosts, real or simulated. */
+    public boolean sameHosts(String queue) {
+        return HostKind.ofQueue(queue) == HostKind.ofQueue(taskQueue);
+    }
+
+    /**
+     * Every command calls this before it uses a run, rollout or schedule that it has found by name. A simulated cluster
+     * may have the name of a real one.
+     *
+     * @param noun such as "schedule"
+     * @throws OperatorException of kind USAGE if it is for the other kind of hosts
+     */
+    public void requireSameHosts(String noun, String name, String queue) {
+        if (!sameHosts(queue)) {
+            var kind = HostKind.ofQueue(queue).word();
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "use the " + noun,
+                    name,
+                    "it is for " + kind + " hosts (task queue " + queue + "), and this client uses "
+                            + HostKind.ofQueue(taskQueue).word() + " hosts",
+                    "to use it, set KUBEONE_HOSTS=" + kind + "; give real and simulated clusters different names");
+        }
+    }
+
     /** Whether requests go to a site at which the server has seen no worker lately. */
     public boolean siteIsOffline() {
         return complete && !Names.siteOf(taskQueue).isEmpty() && !Pollers.any(client, taskQueue);

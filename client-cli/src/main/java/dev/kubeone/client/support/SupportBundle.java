@@ -103,7 +103,8 @@ public final class SupportBundle {
     }
 
     private SupportFiles run(String runId) {
-        var run = new Runs(server).run(new RunReference(Names.clusterWorkflow(manifest.name()), runId));
+        var runs = new Runs(server);
+        var run = runs.run(runs.find(manifest.name(), runId));
         var snapshot = run.awaitSnapshot();
         var status = snapshot.answer();
         if (status == null) {

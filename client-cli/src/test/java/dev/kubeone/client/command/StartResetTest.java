@@ -1,5 +1,8 @@
 package dev.kubeone.client.command;
 
+import java.util.List;
+import dev.kubeone.workflows.contract.Names;
+import io.temporal.client.WorkflowOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
@@ -62,6 +65,18 @@ final class StartResetTest extends CommandCase {
                 .last()
                 .satisfies(decision -> assertThat(decision.what()).isEqualTo("cancel"))
                 .satisfies(decision -> assertThat(decision.about()).isEqualTo("the cluster is being reset"));
+    }
+
+    @Test
+    void aRunForTheOtherKindOfHostsIsNotTakenOver() {
+        var options = WorkflowOptions.newBuilder().setWorkflowId(Names.clusterWorkflow("prod")).setTaskQueue(Names.SIMULATED_TASK_QUEUE);
+        temporal.getWorkflowClient().newUntypedWorkflowStub("InstallWorkflow", options.build()).start();
+
+        for (var command : List.of("start-reset", "apply")) {
+            forget();
+            assertThat(run(command, "-y")).isEqualTo(2);
+            assertThat(err()).contains("it is for simulated hosts");
+        }
     }
 
     @Test

@@ -1,5 +1,12 @@
 package dev.kubeone.lab;
 
+import dev.kubeone.sealing.age.AgeKey;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.io.InputStream;
+import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.client.run.BackupRequests;
+import dev.kubeone.model.backup.BackupRequest;
 import static dev.kubeone.lab.SimulatedSite.CLUSTER;
 import static dev.kubeone.lab.SimulatedSite.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -111,6 +118,32 @@ class BackupCommandsIT {
         assertThat(fire().at("/lastMessage").asText()).contains("the backup schedule was modified");
         site.client("backup", "schedule", "delete").mustSucceed();
         assertFails(site.client("backup", "schedule", "describe"), 2, "has no backup schedule");
+    }
+
+    @Test
+    void theSnapshotOfAnUpgradeIsDownloadedOnlyByItsName(@TempDir Path directory) throws IOException {
+        try (var upgraded = new SimulatedSite(directory)) {
+            upgraded.startWorker("signatures");
+            upgraded.client("apply", "-y").mustSucceed();
+            upgraded.client("backup", "create").mustSucceed();
+            upgraded.setVersion("1.34.3");
+            upgraded.client("apply", "-y").mustSucceed();
+            var newest = upgraded.json("backup", "list").at("/backups/0");
+            assertThat(newest.at("/kind").asText()).isEqualTo("SNAPSHOT");
+            var snapshot = newest.at("/name").asText();
+
+            upgraded.client("backup", "download", "latest", "prod.tar.age").mustSucceed();
+            upgraded.client("backup", "inspect", "prod.tar.age").mustSucceed();
+            assertFails(upgraded.client("backup", "download", snapshot, "prod.tar.age"), 2, "is saved unencrypted");
+            assertThat(upgraded.client("backup", "download", snapshot).mustSucceed().output()).contains("is not encrypted");
+
+            // An earlier client sends this request for "latest".
+            var request = BackupRequest.of(BackupRequest.Action.DOWNLOAD, CLUSTER, snapshot, List.of(AgeKey.generate().recipient()));
+            try (var owner = upgraded.signedBy(SimulatedSite.OWNER)) {
+                var requests = new BackupRequests(new Server(owner.client(), "", "", true, Names.SIMULATED_TASK_QUEUE, () -> {}));
+                assertThatThrownBy(() -> requests.download(request, InputStream::readAllBytes)).hasMessageContaining("is a bare snapshot");
+            }
+        }
     }
 
     private JsonNode fire() throws IOException {

@@ -132,19 +132,23 @@ final class SimulatedSite implements AutoCloseable {
 
     /** Starts an apply that waits for approval, signed by a user. The client starts one only on a terminal. */
     void startUnapproved(String user, RunRequest request) {
-        var key = SigningKey.read(folder.resolve(user + "/kubeone/signing-key"));
         var options = WorkflowOptions.newBuilder()
                 .setWorkflowId(Names.clusterWorkflow(CLUSTER))
                 .setTaskQueue(Names.SIMULATED_TASK_QUEUE)
                 .build();
-        try (var signed = TemporalConnection.open(
-                ServerProfile.plain(address), RpcDeadlines.COMMAND, Optional.of(new User(user, key)))) {
+        try (var signed = signedBy(user)) {
             var run = signed.client().newUntypedWorkflowStub("ApplyWorkflow", options);
             run.start(new RunRequest(request.manifest(), request.files(), false, false, user, request.options()));
             patiently("the plan")
                     .ignoreExceptions()
                     .until(() -> run.query("status", RunStatus.class).state() == RunState.AWAITING_APPROVAL);
         }
+    }
+
+    /** Returns a connection that signs requests. The caller must close it. */
+    TemporalConnection signedBy(String user) {
+        var key = SigningKey.read(folder.resolve(user + "/kubeone/signing-key"));
+        return TemporalConnection.open(ServerProfile.plain(address), RpcDeadlines.COMMAND, Optional.of(new User(user, key)));
     }
 
     private record User(String who, SigningKey key) implements Signer {

@@ -71,7 +71,7 @@ public final class BackupActivitiesImpl implements BackupActivities {
                 store.delete(backup);
                 yield located(backup);
             }
-            case DOWNLOAD -> transfers().download(store.find(cluster, request.name()), recipients(request));
+            case DOWNLOAD -> transfers().download(toDownload(request), recipients(request));
             case IMPORT -> located(transfers().receive(request, recipients(request), key));
             case SNAPSHOT ->
                 transfers()
@@ -103,6 +103,21 @@ public final class BackupActivitiesImpl implements BackupActivities {
                         new BackupTaker.Order(manifest.name(), origin, scheduled),
                         BackupSource.of(manifest),
                         manifest.controlPlane().hosts());
+    }
+
+    /** Earlier clients resolve "latest" themselves, so a snapshot's name in a request does not prove that the user chose it. */
+    private Backup toDownload(BackupRequest request) {
+        var backup = store.find(request.cluster(), request.name());
+        if (backup.full() || (request.unencrypted() && backup.name().equals(request.name()))) {
+            return backup;
+        }
+        throw new OperatorException(
+                FailureKind.USAGE,
+                request.action().what(),
+                request.cluster(),
+                backup.name() + " is a bare snapshot, which would be saved with all Secrets unencrypted",
+                "name a full backup from kubeone-client backup list " + request.cluster()
+                        + "; to save this snapshot, name it with a client of the worker's release");
     }
 
     private BackupAnswer verify(Backup backup, KubeOneCluster manifest) {

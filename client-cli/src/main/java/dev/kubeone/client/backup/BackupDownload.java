@@ -62,9 +62,9 @@ public final class BackupDownload {
         this.requests = requests;
     }
 
-    /** Saves the encrypted archive of a full backup, or the plain file of a bare snapshot. */
+    /** Saves the encrypted archive of a full backup, or the plain file of a bare snapshot that the user has named. */
     public BackupAnswer backup(Backup backup, Target file) {
-        var request = BackupRequest.of(Action.DOWNLOAD, backup.cluster(), backup.name(), List.of(transit.recipient()));
+        var request = new BackupRequest(Action.DOWNLOAD, backup.cluster(), backup.name(), null, List.of(transit.recipient()), "", !backup.full());
         return save(request, file, !backup.full());
     }
 

@@ -109,7 +109,8 @@ final class BackupCommand implements Runnable {
             name = "download",
             description = {
                 "Save a backup's encrypted archive on this machine.",
-                "A bare snapshot is saved unencrypted. Requires the admin role."
+                "latest selects the newest archive. A bare snapshot is saved only by its name, and unencrypted. "
+ + "Requires the admin role."
             },
             footer = {"", "Example:", "  kubeone-client backup download latest prod.tar.age --cluster prod"})
     int download(

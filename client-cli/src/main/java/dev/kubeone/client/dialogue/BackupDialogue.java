@@ -107,7 +107,15 @@ public final class BackupDialogue {
 
     /** @param file "" for a name in the working directory */
     public int download(String cluster, String name, String file) {
-        var backup = find(cluster, name);
+        var backup = name.equals(LATEST) ? latestArchive(cluster) : find(cluster, name);
+        if (!backup.full() && file.endsWith(".age")) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "download the backup",
+                    cluster,
+                    name + " is a bare snapshot and is saved unencrypted, but " + file + " is the name of an encrypted file",
+                    "name a full backup, or a file such as " + cluster + ".db");
+        }
         var named = file.isEmpty()
                 ? cluster + "-" + backup.name() + (backup.full() ? BackupArchive.EXTENSION : ".db")
                 : file;
@@ -156,6 +164,18 @@ public final class BackupDialogue {
         }
         var deleted = requests.send(BackupRequest.of(Action.DELETE, cluster, backup.name(), List.of()));
         return answer(deleted, "location", List.of("Deleted backup " + backup.name() + " of " + cluster + "."));
+    }
+
+    private Backup latestArchive(String cluster) {
+        return requests.list(cluster).backups().stream()
+                .filter(Backup::full)
+                .findFirst()
+                .orElseThrow(() -> new OperatorException(
+                        FailureKind.USAGE,
+                        "find the backup",
+                        cluster,
+                        "the cluster has no encrypted backup, and a bare snapshot is downloaded only by its name",
+                        "create one: kubeone-client backup create " + cluster));
     }
 
     private Backup find(String cluster, String name) {

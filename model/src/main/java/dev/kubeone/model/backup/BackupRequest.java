@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param recipients age public keys: the operators' for SET_RECIPIENTS and IMPORT, or a temporary one that protects a
  *     bare snapshot in transit
  * @param sealedFileKey for IMPORT, the key of that one archive, sealed for the worker
+ * @param unencrypted for DOWNLOAD, whether the user has named a bare snapshot, which the client saves unencrypted
  */
 public record BackupRequest(
         Action action,
@@ -19,7 +20,8 @@ public record BackupRequest(
         String name,
         @Nullable KubeOneCluster manifest,
         List<String> recipients,
-        String sealedFileKey) {
+        String sealedFileKey,
+        boolean unencrypted) {
 
     /** The encryption context of {@link #sealedFileKey}. */
     public static final String FILE_KEY = "the key of a backup archive";
@@ -59,10 +61,10 @@ public record BackupRequest(
     }
 
     public static BackupRequest of(Action action, String cluster, String name, List<String> recipients) {
-        return new BackupRequest(action, cluster, name, null, recipients, "");
+        return new BackupRequest(action, cluster, name, null, recipients, "", false);
     }
 
     public static BackupRequest of(Action action, KubeOneCluster manifest, String name, List<String> recipients) {
-        return new BackupRequest(action, manifest.name(), name, manifest, recipients, "");
+        return new BackupRequest(action, manifest.name(), name, manifest, recipients, "", false);
     }
 }

@@ -1,22 +1,22 @@
 package dev.kubeone.lab;
 
-import dev.kubeone.sealing.age.AgeKey;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.io.InputStream;
-import dev.kubeone.workflows.contract.Names;
-import dev.kubeone.client.server.Server;
-import dev.kubeone.client.run.BackupRequests;
-import dev.kubeone.model.backup.BackupRequest;
 import static dev.kubeone.lab.SimulatedSite.CLUSTER;
 import static dev.kubeone.lab.SimulatedSite.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.client.run.BackupRequests;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.backup.BackupRequest;
 import dev.kubeone.model.backup.ScheduledBackup;
+import dev.kubeone.sealing.age.AgeKey;
 import dev.kubeone.testing.NeedsLab;
 import dev.kubeone.testing.Tier;
+import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.schedules.BackupScheduleStore;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -135,13 +135,22 @@ class BackupCommandsIT {
             upgraded.client("backup", "download", "latest", "prod.tar.age").mustSucceed();
             upgraded.client("backup", "inspect", "prod.tar.age").mustSucceed();
             assertFails(upgraded.client("backup", "download", snapshot, "prod.tar.age"), 2, "is saved unencrypted");
-            assertThat(upgraded.client("backup", "download", snapshot).mustSucceed().output()).contains("is not encrypted");
+            assertThat(upgraded.client("backup", "download", snapshot)
+                            .mustSucceed()
+                            .output())
+                    .contains("is not encrypted");
 
             // An earlier client sends this request for "latest".
-            var request = BackupRequest.of(BackupRequest.Action.DOWNLOAD, CLUSTER, snapshot, List.of(AgeKey.generate().recipient()));
+            var request = BackupRequest.of(
+                    BackupRequest.Action.DOWNLOAD,
+                    CLUSTER,
+                    snapshot,
+                    List.of(AgeKey.generate().recipient()));
             try (var owner = upgraded.signedBy(SimulatedSite.OWNER)) {
-                var requests = new BackupRequests(new Server(owner.client(), "", "", true, Names.SIMULATED_TASK_QUEUE, () -> {}));
-                assertThatThrownBy(() -> requests.download(request, InputStream::readAllBytes)).hasMessageContaining("is a bare snapshot");
+                var requests = new BackupRequests(
+                        new Server(owner.client(), "", "", true, Names.SIMULATED_TASK_QUEUE, () -> {}));
+                assertThatThrownBy(() -> requests.download(request, InputStream::readAllBytes))
+                        .hasMessageContaining("is a bare snapshot");
             }
         }
     }

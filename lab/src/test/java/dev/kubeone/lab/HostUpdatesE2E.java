@@ -1,25 +1,25 @@
 package dev.kubeone.lab;
 
-import java.util.regex.Pattern;
-import dev.kubeone.steps.updates.RebootHost;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.kubeone.model.plan.RunKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.updates.FetchUpdates;
 import dev.kubeone.steps.updates.InstallUpdates;
+import dev.kubeone.steps.updates.RebootHost;
 import dev.kubeone.steps.updates.UpdatesReader;
 import dev.kubeone.testing.Tier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scripts that list, download and install updates, with the real apt and dnf. */
 @OnLabHosts
@@ -126,7 +126,10 @@ class HostUpdatesE2E {
     }
 
     @ParameterizedTest
-    @CsvSource({"bookworm, containerd.io, apt-mark showhold", "dnf, containerd.io.x86_64, cat /etc/dnf/plugins/versionlock.list"})
+    @CsvSource({
+        "bookworm, containerd.io, apt-mark showhold",
+        "dnf, containerd.io.x86_64, cat /etc/dnf/plugins/versionlock.list"
+    })
     void containerd(String system, String name, String holds, @TempDir Path directory) {
         var host = start(system);
         try (var product = new InProcess("updates", directory)) {
@@ -191,7 +194,8 @@ class HostUpdatesE2E {
         hosts.onHost(host, "touch /var/tmp/fixed");
         install(host, planned).mustSucceed();
         hosts.onHost(host, "rm " + initramfs);
-        var advice = Pattern.compile("build its boot files \\((.+)\\) or").matcher(reboot(host).output());
+        var advice = Pattern.compile("build its boot files \\((.+)\\) or")
+                .matcher(reboot(host).output());
         assertThat(advice.find()).isTrue();
         hosts.onHost(host, advice.group(1));
         assertThat(failure(reboot(host))).contains("systemd refused to reboot");
@@ -200,7 +204,10 @@ class HostUpdatesE2E {
     /** The host's reboot.target is masked, so that the script ends where it would reboot. */
     private static String startWithKernel(String system, String initramfs) {
         var host = start(system);
-        hosts.onHost(host, "systemctl mask reboot.target; mkdir -p /var/lib/kubeone; cd /boot; echo old | tee vmlinuz-$(uname -r) " + initramfs);
+        hosts.onHost(
+                host,
+                "systemctl mask reboot.target; mkdir -p /var/lib/kubeone; cd /boot; echo old | tee vmlinuz-$(uname -r) "
+                        + initramfs);
         return host;
     }
 
@@ -214,7 +221,8 @@ class HostUpdatesE2E {
     }
 
     private static void installContainerd(InProcess product, String version, int fence) {
-        var manifest = product.manifest(hosts.manifest("updates") + "packageSources: {containerd: {version: '" + version + "'}}\n");
+        var manifest = product.manifest(
+                hosts.manifest("updates") + "packageSources: {containerd: {version: '" + version + "'}}\n");
         var plan = product.plan(RunKind.INSTALL, manifest);
         assertThat(plan.blockers()).isEmpty();
         plan.steps()
@@ -223,11 +231,16 @@ class HostUpdatesE2E {
     }
 
     private static String runningContainerd(String host) {
-        return hosts.onHost(host, "ctr version | awk '/^Server/ {getline; print $2}'").strip();
+        return hosts.onHost(host, "ctr version | awk '/^Server/ {getline; print $2}'")
+                .strip();
     }
 
     private static List<String> containerdUpdates(String host, String line) {
-        return run(host, UpdatesReader.SCRIPT, "SECURITY_ONLY=true CONTAINERD_LINE=" + line).mustSucceed().output().lines().toList();
+        return run(host, UpdatesReader.SCRIPT, "SECURITY_ONLY=true CONTAINERD_LINE=" + line)
+                .mustSucceed()
+                .output()
+                .lines()
+                .toList();
     }
 
     /** The host's rpm database has no shell, so each package claims to provide it. */

@@ -1,11 +1,11 @@
 package dev.kubeone.lab;
 
-import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -45,18 +45,26 @@ class PatchUpgradeE2E {
             var manifest = hosts.manifest("patch");
             var pinned = cluster.write("patch", manifest + "packageSources: {containerd: {version: 2.3.8}}\n");
             cluster.install(pinned).mustSucceed();
-            assertThat(cluster.client("patch", "-y", "-m", pinned.toString()).mustSucceed().output())
+            assertThat(cluster.client("patch", "-y", "-m", pinned.toString())
+                            .mustSucceed()
+                            .output())
                     .contains("containerd 2.3.9 is available", "Nothing to do");
 
             var unpinned = cluster.write("patch", manifest).toString();
-            assertThat(cluster.client("patch", "-y", "-m", unpinned).mustSucceed().output())
+            assertThat(cluster.client("patch", "-y", "-m", unpinned)
+                            .mustSucceed()
+                            .output())
                     .containsSubsequence(
-                            hosts.worker(1) + " drain the node: done", "containerd.io 2.3.9-1", hosts.worker(1) + " uncordon the node: done");
+                            hosts.worker(1) + " drain the node: done",
+                            "containerd.io 2.3.9-1",
+                            hosts.worker(1) + " uncordon the node: done");
 
-            var nodes = "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o wide --no-headers | awk '{print $2, $NF}'";
+            var nodes =
+                    "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o wide --no-headers | awk '{print $2, $NF}'";
             Awaitility.await("the kubelets to report the new containerd")
                     .atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(hosts.onHost(hosts.controlPlane(1), nodes).lines())
+                    .untilAsserted(() -> assertThat(
+                                    hosts.onHost(hosts.controlPlane(1), nodes).lines())
                             .containsExactly("Ready containerd://2.3.9", "Ready containerd://2.3.9"));
             cluster.client("drift", "-m", unpinned).mustSucceed();
         }

@@ -148,7 +148,8 @@ final class SimulatedSite implements AutoCloseable {
     /** Returns a connection that signs requests. The caller must close it. */
     TemporalConnection signedBy(String user) {
         var key = SigningKey.read(folder.resolve(user + "/kubeone/signing-key"));
-        return TemporalConnection.open(ServerProfile.plain(address), RpcDeadlines.COMMAND, Optional.of(new User(user, key)));
+        return TemporalConnection.open(
+                ServerProfile.plain(address), RpcDeadlines.COMMAND, Optional.of(new User(user, key)));
     }
 
     private record User(String who, SigningKey key) implements Signer {

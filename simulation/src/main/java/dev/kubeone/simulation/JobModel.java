@@ -263,7 +263,13 @@ record JobModel(
                         environment -> List.of("kubeone: changed node " + environment.get("NODE") + " reset"),
                         HostModel::resetNode));
         BY_NAME.put("FetchUpdates", unmodeled(8, "packages downloaded"));
-        BY_NAME.put("InstallUpdates", new JobModel(Duration.ofSeconds(20), JobPreconditions::noObstacle, environment -> List.of("kubeone: changed packages installed"), HostModel::installUpdates));
+        BY_NAME.put(
+                "InstallUpdates",
+                new JobModel(
+                        Duration.ofSeconds(20),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed packages installed"),
+                        HostModel::installUpdates));
         BY_NAME.put("RebootHost", unmodeled(45, "rebooted"));
         BY_NAME.put("CheckBoot", unmodeled(1, "nothing"));
         BY_NAME.put("RunHook", unmodeled(1, "the hook succeeded"));

@@ -1,8 +1,8 @@
 package dev.kubeone.simulation;
 
-import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.CommandResult;
+import dev.kubeone.steps.runtime.ContainerdVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 

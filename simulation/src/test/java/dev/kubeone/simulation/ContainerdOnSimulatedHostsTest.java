@@ -36,9 +36,12 @@ class ContainerdOnSimulatedHostsTest {
     void aClusterKeepsItsLineUntilTheManifestNamesAnother() {
         install("2.2");
 
-        assertThat(harness.plan(RunKind.RECONCILE, cluster, FIX_ALL).nothingToDo()).isTrue();
-        assertThat(installs(RunKind.UPGRADE, ExampleCluster.named("demo", "1.34.4", 1))).isEmpty();
-        assertThat(installs(RunKind.APPLY, ExampleCluster.named("demo", "1.33.13", 2))).containsExactly("w-2 2.2");
+        assertThat(harness.plan(RunKind.RECONCILE, cluster, FIX_ALL).nothingToDo())
+                .isTrue();
+        assertThat(installs(RunKind.UPGRADE, ExampleCluster.named("demo", "1.34.4", 1)))
+                .isEmpty();
+        assertThat(installs(RunKind.APPLY, ExampleCluster.named("demo", "1.33.13", 2)))
+                .containsExactly("w-2 2.2");
         assertThat(installs(RunKind.APPLY, with("2.3"))).hasSize(4).allMatch(step -> step.endsWith(" 2.3"));
     }
 
@@ -56,9 +59,14 @@ class ContainerdOnSimulatedHostsTest {
 
         var plan = harness.plan(RunKind.PATCH, cluster, PATCH);
 
-        assertThat(plan.steps().filter(step -> step.host().equals("w-1")).map(step -> step.name() + " " + step.inputs().getOrDefault("UPDATES", "")))
-                .containsSubsequence("DrainNode ", "InstallUpdates openssl=3.0.18-1 containerd.io=2.2.1", "UncordonNode ");
-        assertThat(plan.warnings()).anyMatch(warning -> warning.contains("containerd 2.3.1 is available") && warning.contains("set packageSources.containerd.version to \"2.3\""));
+        assertThat(plan.steps()
+                        .filter(step -> step.host().equals("w-1"))
+                        .map(step -> step.name() + " " + step.inputs().getOrDefault("UPDATES", "")))
+                .containsSubsequence(
+                        "DrainNode ", "InstallUpdates openssl=3.0.18-1 containerd.io=2.2.1", "UncordonNode ");
+        assertThat(plan.warnings())
+                .anyMatch(warning -> warning.contains("containerd 2.3.1 is available")
+                        && warning.contains("set packageSources.containerd.version to \"2.3\""));
         harness.runAll(cluster, plan);
         assertThat(installs(RunKind.APPLY, with("2.2.1"))).isEmpty();
     }
@@ -70,8 +78,11 @@ class ContainerdOnSimulatedHostsTest {
         var pinned = harness.plan(RunKind.PATCH, with("2.3.0"), PATCH);
 
         assertThat(updates(pinned)).containsOnly("openssl=3.0.18-1");
-        assertThat(pinned.warnings()).anyMatch(warning -> warning.contains("containerd 2.3.1 is available") && warning.contains("pins 2.3.0"));
-        assertThat(updates(harness.plan(RunKind.PATCH, with("2.3"), PATCH))).containsOnly("openssl=3.0.18-1 containerd.io=2.3.1");
+        assertThat(pinned.warnings())
+                .anyMatch(
+                        warning -> warning.contains("containerd 2.3.1 is available") && warning.contains("pins 2.3.0"));
+        assertThat(updates(harness.plan(RunKind.PATCH, with("2.3"), PATCH)))
+                .containsOnly("openssl=3.0.18-1 containerd.io=2.3.1");
         assertThat(updates(harness.plan(RunKind.PATCH, with("2.2"), PATCH)))
                 .as("an upgrade that patches would undo the change of the line")
                 .containsOnly("openssl=3.0.18-1");
@@ -83,8 +94,11 @@ class ContainerdOnSimulatedHostsTest {
 
     private KubeOneCluster with(String version) {
         var sources = cluster.packageSources();
-        var containerd = new PackageSources.ContainerdPackages(sources.containerd().repositoryURL(), version);
-        return cluster.toBuilder().packageSources(new PackageSources(sources.kubernetes(), containerd, sources.cniPlugins())).build();
+        var containerd =
+                new PackageSources.ContainerdPackages(sources.containerd().repositoryURL(), version);
+        return cluster.toBuilder()
+                .packageSources(new PackageSources(sources.kubernetes(), containerd, sources.cniPlugins()))
+                .build();
     }
 
     private List<String> installs(RunKind kind, KubeOneCluster manifest) {
@@ -97,6 +111,9 @@ class ContainerdOnSimulatedHostsTest {
     }
 
     private static List<String> updates(Plan plan) {
-        return plan.steps().filter(step -> step.name().equals("InstallUpdates")).map(step -> step.inputs().get("UPDATES")).toList();
+        return plan.steps()
+                .filter(step -> step.name().equals("InstallUpdates"))
+                .map(step -> step.inputs().get("UPDATES"))
+                .toList();
     }
 }

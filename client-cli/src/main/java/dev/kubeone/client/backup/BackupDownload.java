@@ -64,7 +64,14 @@ public final class BackupDownload {
 
     /** Saves the encrypted archive of a full backup, or the plain file of a bare snapshot that the user has named. */
     public BackupAnswer backup(Backup backup, Target file) {
-        var request = new BackupRequest(Action.DOWNLOAD, backup.cluster(), backup.name(), null, List.of(transit.recipient()), "", !backup.full());
+        var request = new BackupRequest(
+                Action.DOWNLOAD,
+                backup.cluster(),
+                backup.name(),
+                null,
+                List.of(transit.recipient()),
+                "",
+                !backup.full());
         return save(request, file, !backup.full());
     }
 

@@ -31,7 +31,8 @@ public record BackupImport(Server server, ConsoleContext around) {
                 backup.name(),
                 null,
                 archive.ownRecipients(),
-                Sealer.seal(workerKey, archive.fileKey(), BackupRequest.FILE_KEY), false);
+                Sealer.seal(workerKey, archive.fileKey(), BackupRequest.FILE_KEY),
+                false);
         return new BackupRequests(server).upload(request, archive::copyTo);
     }
 }

@@ -110,7 +110,7 @@ final class BackupCommand implements Runnable {
             description = {
                 "Save a backup's encrypted archive on this machine.",
                 "latest selects the newest archive. A bare snapshot is saved only by its name, and unencrypted. "
- + "Requires the admin role."
+                        + "Requires the admin role."
             },
             footer = {"", "Example:", "  kubeone-client backup download latest prod.tar.age --cluster prod"})
     int download(

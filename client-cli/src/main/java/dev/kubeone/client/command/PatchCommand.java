@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
         description = {
             "Install operating system updates, and reboot the hosts that need it.",
             "The plan lists the packages, and only those are installed. containerd gets its newest patch version, "
- + "and Kubernetes is not changed. "
+                    + "and Kubernetes is not changed. "
                     + "Control planes are drained one at a time, and workers in batches."
         },
         footer = {

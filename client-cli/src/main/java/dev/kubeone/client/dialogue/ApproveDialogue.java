@@ -1,7 +1,6 @@
 package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.console.Question;
-import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.run.TemporalRun;
 import dev.kubeone.client.server.Server;
@@ -12,7 +11,6 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.ApproveRequest;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.run.RunStatus;
-import dev.kubeone.workflows.contract.Names;
 import java.util.List;
 
 /** Approves a pending plan, either by its hash or after showing it and prompting for confirmation. */

@@ -113,7 +113,8 @@ public final class BackupDialogue {
                     FailureKind.USAGE,
                     "download the backup",
                     cluster,
-                    name + " is a bare snapshot and is saved unencrypted, but " + file + " is the name of an encrypted file",
+                    name + " is a bare snapshot and is saved unencrypted, but " + file
+                            + " is the name of an encrypted file",
                     "name a full backup, or a file such as " + cluster + ".db");
         }
         var named = file.isEmpty()

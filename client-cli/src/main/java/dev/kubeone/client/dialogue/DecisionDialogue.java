@@ -1,11 +1,9 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.messages.LimitRequest;
-import dev.kubeone.workflows.contract.Names;
 import java.util.List;
 
 /** Sends an operator's decision to the active run of a cluster. */
@@ -19,8 +17,7 @@ public final class DecisionDialogue {
     /** @param limit how many workers of each group may be unavailable at once, such as "2" or "25%" */
     public int setMaxUnavailable(String cluster, String limit, String reason, Server server) {
         var runs = new Runs(server);
-        var answer = runs
-                .decisions(runs.find(cluster, ""))
+        var answer = runs.decisions(runs.find(cluster, ""))
                 .setMaxUnavailable(new LimitRequest(limit, screen.around().who(), reason));
         screen.answer(answer, List.of(cluster + ": " + answer.message()));
         return 0;
@@ -33,9 +30,7 @@ public final class DecisionDialogue {
     public int run(String verb, String cluster, String stepId, String reason, Server server) {
         var request = new DecisionRequest(stepId, screen.around().who(), reason);
         var runs = new Runs(server);
-        var answer = runs
-                .decisions(runs.find(cluster, ""))
-                .decide(verb, request);
+        var answer = runs.decisions(runs.find(cluster, "")).decide(verb, request);
         screen.answer(answer, List.of(cluster + ": " + answer.message()));
         return 0;
     }

@@ -2,14 +2,12 @@ package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.run.RunCatalogue;
 import dev.kubeone.client.run.RunDescription;
-import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.HistoryText;
 import dev.kubeone.client.text.Retry;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.run.RunStatus;
-import dev.kubeone.workflows.contract.Names;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

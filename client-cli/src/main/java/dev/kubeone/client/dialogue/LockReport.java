@@ -1,7 +1,6 @@
 package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.run.RunDescription;
-import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Server;

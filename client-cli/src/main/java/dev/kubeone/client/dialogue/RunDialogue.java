@@ -113,8 +113,7 @@ public final class RunDialogue {
             return runs.start(kind, request);
         } catch (ClusterHeldException held) {
             var takeover = new Takeover(screen, server, runs, approved);
-            if (!kind.removesCluster()
-                    || !takeover.take(request.manifest().name())) {
+            if (!kind.removesCluster() || !takeover.take(request.manifest().name())) {
                 throw held;
             }
             return runs.start(kind, request);

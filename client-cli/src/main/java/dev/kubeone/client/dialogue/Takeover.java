@@ -1,7 +1,6 @@
 package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.console.Question;
-import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.messages.DecisionRequest;

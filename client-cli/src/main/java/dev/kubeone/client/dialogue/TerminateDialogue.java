@@ -1,12 +1,10 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.workflows.contract.Names;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 

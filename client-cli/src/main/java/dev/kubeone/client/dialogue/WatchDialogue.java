@@ -1,11 +1,9 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.NextActions;
 import dev.kubeone.client.watch.Detach;
-import dev.kubeone.workflows.contract.Names;
 
 /** Watches the latest run of a cluster. */
 public final class WatchDialogue {

@@ -82,7 +82,8 @@ public final class Rollout {
     /** @throws OperatorException of kind USAGE if the fleet has no rollout */
     public static Rollout latest(Server server, String fleet) {
         try {
-            var latest = server.client().newUntypedWorkflowStub(Names.rollout(fleet)).describe();
+            var latest =
+                    server.client().newUntypedWorkflowStub(Names.rollout(fleet)).describe();
             server.requireSameHosts("rollout", fleet, latest.getTaskQueue());
             return new Rollout(server, fleet, latest.getExecution());
         } catch (WorkflowNotFoundException none) {

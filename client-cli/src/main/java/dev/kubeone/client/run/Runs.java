@@ -1,6 +1,5 @@
 package dev.kubeone.client.run;
 
-import io.temporal.client.WorkflowExecutionMetadata;
 import static io.temporal.api.enums.v1.WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_FAIL;
 import static io.temporal.api.enums.v1.WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE;
 
@@ -16,6 +15,7 @@ import dev.kubeone.workflows.contract.RunSummary;
 import dev.kubeone.workflows.lock.RunExclusion;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
+import io.temporal.client.WorkflowExecutionMetadata;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
@@ -149,7 +149,9 @@ public final class Runs {
 
     /** Returns the site of the cluster's latest run, or "" if it has no site or no run. */
     public String siteOf(String cluster) {
-        return describeLatest(cluster).map(run -> Names.siteOf(run.getTaskQueue())).orElse("");
+        return describeLatest(cluster)
+                .map(run -> Names.siteOf(run.getTaskQueue()))
+                .orElse("");
     }
 
     public Decisions decisions(RunReference reference) {

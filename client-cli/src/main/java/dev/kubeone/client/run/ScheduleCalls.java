@@ -4,7 +4,6 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.schedules.StoredSchedule;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -71,7 +71,8 @@ public final class Schedules {
     public List<StoredSchedule> needingSignature(String cluster) {
         return calls.of(
                 cluster,
-                () -> (cluster.isEmpty() ? all() : store.find(cluster).map(calls::ofThisQueue).stream()).filter(schedule -> schedule.request().isPresent())
+                () -> (cluster.isEmpty() ? all() : store.find(cluster).map(calls::ofThisQueue).stream())
+                        .filter(schedule -> schedule.request().isPresent())
                         .filter(views::needsSignature)
                         .toList());
     }

@@ -2,7 +2,6 @@ package dev.kubeone.client.support;
 
 import dev.kubeone.client.run.EtcdRequests;
 import dev.kubeone.client.run.RunCatalogue;
-import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.run.TemporalRun;
 import dev.kubeone.client.run.WorkerRequest;
@@ -21,7 +20,6 @@ import dev.kubeone.model.support.SupportAnswer;
 import dev.kubeone.model.support.SupportFiles;
 import dev.kubeone.model.support.SupportRequest;
 import dev.kubeone.sealing.RecipientKey;
-import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.grpc.StatusRuntimeException;
 import io.temporal.client.WorkflowException;

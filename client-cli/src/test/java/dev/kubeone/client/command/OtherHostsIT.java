@@ -93,7 +93,8 @@ final class OtherHostsIT {
             fleet cancel shops
             """.lines().toList();
 
-    private static final ScheduleTimes TIMES = new ScheduleTimes(ScheduleTimes.Rhythm.every("300d", Duration.ofDays(300)), null, null);
+    private static final ScheduleTimes TIMES =
+            new ScheduleTimes(ScheduleTimes.Rhythm.every("300d", Duration.ofDays(300)), null, null);
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
@@ -120,17 +121,25 @@ final class OtherHostsIT {
         try (var server = LocalMode.of(around(theirs)).open(Purpose.LOOK)) {
             create(server);
             var lists = List.of("list", "schedule list");
-            Awaitility.await("the server to list the run and the schedule").atMost(Duration.ofMinutes(1))
-                    .until(() -> lists.stream().allMatch(list -> run(theirs, list).matches("(?s)0 .*(prod|nightly).*")));
+            Awaitility.await("the server to list the run and the schedule")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() ->
+                            lists.stream().allMatch(list -> run(theirs, list).matches("(?s)0 .*(prod|nightly).*")));
 
             SoftAssertions.assertSoftly(softly -> {
-                BY_NAME.forEach(line -> softly.assertThat(run(ours, line)).as(line).startsWith("2 ").contains("set KUBEONE_HOSTS=" + theirs));
+                BY_NAME.forEach(line -> softly.assertThat(run(ours, line))
+                        .as(line)
+                        .startsWith("2 ")
+                        .contains("set KUBEONE_HOSTS=" + theirs));
                 Stream.of("list", "status", "schedule list", "sign -y")
-                        .forEach(line -> softly.assertThat(run(ours, line)).as(line).startsWith("0 No "));
+                        .forEach(line ->
+                                softly.assertThat(run(ours, line)).as(line).startsWith("0 No "));
             });
 
             assertThat(new Runs(server).atWork("prod")).isPresent();
-            assertThat(run(theirs, "schedule describe nightly")).contains("firings: 0 started").doesNotContain("paused");
+            assertThat(run(theirs, "schedule describe nightly"))
+                    .contains("firings: 0 started")
+                    .doesNotContain("paused");
             assertThat(run(theirs, "backup schedule describe nightly")).startsWith("0 ");
         } finally {
             LocalMode.of(around(theirs)).stop();
@@ -142,8 +151,12 @@ final class OtherHostsIT {
         var nightly = request("nightly.yaml");
         new Schedules(server).create(nightly, TIMES, Instant.now());
         new BackupSchedules(server).set(new ScheduledBackup(nightly.manifest(), 1, 0, false), TIMES);
-        var rollout = WorkflowOptions.newBuilder().setWorkflowId(Names.rollout("shops")).setTaskQueue(server.taskQueue());
-        server.client().newUntypedWorkflowStub("WorkerKeyWorkflow", rollout.build()).start();
+        var rollout = WorkflowOptions.newBuilder()
+                .setWorkflowId(Names.rollout("shops"))
+                .setTaskQueue(server.taskQueue());
+        server.client()
+                .newUntypedWorkflowStub("WorkerKeyWorkflow", rollout.build())
+                .start();
     }
 
     private RunRequest request(String file) {
@@ -154,7 +167,8 @@ final class OtherHostsIT {
     private static Stream<String> takingAName(CommandLine command) {
         var spec = command.getCommandSpec();
         var named = spec.findOption("--cluster") != null
-                || spec.positionalParameters().stream().anyMatch(each -> each.paramLabel().matches("CLUSTER|FLEET"));
+                || spec.positionalParameters().stream()
+                        .anyMatch(each -> each.paramLabel().matches("CLUSTER|FLEET"));
         return Stream.concat(
                 named ? Stream.of(spec.qualifiedName().replaceFirst("\\S+ ", "")) : Stream.empty(),
                 command.getSubcommands().values().stream().flatMap(OtherHostsIT::takingAName));
@@ -164,7 +178,10 @@ final class OtherHostsIT {
     private String run(String hosts, String line) {
         output.reset();
         var around = around(hosts);
-        var code = Program.run(line.split(" "), around, (flags, purpose) -> LocalMode.of(around).open(Purpose.LOOK));
+        var code = Program.run(
+                line.split(" "),
+                around,
+                (flags, purpose) -> LocalMode.of(around).open(Purpose.LOOK));
         return code + " " + output.toString(UTF_8);
     }
 
@@ -176,6 +193,14 @@ final class OtherHostsIT {
                 "PATH", DevServer.program().getParent().toString(),
                 "HOSTNAME", "desk");
         var stream = new PrintStream(output, true, UTF_8);
-        return new ConsoleContext(stream, stream, new BufferedReader(new StringReader("")), false, false, environment, folder, Clock.systemUTC());
+        return new ConsoleContext(
+                stream,
+                stream,
+                new BufferedReader(new StringReader("")),
+                false,
+                false,
+                environment,
+                folder,
+                Clock.systemUTC());
     }
 }

@@ -1,8 +1,5 @@
 package dev.kubeone.client.command;
 
-import java.util.List;
-import dev.kubeone.workflows.contract.Names;
-import io.temporal.client.WorkflowOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
@@ -10,6 +7,9 @@ import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.run.TemporalRun;
 import dev.kubeone.model.run.RunState;
+import dev.kubeone.workflows.contract.Names;
+import io.temporal.client.WorkflowOptions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests what a reset destroys and which runs it terminates. */
@@ -69,8 +69,12 @@ final class StartResetTest extends CommandCase {
 
     @Test
     void aRunForTheOtherKindOfHostsIsNotTakenOver() {
-        var options = WorkflowOptions.newBuilder().setWorkflowId(Names.clusterWorkflow("prod")).setTaskQueue(Names.SIMULATED_TASK_QUEUE);
-        temporal.getWorkflowClient().newUntypedWorkflowStub("InstallWorkflow", options.build()).start();
+        var options = WorkflowOptions.newBuilder()
+                .setWorkflowId(Names.clusterWorkflow("prod"))
+                .setTaskQueue(Names.SIMULATED_TASK_QUEUE);
+        temporal.getWorkflowClient()
+                .newUntypedWorkflowStub("InstallWorkflow", options.build())
+                .start();
 
         for (var command : List.of("start-reset", "apply")) {
             forget();

@@ -40,7 +40,9 @@ final class PackageSourcesFields {
                     "repositoryURL", TextCheck.URL, "Base URL of the vendor's repositories, as in `<base>/debian/`.")
             .or("https://download.docker.com/linux");
     static final Field<String> CONTAINERD_VERSION = text(
-                    "version", TextCheck.PACKAGE_VERSION, "Release line to install, within which `patch` updates, or an exact version, which it keeps.")
+                    "version",
+                    TextCheck.PACKAGE_VERSION,
+                    "Release line to install, within which `patch` updates, or an exact version, which it keeps.")
             .orDerived("the line that the nodes run; for a new cluster, the catalog's")
             .like("\"2.3\"");
     static final Shape<ContainerdPackages> CONTAINERD = Kinds.shape(

@@ -1,12 +1,12 @@
 package dev.kubeone.steps.losses;
 
-import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Loss;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.steps.step.ImageVersions;
 import java.util.List;
 import java.util.Optional;
@@ -78,8 +78,8 @@ public final class NewerComponents implements Guard {
                 .filter(host -> host.member()
                         && host.supported()
                         && host.family().packages().isPresent())
-                .filter(host ->
-                        ImageVersions.isNewer(":" + host.facts().software().containerd(), ":" + ContainerdVersion.wanted(view, host)))
+                .filter(host -> ImageVersions.isNewer(
+                        ":" + host.facts().software().containerd(), ":" + ContainerdVersion.wanted(view, host)))
                 .findFirst()
                 .map(host -> new Problem(
                         "containerd on " + host.name() + " would be downgraded from "

@@ -1,6 +1,5 @@
 package dev.kubeone.steps.runtime;
 
-import dev.kubeone.steps.step.ImageVersions;
 import static dev.kubeone.steps.packages.PackagesCheck.PACKAGES;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -10,6 +9,7 @@ import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.ImageVersions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -31,9 +31,7 @@ public final class ContainerdVersion {
         }
         var version = view.manifest().packageSources().containerd().version();
         return version.isEmpty()
-                ? lineOfNode(view, host.facts())
-                        .or(() -> commonLine(view))
-                        .orElseGet(ContainerdVersion::ofNewClusters)
+                ? lineOfNode(view, host.facts()).or(() -> commonLine(view)).orElseGet(ContainerdVersion::ofNewClusters)
                 : version;
     }
 
@@ -64,8 +62,13 @@ public final class ContainerdVersion {
 
     /** The vendor's repository may lack the line of a containerd that has another origin. */
     private static Optional<String> lineOfNode(ClusterView view, HostFacts host) {
-        var packaged = view.catalog().familyOf(host.os().id()).flatMap(OsFamily::packages).isPresent();
-        return packaged && host.cluster().kubeletConf() && PACKAGES.of(host).conflicts().isEmpty()
+        var packaged = view.catalog()
+                .familyOf(host.os().id())
+                .flatMap(OsFamily::packages)
+                .isPresent();
+        return packaged
+                        && host.cluster().kubeletConf()
+                        && PACKAGES.of(host).conflicts().isEmpty()
                 ? line(host.software().containerd())
                 : Optional.empty();
     }

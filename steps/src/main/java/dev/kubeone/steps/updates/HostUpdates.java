@@ -1,12 +1,12 @@
 package dev.kubeone.steps.updates;
 
-import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.runtime.ContainerdVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param omitted the versions of containerd that are newer than the one that a host will have, the newest last
  * @param unknown why those of a host could not be listed
  */
-public record HostUpdates(Map<String, List<Update>> available, Map<String, List<String>> omitted, Map<String, Problem> unknown) {
+public record HostUpdates(
+        Map<String, List<Update>> available, Map<String, List<String>> omitted, Map<String, Problem> unknown) {
     public static final HostUpdates NONE = new HostUpdates(Map.of(), Map.of(), Map.of());
 
     public HostUpdates {

@@ -38,7 +38,13 @@ public final class InstallUpdates implements HostStep<InstallUpdates.Inputs>, Sc
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).knowing("updates").with("updates/planned.sh", "updates/reboot-required.sh", "updates/boot-files.sh", "runtime/version.sh");
+        return Script.of(getClass())
+                .knowing("updates")
+                .with(
+                        "updates/planned.sh",
+                        "updates/reboot-required.sh",
+                        "updates/boot-files.sh",
+                        "runtime/version.sh");
     }
 
     @Override

@@ -62,7 +62,8 @@ public final class RebootHost implements RequestedStep<RebootHost.Inputs>, Scrip
     public Script script(String variant) {
         return UpdatesCheck.withRebootReasons(Script.of(getClass()))
                 .with(
-                        "updates/boot.sh", "updates/boot-files.sh",
+                        "updates/boot.sh",
+                        "updates/boot-files.sh",
                         "etcd/etcd.sh",
                         "etcd/leadership.sh",
                         "kubelet/respawn.sh",

@@ -1,15 +1,14 @@
 package dev.kubeone.steps.updates;
 
-import java.util.regex.Matcher;
-import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
+import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Parallel;
 import dev.kubeone.steps.step.ScriptReport;
@@ -19,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Queries the package managers of hosts for available updates. */
@@ -35,7 +35,8 @@ public record UpdatesReader(Hosts hosts) {
 
     private static final String WHAT = "list the updates";
 
-    private record Listing(String host, List<HostUpdates.Update> updates, List<String> omitted, Optional<Problem> problem) {}
+    private record Listing(
+            String host, List<HostUpdates.Update> updates, List<String> omitted, Optional<Problem> problem) {}
 
     /** Omits hosts that guards report, and those without a package manager. */
     public HostUpdates read(ClusterView view, List<HostView> selected, boolean securityOnly) {
@@ -63,7 +64,10 @@ public record UpdatesReader(Hosts hosts) {
     private Listing list(ClusterView view, HostView host, boolean securityOnly) {
         var line = ContainerdVersion.lineToPatch(view, host).orElse("");
         var command = new Command(
-                "list-updates", SCRIPT.text(), Map.of("SECURITY_ONLY", String.valueOf(securityOnly), "CONTAINERD_LINE", line), LIMIT);
+                "list-updates",
+                SCRIPT.text(),
+                Map.of("SECURITY_ONLY", String.valueOf(securityOnly), "CONTAINERD_LINE", line),
+                LIMIT);
         try {
             var result = hosts.session(HostAddresses.of(host.config())).run(command);
             if (result.succeeded()) {

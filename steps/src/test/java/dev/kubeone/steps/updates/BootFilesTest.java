@@ -52,7 +52,8 @@ class BootFilesTest {
             host.file(file.replaceFirst("[=!]$", ""), file.endsWith("=") ? "" : content);
         }
         // systemctl refuses, so that the script ends.
-        return host.output("""
+        return host.output(
+                """
                 uname() { echo 6.9; }
                 timeout() { grep -q initrd "$3"; }
                 systemctl() { echo "systemctl $*"; return 1; }

@@ -1,6 +1,5 @@
 package dev.kubeone.steps.operation.patch;
 
-import dev.kubeone.steps.updates.HostUpdates;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
@@ -17,6 +16,7 @@ import dev.kubeone.steps.sequence.LeavingHosts;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.updates.CheckBoot;
 import dev.kubeone.steps.updates.FetchUpdates;
+import dev.kubeone.steps.updates.HostUpdates;
 import dev.kubeone.steps.updates.InstallUpdates;
 import dev.kubeone.steps.updates.RebootHost;
 import dev.kubeone.steps.updates.UpdatesCheck;
@@ -163,14 +163,16 @@ public record Maintenance(ClusterView view, RunKind kind, String request, boolea
                 .forEach(program ->
                         hostsBy.computeIfAbsent(program, any -> new TreeSet<>()).add(host.name())));
         var notes = new ArrayList<String>();
-        hostsBy.forEach((program, hosts) -> notes.add(program + " also reboots " + named(hosts) + " without checking etcd or this run; turn that off first"));
+        hostsBy.forEach((program, hosts) -> notes.add(
+                program + " also reboots " + named(hosts) + " without checking etcd or this run; turn that off first"));
         if (!open().isEmpty() && view.facts().api().components().contains("unattended-upgrades")) {
             notes.add("the unattended-upgrades addon also installs updates, without a drain");
         }
         var omitted = new TreeMap<String, Set<String>>();
         open().forEach(host -> HostUpdates.of(view)
                 .omittedContainerd(view, host)
-                .ifPresent(why -> omitted.computeIfAbsent(why, any -> new TreeSet<>()).add(host.name())));
+                .ifPresent(why ->
+                        omitted.computeIfAbsent(why, any -> new TreeSet<>()).add(host.name())));
         omitted.forEach((why, hosts) -> notes.add("on " + named(hosts) + ", " + why));
         return notes;
     }

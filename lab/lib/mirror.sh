@@ -36,7 +36,7 @@ mirror=$cache
 {
   cni_version=v1.9.1
   # The line that released builds install, and two patch versions of the catalog's line.
-  containerd_versions=(v2.2.9 v2.3.8 v2.3.9)
+  containerd_versions=(v2.2.9 v2.3.7 v2.3.8)
   runc_version=v1.3.6
   coredns_source=v1.14.3
   metrics_server_version=v0.9.0

@@ -135,22 +135,22 @@ class HostUpdatesE2E {
         try (var product = new InProcess("updates", directory)) {
             installContainerd(product, "2.2.9", 1);
             assertThat(runningContainerd(host)).isEqualTo("v2.2.9");
-            assertThat(containerdUpdates(host, "2.2")).containsExactly("omitted 2.3.8-1", "omitted 2.3.9-1");
+            assertThat(containerdUpdates(host, "2.2")).containsExactly("omitted 2.3.7-1", "omitted 2.3.8-1");
             installContainerd(product, "2.3", 2);
-            assertThat(runningContainerd(host)).isEqualTo("v2.3.9");
-            installContainerd(product, "2.3.8", 3);
             assertThat(runningContainerd(host)).isEqualTo("v2.3.8");
+            installContainerd(product, "2.3.7", 3);
+            assertThat(runningContainerd(host)).isEqualTo("v2.3.7");
         }
-        assertThat(containerdUpdates(host, "")).containsExactly("omitted 2.3.9-1");
-        assertThat(containerdUpdates(host, "2.3")).containsExactly("update " + name + " 2.3.8-1 2.3.9-1");
+        assertThat(containerdUpdates(host, "")).containsExactly("omitted 2.3.8-1");
+        assertThat(containerdUpdates(host, "2.3")).containsExactly("update " + name + " 2.3.7-1 2.3.8-1");
 
-        var planned = name + "=2.3.9-1";
+        var planned = name + "=2.3.8-1";
         run(host, new FetchUpdates().script(""), "UPDATES=" + planned).mustSucceed();
-        assertThat(hosts.onHost(host, "containerd --version; " + holds)).contains("v2.3.8", "containerd.io");
+        assertThat(hosts.onHost(host, "containerd --version; " + holds)).contains("v2.3.7", "containerd.io");
         install(host, planned).mustSucceed();
 
-        assertThat(runningContainerd(host)).isEqualTo("v2.3.9");
-        assertThat(hosts.onHost(host, holds)).contains("containerd.io").doesNotContain("2.3.8");
+        assertThat(runningContainerd(host)).isEqualTo("v2.3.8");
+        assertThat(hosts.onHost(host, holds)).contains("containerd.io").doesNotContain("2.3.7");
         assertThat(containerdUpdates(host, "2.3")).isEmpty();
         assertThat(install(host, planned).mustSucceed().output()).doesNotContain("kubeone: changed");
     }

@@ -43,12 +43,12 @@ class PatchUpgradeE2E {
         try (var cluster = new LabCluster(1, 1, Map.of())) {
             var hosts = cluster.hosts();
             var manifest = hosts.manifest("patch");
-            var pinned = cluster.write("patch", manifest + "packageSources: {containerd: {version: 2.3.8}}\n");
+            var pinned = cluster.write("patch", manifest + "packageSources: {containerd: {version: 2.3.7}}\n");
             cluster.install(pinned).mustSucceed();
             assertThat(cluster.client("patch", "-y", "-m", pinned.toString())
                             .mustSucceed()
                             .output())
-                    .contains("containerd 2.3.9 is available", "Nothing to do");
+                    .contains("containerd 2.3.8 is available", "Nothing to do");
 
             var unpinned = cluster.write("patch", manifest).toString();
             assertThat(cluster.client("patch", "-y", "-m", unpinned)
@@ -56,7 +56,7 @@ class PatchUpgradeE2E {
                             .output())
                     .containsSubsequence(
                             hosts.worker(1) + " drain the node: done",
-                            "containerd.io 2.3.9-1",
+                            "containerd.io 2.3.8-1",
                             hosts.worker(1) + " uncordon the node: done");
 
             var nodes =
@@ -65,7 +65,7 @@ class PatchUpgradeE2E {
                     .atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(
                                     hosts.onHost(hosts.controlPlane(1), nodes).lines())
-                            .containsExactly("Ready containerd://2.3.9", "Ready containerd://2.3.9"));
+                            .containsExactly("Ready containerd://2.3.8", "Ready containerd://2.3.8"));
             cluster.client("drift", "-m", unpinned).mustSucceed();
         }
     }

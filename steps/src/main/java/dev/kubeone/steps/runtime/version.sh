@@ -3,7 +3,7 @@
 # Inputs:  none
 # Effect:  none by itself
 
-# package_pattern <version>: prints the pattern of the packages of a line (2.3), a version (2.3.9) or a revision (2.3.9-1)
+# package_pattern <version>: prints the pattern of the packages of a line (2.3), a version (2.3.8) or a revision (2.3.8-1)
 package_pattern() {
   case $1 in
     *-*) echo "$1*" ;;

@@ -25,6 +25,7 @@ done <<<"$newer"
 if [[ -n $containerd ]]; then updates+=$'\n'$(resolve_updates "$containerd") || exit 1; fi
 
 while read -r name installed version; do
+  if [[ $name == containerd.io && $installed == unfinished ]]; then containerd=$name=$version; fi
   if [[ " ${kept[*]} " == *" ${name%:*} "* && $name=$version != "$containerd" ]]; then
     fail "an update also needs $name $version, which only an upgrade may change" "hold the package that depends on it"
   fi

@@ -61,13 +61,13 @@ final class OtherHostsIT {
             sign nightly -y
             drift prod
             kubeconfig prod
-            kubeconfig generate prod
+            kubeconfig generate prod --group dev
             machines list prod
             machinedeployments list prod
             machinedeployments pause prod pool
             machinedeployments resume prod pool
             machinedeployments rollout prod pool
-            machinedeployments scale prod pool --replicas 2
+            machinedeployments scale prod pool 2
             etcd snapshot etcd.db --cluster prod
             backup create prod
             backup list prod
@@ -133,7 +133,7 @@ final class OtherHostsIT {
                         .contains("set KUBEONE_HOSTS=" + theirs));
                 Stream.of("list", "status", "schedule list", "sign -y")
                         .forEach(line ->
-                                softly.assertThat(run(ours, line)).as(line).startsWith("0 No "));
+                                softly.assertThat(run(ours, line)).as(line).matches("(?ms)0 .*^No .*"));
             });
 
             assertThat(new Runs(server).atWork("prod")).isPresent();

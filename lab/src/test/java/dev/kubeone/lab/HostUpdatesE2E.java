@@ -158,38 +158,39 @@ class HostUpdatesE2E {
     @Test
     void aptRebootsNoKernelWithoutItsInitramfs() {
         var host = startWithKernel("bookworm", "initrd.img-$(uname -r)");
-        UpdateSource.on(hosts, host).offer("updates", "linux-image-99", 1, "", BUILDS.formatted("initrd.img-99"));
+        UpdateSource.on(hosts, host).offer("updates", "linux-image-99", 1, "", BUILDS.formatted("initrd.img-99.0"));
         hosts.onHost(host, """
                 cd /srv/updates; dpkg-deb -R linux-image-99_1.deb /tmp/kernel
-                mkdir /tmp/kernel/boot; echo kernel >/tmp/kernel/boot/vmlinuz-99
+                mkdir /tmp/kernel/boot; echo kernel >/tmp/kernel/boot/vmlinuz-99.0
                 dpkg-deb -b /tmp/kernel linux-image-99_1.deb; apt-ftparchive packages . >Packages; apt-get -qq update
                 """);
 
-        assertBootFilesAreRequired(host, "linux-image-99=1", "/boot/initrd.img-99");
+        assertBootFilesAreRequired(host, "linux-image-99=1", "/boot/initrd.img-99.0");
     }
 
     @Test
     void dnfRebootsNoKernelWithoutItsInitramfs(@TempDir Path directory) {
         var host = startWithKernel("dnf", "initramfs-$(uname -r).img");
         rpm(directory, "base", "kernel-core", 1, "", "");
-        rpm(directory, "updates", "kernel-core", 2, "", "%posttrans\nkernel-install add 99 /lib/modules/99/vmlinuz");
+        var script = "%posttrans\nkernel-install add 99.0 /lib/modules/99.0/vmlinuz";
+        rpm(directory, "updates", "kernel-core", 2, "", script);
         publish(directory, host);
         // The plugin stands for those of GRUB and dracut.
         hosts.onHost(host, """
                 rpm -i --nodeps /srv/base/noarch/*.rpm
                 printf '[updates]\\nname=updates\\nbaseurl=file:///srv/updates\\ngpgcheck=0\\n' >/etc/yum.repos.d/updates.repo
-                mkdir -p /lib/modules/99 /etc/kernel/install.d; echo kernel >/lib/modules/99/vmlinuz
+                mkdir -p /lib/modules/99.0 /etc/kernel/install.d; echo kernel >/lib/modules/99.0/vmlinuz
                 printf '%%s\\n' '#!/bin/sh -e' 'cp "$4" /boot/vmlinuz-$2' '%s' >/etc/kernel/install.d/20-lab.install
                 chmod +x /etc/kernel/install.d/20-lab.install
-                """.formatted(BUILDS.formatted("initramfs-99.img")));
+                """.formatted(BUILDS.formatted("initramfs-99.0.img")));
 
-        assertBootFilesAreRequired(host, "kernel-core.noarch=2-1", "/boot/initramfs-99.img");
+        assertBootFilesAreRequired(host, "kernel-core.noarch=2-1", "/boot/initramfs-99.0.img");
     }
 
     private static void assertBootFilesAreRequired(String host, String planned, String initramfs) {
         assertThat(failure(install(host, planned))).contains("the database is locked");
         assertThat(failure(install(host, planned))).as("a retry").contains("the database is locked");
-        assertThat(failure(reboot(host))).contains("kernel 99 cannot boot: /boot has no initramfs");
+        assertThat(failure(reboot(host))).contains("kernel 99.0 cannot boot: /boot has no initramfs");
 
         hosts.onHost(host, "touch /var/tmp/fixed");
         install(host, planned).mustSucceed();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.StepKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -28,8 +29,13 @@ final class StepDeltaEncoding {
     /** @param steps the plan's steps, in the same order */
     void shorten(ObjectNode plan, Iterator<PlannedStep> steps) {
         eachStep(plan, step -> {
-            if (steps.next().explainedByDifferences()) {
+            var planned = steps.next();
+            if (planned.explainedByDifferences()) {
                 step.remove("reason");
+            }
+            // Every release derives a missing kind in this way.
+            if (planned.kind() == StepKind.ofOlder(planned.name())) {
+                step.remove("kind");
             }
             var name = step.path(NAME).asText();
             var ofName = first.putIfAbsent(name, step);

@@ -15,6 +15,7 @@ import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,8 +27,8 @@ public final class ConfigureWatchdog implements HostStep<ConfigureWatchdog.Input
 
     private static final String HEADER = "# Written by kubeone. Changes are overwritten.\n";
 
-    /** @param otherServers the URLs of the other API servers, separated by spaces; "" to remove the watchdog */
-    public record Inputs(String otherServers) {}
+    /** @param controlPlanes their addresses, separated by spaces; "" to remove the watchdog */
+    public record Inputs(String controlPlanes) {}
 
     /** The contents of the files, which would make plans too large. */
     public record Files(String watchdogScript, String watchdogService) {}
@@ -39,45 +40,51 @@ public final class ConfigureWatchdog implements HostStep<ConfigureWatchdog.Input
 
     @Override
     public boolean wanted(ClusterView view, HostView host) {
-        return !inputs(view, host).otherServers().isEmpty();
+        return view.manifest().controlPlane().hosts().size() > 1;
     }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        var inputs = inputs(view, host);
-        var files = files(inputs);
-        var differences = Stream.of(
+        var runs = host.controlPlane() && wanted(view, host);
+        var inputs = new Inputs(runs ? addresses(view) : "");
+        var differences = differences(host, files(inputs, host.config()));
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .title(runs ? title() : "remove the API watchdog")
+                        .inputs(inputs)
+                        .planned();
+    }
+
+    private static String addresses(ClusterView view) {
+        return view.manifest().controlPlane().hosts().stream()
+                .map(HostConfig::privateAddress)
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+
+    private static List<Difference> differences(HostView host, Files files) {
+        if (!files.watchdogService().isEmpty() && !host.facts().files().containsKey(UNIT)) {
+            return List.of(Difference.because("api-watchdog is not installed"));
+        }
+        return Stream.of(
                         ManagedFiles.differing(host, SCRIPT, files.watchdogScript()),
                         ManagedFiles.differing(host, UNIT, files.watchdogService()),
                         Optional.of(Difference.because("api-watchdog is not running, or not enabled"))
                                 .filter(any -> WatchdogCheck.WATCHDOG.of(host).stopped()))
                 .flatMap(Optional::stream)
                 .toList();
-        return differences.isEmpty()
-                ? Optional.empty()
-                : Need.of(this, host, differences)
-                        .title(wanted(view, host) ? title() : "remove the API watchdog")
-                        .inputs(inputs)
-                        .planned();
     }
 
-    private static Inputs inputs(ClusterView view, HostView host) {
-        return new Inputs(view.manifest().controlPlane().hosts().stream()
-                .map(HostConfig::privateAddress)
-                .filter(address ->
-                        host.controlPlane() && !address.equals(host.config().privateAddress()))
-                .sorted()
-                .map(address -> "https://" + ComponentArguments.inUrl(address) + ":" + ApiEndpoint.API_SERVER_PORT)
-                .collect(Collectors.joining(" ")));
-    }
-
-    private static Files files(Inputs inputs) {
-        if (inputs.otherServers().isEmpty()) {
+    static Files files(Inputs inputs, HostConfig host) {
+        if (inputs.controlPlanes().isEmpty()) {
             return new Files("", "");
         }
-        return new Files(
-                HEADER + ScriptFiles.text("watchdog/api-watchdog.sh"),
-                HEADER + """
+        var others = Stream.of(inputs.controlPlanes().split(" ", -1))
+                .filter(address -> !address.equals(host.privateAddress()))
+                .map(address -> "https://" + ComponentArguments.inUrl(address) + ":" + ApiEndpoint.API_SERVER_PORT)
+                .collect(Collectors.joining(" "));
+        return new Files(HEADER + ScriptFiles.text("watchdog/api-watchdog.sh"), HEADER + """
                 [Unit]
                 Description=Disconnects the clients of a Kubernetes API server that cannot serve them
                 StartLimitIntervalSec=0
@@ -91,7 +98,7 @@ public final class ConfigureWatchdog implements HostStep<ConfigureWatchdog.Input
 
                 [Install]
                 WantedBy=multi-user.target
-                """.formatted(SCRIPT, inputs.otherServers()));
+                """.formatted(SCRIPT, others));
     }
 
     @Override
@@ -106,6 +113,6 @@ public final class ConfigureWatchdog implements HostStep<ConfigureWatchdog.Input
 
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), files(inputs));
+        return context.runJob(script(""), files(inputs, context.input().target()));
     }
 }

@@ -47,7 +47,10 @@ disconnect() {
   before=$(clients)
   reset=$(clients --kill)
   if [[ -n $reset ]]; then
-    echo "reset $(wc -l <<<"$reset") connections: the API server has not served requests for $((SECONDS - since)) s, and another one is ready"
+    if [[ $logged != "$since" ]]; then
+      echo "the API server has not served requests for $((SECONDS - since)) s, and another one is ready; resetting its connections until it recovers"
+    fi
+    logged=$since
   elif [[ $was_ready == true && -n $before && -n $(comm -12 <(echo "$before") <(clients)) ]]; then
     echo "killing the API server and the controller manager: the API server does not serve requests, and its connections cannot be reset"
     pkill -KILL -f '^([^ ]*/)?kube-(apiserver|controller-manager) .*=/etc/kubernetes/'
@@ -55,7 +58,7 @@ disconnect() {
   fi
 }
 
-since='' was_ready=false
+since='' logged='' was_ready=false
 while sleep 2; do
   state=$(own_state)
   case $state in

@@ -26,8 +26,10 @@ class ConfigureWatchdogTest {
 
         assertThat(steps).extracting(PlannedStep::host).containsExactly("cp-1", "cp-2", "cp-3");
         assertThat(steps).noneMatch(PlannedStep::mayInterrupt);
-        assertThat(steps.get(1).inputs())
-                .containsEntry("OTHER_SERVERS", "https://192.0.2.11:6443 https://192.0.2.13:6443");
+        var inputs = new ConfigureWatchdog.Inputs(steps.get(1).inputs().get("CONTROL_PLANES"));
+        assertThat(ConfigureWatchdog.files(inputs, Example.controlPlane("cp-2", "192.0.2.12"))
+                        .watchdogService())
+                .contains("api-watchdog.sh https://192.0.2.11:6443 https://192.0.2.13:6443\n");
     }
 
     @Test

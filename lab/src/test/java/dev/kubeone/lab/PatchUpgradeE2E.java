@@ -35,16 +35,16 @@ class PatchUpgradeE2E {
                             cluster.hosts().controlPlane(1),
                             "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes --no-headers | awk '{print $2, $5}'");
             assertThat(versions.lines()).containsExactly("Ready v1.34.3", "Ready v1.34.3");
+
+            containerdIsPatchedWhileItsNodeIsDrainedUnlessItIsPinned(cluster);
         }
     }
 
-    @Test
-    void containerdIsPatchedWhileItsNodeIsDrainedUnlessItIsPinned() {
-        try (var cluster = new LabCluster(1, 1, Map.of())) {
-            var hosts = cluster.hosts();
-            var manifest = hosts.manifest("patch");
-            var pinned = cluster.write("patch", manifest + "packageSources: {containerd: {version: 2.3.7}}\n");
-            cluster.install(pinned).mustSucceed();
+    private static void containerdIsPatchedWhileItsNodeIsDrainedUnlessItIsPinned(LabCluster cluster) {
+        var hosts = cluster.hosts();
+        var manifest = hosts.manifest("patch");
+        var pinned = cluster.write("patch", manifest + "packageSources: {containerd: {version: 2.3.7}}\n");
+        cluster.client("apply", "-y", "-m", pinned.toString()).mustSucceed();
             assertThat(cluster.client("patch", "-y", "-m", pinned.toString())
                             .mustSucceed()
                             .output())
@@ -67,6 +67,5 @@ class PatchUpgradeE2E {
                                     hosts.onHost(hosts.controlPlane(1), nodes).lines())
                             .containsExactly("Ready containerd://2.3.8", "Ready containerd://2.3.8"));
             cluster.client("drift", "-m", unpinned).mustSucceed();
-        }
     }
 }

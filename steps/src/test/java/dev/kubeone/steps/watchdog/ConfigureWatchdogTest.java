@@ -6,9 +6,8 @@ import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
-import dev.kubeone.steps.UpgradeExample;
+import dev.kubeone.steps.ObservedCluster;
 import dev.kubeone.steps.check.ScratchHost;
-import dev.kubeone.steps.operation.Planner;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ConfigureWatchdogTest {
     @Test
     void applyAddsItToEachControlPlaneOfARunningClusterWithoutAnInterruption() {
-        var steps = Planner.plan(RunKind.APPLY, UpgradeExample.at("1.34.4").wanted())
+        var steps = new ObservedCluster().plan(RunKind.APPLY)
                 .steps()
                 .filter(step -> step.name().equals("ConfigureWatchdog"))
                 .toList();

@@ -45,27 +45,25 @@ class PatchUpgradeE2E {
         var manifest = hosts.manifest("patch");
         var pinned = cluster.write("patch", manifest + "packageSources: {containerd: {version: 2.3.7}}\n");
         cluster.client("apply", "-y", "-m", pinned.toString()).mustSucceed();
-            assertThat(cluster.client("patch", "-y", "-m", pinned.toString())
-                            .mustSucceed()
-                            .output())
-                    .contains("containerd 2.3.8 is available", "Nothing to do");
+        assertThat(cluster.client("patch", "-y", "-m", pinned.toString())
+                        .mustSucceed()
+                        .output())
+                .contains("containerd 2.3.8 is available", "Nothing to do");
 
-            var unpinned = cluster.write("patch", manifest).toString();
-            assertThat(cluster.client("patch", "-y", "-m", unpinned)
-                            .mustSucceed()
-                            .output())
-                    .containsSubsequence(
-                            hosts.worker(1) + " drain the node: done",
-                            "containerd.io 2.3.8-1",
-                            hosts.worker(1) + " uncordon the node: done");
+        var unpinned = cluster.write("patch", manifest).toString();
+        assertThat(cluster.client("patch", "-y", "-m", unpinned).mustSucceed().output())
+                .containsSubsequence(
+                        hosts.worker(1) + " drain the node: done",
+                        "containerd.io 2.3.8-1",
+                        hosts.worker(1) + " uncordon the node: done");
 
-            var nodes =
-                    "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o wide --no-headers | awk '{print $2, $NF}'";
-            Awaitility.await("the kubelets to report the new containerd")
-                    .atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(
-                                    hosts.onHost(hosts.controlPlane(1), nodes).lines())
-                            .containsExactly("Ready containerd://2.3.8", "Ready containerd://2.3.8"));
-            cluster.client("drift", "-m", unpinned).mustSucceed();
+        var nodes =
+                "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o wide --no-headers | awk '{print $2, $NF}'";
+        Awaitility.await("the kubelets to report the new containerd")
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(
+                                hosts.onHost(hosts.controlPlane(1), nodes).lines())
+                        .containsExactly("Ready containerd://2.3.8", "Ready containerd://2.3.8"));
+        cluster.client("drift", "-m", unpinned).mustSucceed();
     }
 }

@@ -2,7 +2,6 @@
 # Purpose: run the API watchdog on this host, or remove it.
 # Inputs:  WATCHDOG_SCRIPT, WATCHDOG_SERVICE   contents of the files; empty to remove them
 # Effect:  the unit is enabled and runs these files. No connection or component is affected.
-# shellcheck disable=SC2154 # of unit.sh
 
 if [[ -z $WATCHDOG_SERVICE ]]; then
   remove_watchdog
@@ -10,6 +9,7 @@ if [[ -z $WATCHDOG_SERVICE ]]; then
 fi
 
 # Stopping it first means that an interrupted attempt cannot leave the previous version running.
+# shellcheck disable=SC2154 # of unit.sh
 if systemctl is-active --quiet "$watchdog_unit" &&
   ! cmp -s <(cat "$watchdog_script_file" "$watchdog_unit_file") <(printf '%s' "$WATCHDOG_SCRIPT$WATCHDOG_SERVICE"); then
   systemctl stop "$watchdog_unit"

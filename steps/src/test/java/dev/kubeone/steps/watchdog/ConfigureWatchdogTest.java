@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ConfigureWatchdogTest {
     @Test
     void applyAddsItToEachControlPlaneOfARunningClusterWithoutAnInterruption() {
-        var steps = new ObservedCluster().plan(RunKind.APPLY)
+        var steps = new ObservedCluster()
+                .plan(RunKind.APPLY)
                 .steps()
                 .filter(step -> step.name().equals("ConfigureWatchdog"))
                 .toList();

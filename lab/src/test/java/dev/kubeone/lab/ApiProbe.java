@@ -52,6 +52,7 @@ final class ApiProbe implements AutoCloseable {
     private final LabHosts hosts;
     private final AtomicLong lastAnswer = new AtomicLong();
     private final AtomicLong longestGap = new AtomicLong();
+    private final AtomicLong repeated = new AtomicLong();
     private final URI base;
     private final ScheduledFuture<?> ticking;
     private volatile SSLContext tls;
@@ -104,7 +105,12 @@ final class ApiProbe implements AutoCloseable {
         var what = number % 2 == 0 ? "read" : "write";
         String problem;
         try {
-            var status = number % 2 == 0 ? read() : write(number);
+            var status = request(number);
+            // An API server that stops responds so on open connections, and client-go repeats the request.
+            if (status == 503 && base.getScheme().equals("http")) {
+                repeated.incrementAndGet();
+                status = request(number);
+            }
             problem = status < 300 ? "" : "status " + status;
         } catch (IOException e) {
             problem = e.toString();
@@ -117,6 +123,10 @@ final class ApiProbe implements AutoCloseable {
         if (!problem.isEmpty() || took > SLOW_MS) {
             bad.add(new Bad(sentAt, what, took, problem.isEmpty() ? "slow" : problem));
         }
+    }
+
+    private int request(int number) throws IOException {
+        return number % 2 == 0 ? read() : write(number);
     }
 
     private int read() throws IOException {
@@ -183,7 +193,7 @@ final class ApiProbe implements AutoCloseable {
     /** Describes the requests so far, for a test's output. */
     String summary() {
         return failed().size() + " of " + sent + " requests failed, " + (bad.size() - failed().size())
-                + " took over 3 s";
+                + " took over 3 s" + (repeated.get() == 0 ? "" : ", " + repeated + " were repeated after status 503");
     }
 
     int sent() {

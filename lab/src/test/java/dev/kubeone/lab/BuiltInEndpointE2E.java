@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Takes one cluster from a single control plane to a virtual IP, through an upgrade and failures, and to a load balancer. */
+/** Takes one cluster from a single control plane to a virtual IP, through failures and an upgrade, and to a load balancer. */
 @OnLabHosts.HighlyAvailable
 @Chained
 @Tag(Tier.ROTATION)
@@ -89,24 +89,8 @@ class BuiltInEndpointE2E {
         cluster.repair("haproxy stopped");
     }
 
-    @Test
-    @Order(4)
-    void anUpgradeFailsNoRequestOnNewOrLongLivedConnections() {
-        cluster.version("1.34.3");
-        try (var fresh = new ApiProbe(hosts, 5);
-                var client = new LongLivedClient(hosts, ApiProbe.endpoint(hosts));
-                var longLived = client.probe(5)) {
-            cluster.apply().mustSucceed();
-
-            System.out.println("upgrade: " + fresh.summary() + "; over one connection, " + longLived.summary());
-            assertThat(fresh.failed()).isEmpty();
-            assertThat(longLived.failed()).isEmpty();
-        }
-        cluster.assertHealthy();
-    }
-
     @ParameterizedTest
-    @Order(5)
+    @Order(4)
     @EnumSource(names = {"ETCD_STOPPED", "ETCD_HUNG"})
     void aFailureOfTheEtcdLeaderAffectsNoOtherNode(PartialFailure.Fault fault) {
         var failure = new PartialFailure(hosts, cluster);
@@ -114,11 +98,28 @@ class BuiltInEndpointE2E {
     }
 
     @ParameterizedTest
-    @Order(6)
+    @Order(5)
     @EnumSource
     void aKubeletLeavesAControlPlaneThatCannotServeIt(PartialFailure.Fault fault) {
         var failure = new PartialFailure(hosts, cluster);
         failure.assertContained(fault, failure.usedByKubelet());
+    }
+
+    @Test
+    @Order(6)
+    void anUpgradeFailsNoRequestOnNewOrLongLivedConnections() {
+        cluster.version("1.34.3");
+        try (var fresh = new ApiProbe(hosts, 5);
+                var client = new LongLivedClient(hosts, ApiProbe.endpoint(hosts));
+                var longLived = client.probe(5);
+                var upgrade = lab.startUpgrade(cluster.manifest())) {
+            upgrade.await(Duration.ofMinutes(20)).mustSucceed();
+
+            System.out.println("upgrade: " + fresh.summary() + "; over one connection, " + longLived.summary());
+            assertThat(fresh.failed()).isEmpty();
+            assertThat(longLived.failed()).isEmpty();
+        }
+        cluster.assertHealthy();
     }
 
     @Test

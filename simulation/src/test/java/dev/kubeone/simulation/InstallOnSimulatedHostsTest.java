@@ -62,6 +62,7 @@ class InstallOnSimulatedHostsTest {
                         "CheckReadiness",
                         "ConfigureKubelet",
                         "ConfigureRepositories",
+                        "ConfigureWatchdog",
                         "InstallContainerd",
                         "InstallKubernetes",
                         "JoinControlPlane",

@@ -232,7 +232,7 @@ class HostUpdatesE2E {
     }
 
     private static String runningContainerd(String host) {
-        return hosts.onHost(host, "ctr version | awk '/^Server/ {getline; print $2}'")
+        return hosts.onHost(host, "ctr version 2>/dev/null | awk '/^Server/ {getline; print $2}'")
                 .strip();
     }
 

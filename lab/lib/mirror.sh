@@ -55,7 +55,7 @@ mirror=$cache
   moto_version=5.2.7
   # etcd servers match the version in kubeadm's image tag. Not every version of the tools is available as a module, so a newer
   # patch of the same minor version is used.
-  declare -A etcd_tools=([v3.5]=v3.5.35 [v3.6]=v3.6.8)
+  declare -A etcd_tools=([v3.5]=v3.5.35 [v3.6]=v3.6.8 [v3.7]=v3.7.0)
   # Servers that are not available as a module, and the patch version that replaces each.
   declare -A etcd_sources=([v3.6.6]=v3.6.8)
   node_binaries=(kubeadm kubelet kubectl)

@@ -6,6 +6,7 @@ Usage:  push-image.py ARCHIVE REGISTRY REPOSITORY:TAG…
         LAB_COMPRESSION=gzip is for containerd 1, which does not know these zstd layers.
 """
 
+import gzip
 import hashlib
 import json
 import os
@@ -39,6 +40,11 @@ def described(kind, digest, content):
     return {"mediaType": f"application/vnd.docker.{kind}", "digest": digest, "size": len(content)}
 
 
+def unpacked(layer: bytes) -> bytes:
+    """Docker's containerd image store saves a layer as its registry served it."""
+    return gzip.decompress(layer) if layer.startswith(b"\x1f\x8b") else layer
+
+
 def main():
     archive, registry, *references = sys.argv[1:]
     compression = os.environ.get("LAB_COMPRESSION", "zstd")
@@ -46,7 +52,7 @@ def main():
         saved = json.load(tar.extractfile("manifest.json"))[0]
         config = tar.extractfile(saved["Config"]).read()
         layers = [
-            subprocess.run([compression, "-q", "-c"], input=tar.extractfile(layer).read(), stdout=subprocess.PIPE, check=True).stdout
+            subprocess.run([compression, "-q", "-c"], input=unpacked(tar.extractfile(layer).read()), stdout=subprocess.PIPE, check=True).stdout
             for layer in saved["Layers"]
         ]
     for reference in references:

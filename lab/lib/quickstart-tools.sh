@@ -79,8 +79,21 @@ wait_for() {
   [[ -x $(tail -n 1 "$folder/temporal.log") ]]
 }
 
+mirror_has() { "$here/lab/lib/mirror.sh" check "$1" >/dev/null 2>&1; }
+
+can_download() { curl -fsS -m 5 -o /dev/null "https://dl.k8s.io/release/$1/bin/linux/amd64/kubeadm.sha256" 2>/dev/null; }
+
+# Real hosts get the README's release unless it would have to be compiled. Only --real extends a mirror.
+choose_version() {
+  if ! mirror_has "$readme_version" && ! { [[ $option == " --real" ]] && can_download "$readme_version"; }; then
+    kubernetes=${fallback_version#v}
+    show "Installing Kubernetes $kubernetes, because the mirror lacks the README's release. To add it: lab/lab mirror $readme_version"
+  fi
+  export LAB_KUBERNETES=$kubernetes
+}
+
 versions() {
-  show "Kubernetes            $kubernetes (mirror: $("$here/lab/lib/mirror.sh" check "v$kubernetes" >/dev/null 2>&1 && echo complete || echo not complete))"
+  show "Kubernetes            $kubernetes (mirror: $(mirror_has "v$kubernetes" && echo complete || echo not complete))"
   show "Java                  $( (java -version 2>&1 || echo none) | head -n 1)"
   show "Docker                $(docker version -f '{{.Server.Version}}' 2>/dev/null || echo 'not running')"
   show "Temporal server       $( ("${XDG_CACHE_HOME:-$HOME/.cache}/kubeone/bin/temporal" --version 2>/dev/null || temporal --version 2>/dev/null || echo 'not installed') | head -n 1)"

@@ -32,9 +32,9 @@ import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Sends reads and writes at a fixed rate as the cluster admin, either through the load balancer over a new connection each
- * time, or through a {@link LongLivedClient}. Records the requests that fail or take more than three seconds.
+ * time, or through a proxy with one long-lived connection. Records the requests that fail or take more than three seconds.
  */
-final class ApiProbe implements AutoCloseable {
+public final class ApiProbe implements AutoCloseable {
     private static final int SLOW_MS = 3000;
     private static final int LIMIT_MS = 20_000;
     /**
@@ -59,11 +59,11 @@ final class ApiProbe implements AutoCloseable {
     private int sent;
 
     /** @param perSecond the request rate; every second request is a write */
-    ApiProbe(LabHosts hosts, int perSecond) {
+    public ApiProbe(LabHosts hosts, int perSecond) {
         this(hosts, perSecond, endpoint(hosts));
     }
 
-    ApiProbe(LabHosts hosts, int perSecond, URI base) {
+    public ApiProbe(LabHosts hosts, int perSecond, URI base) {
         this.hosts = hosts;
         this.base = base;
         var host = hosts.controlPlane(1);
@@ -76,14 +76,14 @@ final class ApiProbe implements AutoCloseable {
         ticking = clock.scheduleAtFixedRate(this::send, 0, 1000 / perSecond, TimeUnit.MILLISECONDS);
     }
 
-    static URI endpoint(LabHosts hosts) {
+    public static URI endpoint(LabHosts hosts) {
         return URI.create(
                 hosts.onHost(hosts.controlPlane(1), "awk '$1 == \"server:\" {print $2}' /etc/kubernetes/admin.conf")
                         .strip());
     }
 
     /** Continues with the current CAs and client certificate of the first control plane. */
-    void reloadKubeconfig() {
+    public void reloadKubeconfig() {
         tls = adminTls(hosts, hosts.controlPlane(1));
     }
 
@@ -147,7 +147,7 @@ final class ApiProbe implements AutoCloseable {
     }
 
     /** Returns the response body of a GET request through the load balancer. */
-    String get(String path) throws IOException {
+    public String get(String path) throws IOException {
         var connection = connection(path);
         try (var body = connection.getInputStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
@@ -181,22 +181,22 @@ final class ApiProbe implements AutoCloseable {
     }
 
     /** Returns the longest time in which no write succeeded, including the time since the last one. */
-    Duration longestGap() {
+    public Duration longestGap() {
         return Duration.ofNanos(Math.max(longestGap.get(), System.nanoTime() - lastAnswer.get()));
     }
 
     /** Returns the requests that failed, without those that were only slow. */
-    List<Bad> failed() {
+    public List<Bad> failed() {
         return bad().stream().filter(each -> !each.problem().equals("slow")).toList();
     }
 
     /** Describes the requests so far, for a test's output. */
-    String summary() {
+    public String summary() {
         return failed().size() + " of " + sent + " requests failed, " + (bad.size() - failed().size())
                 + " took over 3 s" + (repeated.get() == 0 ? "" : ", " + repeated + " were repeated after status 503");
     }
 
-    int sent() {
+    public int sent() {
         return sent;
     }
 
@@ -206,7 +206,7 @@ final class ApiProbe implements AutoCloseable {
     }
 
     /** A request that failed or was slow. */
-    record Bad(Instant sent, String what, long tookMs, String problem) {
+    public record Bad(Instant sent, String what, long tookMs, String problem) {
         @Override
         public String toString() {
             return sent + " " + what + " took " + tookMs + " ms: " + problem;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnLabHosts
 @Chained
-@Tag(Tier.ROTATION)
+@Tag(Tier.RELEASE)
 class AwsE2E {
     private static final String PORT = "5995";
     private static final Path PYTHON =

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @NeedsLab
 @ResourceLock(LabHosts.USUAL)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag(Tier.RECOVERY)
+@Tag(Tier.NIGHTLY)
 class BackupCommandsIT {
 
     private SimulatedSite site;

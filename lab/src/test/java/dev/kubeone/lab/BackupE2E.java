@@ -30,6 +30,7 @@ import org.junit.jupiter.api.TestInstance;
 @OnLabHosts
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Chained
+@Tag(Tier.RELEASE)
 class BackupE2E {
 
     private static final String PLANTED = "planted-in-a-config-map";
@@ -58,7 +59,6 @@ class BackupE2E {
 
     @Test
     @Order(1)
-    @Tag(Tier.RECOVERY)
     void aBackupIsVerifiedAndOpensWithAgeAndTar() throws IOException {
         assertThat(run("backup", "create", "--verify")).contains("Generated the backup key", "as the cluster does");
         assertThat(onHost("ls /var/lib/kubeone/scratch-etcd /var/lib/kubeone/snapshots; ctr -n k8s.io c ls -q"))
@@ -84,7 +84,6 @@ class BackupE2E {
 
     @Test
     @Order(2)
-    @Tag(Tier.RECOVERY)
     void aScheduleTakesVerifiedBackupsAndKeepsTheNewest() throws IOException {
         run("backup", "schedule", "create", "--every", "30s", "--keep", "2");
         var first = await(() -> backups(true), found -> !found.isEmpty()).get(0).at("/name");
@@ -101,7 +100,6 @@ class BackupE2E {
 
     @Test
     @Order(3)
-    @Tag(Tier.RECOVERY)
     void aDamagedBackupIsNoLongerVerifiedAndAnImportRepairsIt() throws IOException {
         var name = backups(false).get(0).at("/name").asText();
         try (var file = new RandomAccessFile(path("state/snapshots/_backups/kept/" + name + ".tar.age"), "rw")) {
@@ -123,7 +121,6 @@ class BackupE2E {
 
     @Test
     @Order(4)
-    @Tag(Tier.RECOVERY)
     void aWorkerWithANewKeyAndAnEmptyStoreImportsTheArchiveWhileTheApiIsDown() {
         cluster.killWorker();
         shell("rm -r state/snapshots state/worker-key*");
@@ -146,7 +143,6 @@ class BackupE2E {
 
     @Test
     @Order(5)
-    @Tag(Tier.RELEASE)
     void aFullDatabaseOfTwoGibibytesPassesThroughAWorkerOfLessThanOne() throws IOException {
         onHost("""
                 pki=/etc/kubernetes/pki/etcd

@@ -94,7 +94,7 @@ class BenchmarkE2E {
                 return new Times(install, firstPlain.upgrade(), firstPlain.badShare());
             }
             try (var probe = new ApiProbe(hosts, PER_SECOND);
-                    var workload = new GuardedWorkload(hosts, probe)) {
+                    var workload = new GuardedWorkload(hosts, probe::get)) {
                 var upgrade = timed(cpu, () -> plain.run("upgrade", TO));
                 print("plain script", probe, workload);
                 firstPlain = new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
@@ -120,7 +120,7 @@ class BenchmarkE2E {
                     hosts.controlPlane(1),
                     "kubectl --kubeconfig /etc/kubernetes/admin.conf wait --for=condition=Ready pods --all -A --timeout=180s");
             try (var probe = new ApiProbe(hosts, PER_SECOND);
-                    var workload = new GuardedWorkload(hosts, probe)) {
+                    var workload = new GuardedWorkload(hosts, probe::get)) {
                 var upgrade = timed(cpu, () -> {
                     try (var client = cluster.startUpgrade(cluster.write("new", text))) {
                         client.await(Duration.ofMinutes(20)).mustSucceed();

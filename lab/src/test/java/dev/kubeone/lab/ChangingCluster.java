@@ -2,55 +2,100 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.lab.Program.Ended;
+import dev.kubeone.steps.render.Yaml;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** A lab cluster whose hosts change, with the assertions that every repair must pass. */
-final class ChangingCluster {
-    static final String KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
+public final class ChangingCluster {
+    public static final String KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
     private static final String MARKER = "written-before-the-repair";
 
-    final List<String> controlPlanes = new ArrayList<>();
-    final List<String> workers = new ArrayList<>();
+    public final List<String> controlPlanes = new ArrayList<>();
+    public final List<String> workers = new ArrayList<>();
 
     private final LabCluster cluster;
     private final LabHosts hosts;
-    private final String name;
+    private final String file;
     private final String balancer;
-    private String tail;
     private final String keyFile;
-    private final Map<String, String> entries = new HashMap<>();
-    private String head;
+    private final Map<String, JsonNode> entries = new HashMap<>();
+    private ObjectNode fields;
+    private String tail;
 
-    /** @param manifest from {@link LabHosts#manifest}, whose hosts are replaced */
-    ChangingCluster(LabCluster cluster, String name, String manifest, String tail) {
+    /** @param manifest from {@link LabHosts#manifest}; the cluster starts without its hosts */
+    public ChangingCluster(LabCluster cluster, String file, String manifest, String tail) {
         this.cluster = cluster;
         this.hosts = cluster.hosts();
-        this.name = name;
-        this.head = manifest.substring(0, manifest.indexOf("controlPlane:"));
-        this.balancer = head.replaceFirst("(?s).*apiEndpoint:\\s+host: (\\S+).*", "$1");
+        this.file = file;
         this.tail = tail;
-        this.keyFile = manifest.replaceFirst("(?s).*?sshPrivateKeyFile: (\\S+).*", "$1");
+        use(manifest);
+        balancer = fields.at("/apiEndpoint/host").asText();
+        keyFile = entries.get(controlPlanes.get(0)).path("sshPrivateKeyFile").asText();
+        controlPlanes.clear();
+        workers.clear();
+    }
+
+    /** Continues with another manifest and its hosts. */
+    public void use(String manifest) {
+        fields = (ObjectNode) Yaml.read(manifest);
+        Map.of("controlPlane", controlPlanes, "staticWorkers", workers).forEach((role, names) -> {
+            names.clear();
+            fields.path(role).path("hosts").forEach(entry -> {
+                names.add(entry.required("hostname").asText());
+                entries.put(entry.path("hostname").asText(), entry);
+            });
+            fields.remove(role);
+        });
+    }
+
+    /** Merges fields into the manifest. Null removes a field, and a list replaces a list. */
+    public void change(String yaml) {
+        merge(fields, Yaml.read(yaml));
+    }
+
+    private static void merge(ObjectNode target, JsonNode patch) {
+        patch.properties().forEach(field -> {
+            if (field.getValue().isNull()) {
+                target.remove(field.getKey());
+            } else if (field.getValue().isObject()) {
+                merge(target.withObjectProperty(field.getKey()), field.getValue());
+            } else {
+                target.set(field.getKey(), field.getValue());
+            }
+        });
+    }
+
+    public String name() {
+        return fields.path("name").asText();
+    }
+
+    public String keyFile() {
+        return keyFile;
     }
 
     /** Returns the address at an offset from the load balancer's. */
-    String address(int offset) {
+    public String address(int offset) {
         var last = balancer.lastIndexOf('.') + 1;
         return balancer.substring(0, last) + (Integer.parseInt(balancer.substring(last)) + offset);
     }
 
-    /** @param fields of apiEndpoint, in flow style */
-    void endpoint(String fields) {
-        head = head.replaceFirst("apiEndpoint:.*\n(  .*\n)*", "apiEndpoint: {" + fields + "}\n");
+    /** @param endpoint the fields of apiEndpoint, in flow style */
+    public void endpoint(String endpoint) {
+        fields.set("apiEndpoint", Yaml.read("{" + endpoint + "}"));
     }
 
     /** @param yaml what follows the hosts in the manifest */
@@ -58,16 +103,16 @@ final class ChangingCluster {
         tail = yaml;
     }
 
-    void version(String kubernetes) {
-        head = head.replaceFirst("kubernetes: .*", "kubernetes: " + kubernetes);
+    public void version(String kubernetes) {
+        change("versions: {kubernetes: " + kubernetes + "}");
     }
 
-    String addressOf(String host) {
-        return entry(host).replaceFirst("(?s).*publicAddress: (\\S+).*", "$1");
+    public String addressOf(String host) {
+        return entry(host).path("publicAddress").asText();
     }
 
     /** Makes the load balancer forward to the first addresses after its own. */
-    void balance(int addresses) {
+    public void balance(int addresses) {
         var arguments = new ArrayList<>(List.of("lb", hosts.controlPlane(1).replace("cp-1", "lb")));
         IntStream.rangeClosed(0, addresses).mapToObj(this::address).forEach(arguments::add);
         hosts.lab(arguments.toArray(String[]::new));
@@ -81,31 +126,29 @@ final class ChangingCluster {
         entries.remove(host);
     }
 
-    void move(String host, String address) {
-        hosts.onHost(host, """
-                set -e
-                old=$(ip -o -4 address show dev eth0 | awk '{print $4}')
-                gateway=$(ip route show default | awk '{print $3}')
-                ip address del "$old" dev eth0
-                ip address add "%s/${old#*/}" dev eth0
-                ip route replace default via "$gateway"
-                """.formatted(address));
-        entries.remove(host);
+    public Path manifest() {
+        return cluster.write(file, text());
     }
 
-    Path manifest() {
-        return cluster.write(
-                name,
-                head + "controlPlane:\n  hosts:\n" + entries(controlPlanes)
-                        + (workers.isEmpty() ? "" : "staticWorkers:\n  hosts:\n" + entries(workers)) + tail);
+    public String text() {
+        var all = fields.deepCopy();
+        all.putObject("controlPlane").putArray("hosts").addAll(entries(controlPlanes));
+        if (!workers.isEmpty()) {
+            all.putObject("staticWorkers").putArray("hosts").addAll(entries(workers));
+        }
+        try {
+            return new YAMLMapper().writeValueAsString(all) + tail;
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    private String entries(List<String> names) {
-        return names.stream().map(this::entry).collect(Collectors.joining());
+    private List<JsonNode> entries(List<String> names) {
+        return names.stream().map(this::entry).toList();
     }
 
     /** Cached, because the host may be powered off later. */
-    private String entry(String host) {
+    private JsonNode entry(String host) {
         return entries.computeIfAbsent(host, any -> {
             var facts = hosts.onHost(
                             host,
@@ -113,8 +156,9 @@ final class ChangingCluster {
                                     + " cut -d' ' -f1,2 /etc/ssh/ssh_host_ed25519_key.pub")
                     .lines()
                     .toList();
-            return "    - {publicAddress: %s , hostname: %s, sshUsername: op, sshPrivateKeyFile: %s, sshHostPublicKey: %s}\n"
-                    .formatted(facts.get(0), host, keyFile, facts.get(1));
+            return Yaml.read(
+                    "{publicAddress: %s, hostname: %s, sshUsername: op, sshPrivateKeyFile: %s, sshHostPublicKey: %s}"
+                            .formatted(facts.get(0), host, keyFile, facts.get(1)));
         });
     }
 
@@ -123,7 +167,7 @@ final class ChangingCluster {
         return cluster.client(arguments.toArray(String[]::new));
     }
 
-    void writeData() {
+    public void writeData() {
         Awaitility.await("the load balancer")
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> hosts.tryOnHost(controlPlanes.get(0), KUBECTL + "get --raw /readyz")
@@ -133,7 +177,7 @@ final class ChangingCluster {
                 + " --dry-run=client -o yaml | " + KUBECTL + "apply -f -");
     }
 
-    String kubectl(String arguments) {
+    public String kubectl(String arguments) {
         return hosts.onHost(controlPlanes.get(0), KUBECTL + arguments);
     }
 
@@ -186,7 +230,7 @@ final class ChangingCluster {
     }
 
     /** Returns the names in the member list of the host's etcd. */
-    List<String> members(String host) {
+    public List<String> members(String host) {
         return hosts.onHost(host, """
                         cd /etc/kubernetes/pki/etcd
                         curl -fsS --cacert ca.crt --cert peer.crt --key peer.key -d '{}' https://127.0.0.1:2379/v3/cluster/member/list |

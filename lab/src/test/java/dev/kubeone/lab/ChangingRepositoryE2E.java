@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * them; the later versions are the mirror's binaries under another package version.
  */
 @OnLabHosts
-@Tag(Tier.HOSTS)
+@Tag(Tier.NIGHTLY)
 class ChangingRepositoryE2E {
     private static final String INSTALLED = "1.33.4";
     private static final Duration KEY_VALID = Duration.ofSeconds(45);
@@ -68,7 +68,7 @@ class ChangingRepositoryE2E {
 
     @Test
     void dnfFindsLaterVersionsAndFollowsTheSigningKey() {
-        try (var hosts = new LabHosts(1, 0, "dnf");
+        try (var hosts = LabHosts.with("dnf", 1, 0);
                 var repository = new LabRepository(hosts, "dnf");
                 var product = new InProcess("changing", Checkout.outputs())) {
             repository.change("publish", INSTALLED);

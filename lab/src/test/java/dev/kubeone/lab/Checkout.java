@@ -7,14 +7,23 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** Paths in this checkout. */
-final class Checkout {
-    static final Path ROOT = root();
+public final class Checkout {
+    public static final Path ROOT = root();
     static final Path LAB = ROOT.resolve("lab/lab");
-    static final Path CLIENT = ROOT.resolve("target/kubeone/bin/kubeone-client");
+    public static final Path CLIENT = ROOT.resolve("target/kubeone/bin/kubeone-client");
     static final Path KUBEONE = ROOT.resolve("target/kubeone/bin/kubeone");
     static final Path WORKER = ROOT.resolve("target/kubeone/bin/kubeone-worker");
 
     private Checkout() {}
+
+    /** Returns the text of a file, by its path in the checkout. */
+    public static String read(String file) {
+        try {
+            return Files.readString(ROOT.resolve(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading " + file, e);
+        }
+    }
 
     /** Returns the Temporal server binary. Downloads or builds it if it is missing, which can take several minutes. */
     static Path temporal() {
@@ -55,7 +64,7 @@ final class Checkout {
     }
 
     /** Returns the directory for test output: logs, manifests and the server's database. */
-    static Path outputs() {
+    public static Path outputs() {
         try {
             return Files.createDirectories(ROOT.resolve("lab/target/e2e"));
         } catch (IOException e) {

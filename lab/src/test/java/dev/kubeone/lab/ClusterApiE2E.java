@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests machines managed by the real Cluster API controllers, with a provider for the lab's emulated Hetzner Cloud. */
 @OnLabHosts
-@Tag(Tier.ROTATION)
+@Tag(Tier.RELEASE)
 class ClusterApiE2E {
     private static final String OLD = "1.33.4";
     private static final String NEW = "1.34.3";

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the etcd maintenance scripts and steps against each etcd version of the lab's mirror. It starts no lab hosts. */
 @OnLabHosts
-@Tag(Tier.RECOVERY)
+@Tag(Tier.NIGHTLY)
 class EtcdSpaceIT {
     private static final String NO_SPACE = "database space exceeded";
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Makes a real etcd lose its voters, as an upgrade of a young cluster from 3.5 to 3.6 does. It starts no lab hosts. */
 @OnLabHosts
-@Tag(Tier.RECOVERY)
+@Tag(Tier.NIGHTLY)
 class EtcdVotersIT {
 
     @TempDir

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Upgrades identical clusters with both values of {@code upgrade.controlPlane}, and compares the results. */
 @OnLabHosts
-@Tag(Tier.UPGRADES)
+@Tag(Tier.RELEASE)
 class FastUpgradeE2E {
     private static final String FROM = "1.33.4";
     private static final String TO = "1.34.3";

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Rolls changes out to two clusters of one host each, at a site. */
 @OnLabHosts
 @Chained
-@Tag(Tier.LIFECYCLE)
+@Tag(Tier.RELEASE)
 class FleetE2E {
     private static final String FILE = "files: [{path: /etc/rolled-out, content: new}]\n";
     private static final String WORKLOAD = """

@@ -5,20 +5,24 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.StreamSupport;
 
 /**
  * A Deployment with three replicas and a PodDisruptionBudget that requires two. Samples the pods several times per
  * second and records when fewer are ready than the budget requires.
  */
-final class GuardedWorkload implements AutoCloseable {
+public final class GuardedWorkload implements AutoCloseable {
     private static final int WANTED = 2;
     private static final String OBJECTS = """
             apiVersion: apps/v1
@@ -47,10 +51,17 @@ final class GuardedWorkload implements AutoCloseable {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final List<String> breaches = Collections.synchronizedList(new ArrayList<>());
     private final AtomicInteger looks = new AtomicInteger();
-    private final ApiProbe api;
+    private final Set<String> failing = ConcurrentHashMap.newKeySet();
+    private final AtomicLong onFailing = new AtomicLong();
+    private final Api api;
     private final ScheduledFuture<?> looking;
 
-    GuardedWorkload(LabHosts hosts, ApiProbe api) {
+    /** Returns the response body for a path. */
+    public interface Api {
+        String get(String path) throws IOException;
+    }
+
+    public GuardedWorkload(LabHosts hosts, Api api) {
         this.api = api;
         var kubectl = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
         hosts.onHost(hosts.controlPlane(1), kubectl + "apply -f - <<'EOF'\n" + OBJECTS + "EOF\n");
@@ -64,8 +75,11 @@ final class GuardedWorkload implements AutoCloseable {
             var ready = StreamSupport.stream(pods.path("items").spliterator(), false)
                     .filter(GuardedWorkload::ready)
                     .count();
+            var exposed = pods.findValuesAsText("nodeName").stream()
+                    .filter(failing::contains)
+                    .count();
             looks.incrementAndGet();
-            if (ready < WANTED) {
+            if (ready < WANTED - onFailing.accumulateAndGet(exposed, Math::max)) {
                 breaches.add(Instant.now() + ": " + ready + " ready");
             }
         } catch (IOException unanswered) {
@@ -79,13 +93,20 @@ final class GuardedWorkload implements AutoCloseable {
                         && condition.path("status").asText().equals("True"));
     }
 
+    /** From now on, the pods on these nodes are not required. */
+    public void expectFailureOf(Collection<String> nodes) {
+        failing.retainAll(nodes);
+        failing.addAll(nodes);
+        onFailing.set(0);
+    }
+
     /** Returns the number of successful samples. */
-    int looks() {
+    public int looks() {
         return looks.get();
     }
 
     /** Returns the times at which the budget was violated. */
-    List<String> breaches() {
+    public List<String> breaches() {
         return List.copyOf(breaches);
     }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 
 /** Faults of a control plane host. Their effects are awaited on the host, so that a test runs each product command once. */
-record HostFaults(LabHosts hosts) {
+public record HostFaults(LabHosts hosts) {
     /** A pod's status can predate the fault, so each of the node's containers must also run on the host. */
     private static final String RECOVERED = """
             set -exo pipefail
@@ -21,7 +21,7 @@ record HostFaults(LabHosts hosts) {
             """;
 
     /** Stops etcd, hides its data like a disk that did not mount, and starts it. */
-    void loseEtcdDisk(String host) {
+    public void loseEtcdDisk(String host) {
         hosts.onHost(host, """
                 set -e
                 mv /etc/kubernetes/manifests/etcd.yaml ~/
@@ -33,7 +33,7 @@ record HostFaults(LabHosts hosts) {
                 """);
     }
 
-    void assertEtcdNeverServes(String host) {
+    public void assertEtcdNeverServes(String host) {
         var waited = hosts.tryOnHost(
                 host, "timeout 25 sh -c 'until curl -fs http://127.0.0.1:2381/health; do sleep 0.5; done'");
         assertThat(waited.code())
@@ -42,13 +42,13 @@ record HostFaults(LabHosts hosts) {
     }
 
     /** Cuts the network first, or the shared kernel would close the host's connections. */
-    void cutPower(String host) {
+    public void cutPower(String host) {
         hosts.lab("net", "cut", host);
         hosts.lab("kill", host);
     }
 
     /** Waits until Kubernetes has recovered by itself from a fault of this host. */
-    void awaitRecovery(String host) {
+    public void awaitRecovery(String host) {
         Awaitility.await("the recovery of " + host)
                 .atMost(Duration.ofMinutes(4))
                 .pollInterval(Duration.ofSeconds(3))

@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.util.List;
 
 /** Finds cluster leftovers on a host with {@code lab/lib/scan.sh}, which shares no code with the product. */
-final class HostScan {
+public final class HostScan {
     private final LabHosts hosts;
     private final String script;
 
-    HostScan(LabHosts hosts) {
+    public HostScan(LabHosts hosts) {
         this.hosts = hosts;
         try {
             this.script = Files.readString(Checkout.ROOT.resolve("lab/lib/scan.sh"));
@@ -20,12 +20,12 @@ final class HostScan {
     }
 
     /** Returns one line per finding. Binaries that a reset may keep are not reported. */
-    List<String> findings(String host) {
+    public List<String> findings(String host) {
         return findings(host, "");
     }
 
     /** Also reports packages, binaries, repositories and package holds. */
-    List<String> findingsWithPackages(String host) {
+    public List<String> findingsWithPackages(String host) {
         return findings(host, "PACKAGES=1\n");
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scripts that list, download and install updates, with the real apt and dnf. */
 @OnLabHosts
-@Tag(Tier.HOSTS)
+@Tag(Tier.NIGHTLY)
 class HostUpdatesE2E {
     private static final String BREAKS = "test -e /var/tmp/fixed || { echo the database is locked; exit 1; }";
     private static final String BUILDS = BREAKS + "; echo new >/boot/%s";
@@ -217,7 +217,7 @@ class HostUpdatesE2E {
     }
 
     private static String start(String system) {
-        hosts = new LabHosts(1, 0, system);
+        hosts = LabHosts.with(system, 1, 0);
         return hosts.controlPlane(1);
     }
 

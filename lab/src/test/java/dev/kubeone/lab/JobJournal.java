@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Locale;
 
 /** The job journal of a host, with one line for each job start and each job exit. */
-record JobJournal(List<Line> lines) {
+public record JobJournal(List<Line> lines) {
 
     /** One line: {@code <milliseconds> start|end <job> <attempt> <exit code, cut, or ->}. */
-    record Line(String event, String job, String attempt, String code) {
+    public record Line(String event, String job, String attempt, String code) {
         boolean finished() {
             return event.equals("end") && code.equals("0");
         }
@@ -22,7 +22,7 @@ record JobJournal(List<Line> lines) {
     }
 
     /** Returns the jobs that were started again after they had finished. The list is expected to be empty. */
-    List<String> finishedAndStartedAgain() {
+    public List<String> finishedAndStartedAgain() {
         var finished = new HashSet<String>();
         return lines.stream()
                 .filter(line -> {
@@ -38,7 +38,7 @@ record JobJournal(List<Line> lines) {
     }
 
     /** Counts the successful jobs whose ID contains the given text. */
-    long finished(String part) {
+    public long finished(String part) {
         return lines.stream()
                 .filter(line ->
                         line.finished() && line.job().toLowerCase(Locale.ROOT).contains(part))

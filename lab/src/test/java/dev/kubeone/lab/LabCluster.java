@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * file; the client and worker come from the distribution. Closing removes everything except the logs in {@link
  * #folder()}.
  */
-final class LabCluster implements AutoCloseable {
+public final class LabCluster implements AutoCloseable {
     private final LabHosts hosts;
     private final Path folder;
     private final Map<String, String> environment;
@@ -36,24 +36,27 @@ final class LabCluster implements AutoCloseable {
     private boolean installed;
 
     /** @param more additional environment variables for the worker */
-    LabCluster(int controlPlanes, int workerNodes, Map<String, String> more) {
+    public LabCluster(int controlPlanes, int workerNodes, Map<String, String> more) {
         this(new LabHosts(controlPlanes, workerNodes), more);
     }
 
     /** @param hosts closed together with this cluster */
-    LabCluster(LabHosts hosts, Map<String, String> more) {
+    public LabCluster(LabHosts hosts, Map<String, String> more) {
         this(hosts, more, Checkout.CLIENT.getParent());
     }
 
     /** @param binaries the directory with the client and worker of some build */
-    LabCluster(LabHosts hosts, Map<String, String> more, Path binaries) {
+    public LabCluster(LabHosts hosts, Map<String, String> more, Path binaries) {
+        this(hosts, more, binaries, newFolder());
+    }
+
+    /** @param folder empty, or with the state that an earlier instance has left */
+    public LabCluster(LabHosts hosts, Map<String, String> more, Path binaries, Path folder) {
         this.binaries = binaries;
         this.hosts = hosts;
         temporal = Checkout.temporal();
-        folder = newFolder();
+        this.folder = folder;
         server = new DevServer(temporal, folder, List.of());
-        TemporalConnection.open(ServerProfile.plain(server.address()), RpcDeadlines.WORKER)
-                .close();
         environment = new HashMap<>(more);
         environment.put("TEMPORAL_ADDRESS", server.address());
         environment.put("TEMPORAL_NAMESPACE", "default");
@@ -62,6 +65,12 @@ final class LabCluster implements AutoCloseable {
                 "KUBEONE_KNOWN_HOSTS", folder.resolve("known_hosts").toString());
         environment.put("XDG_STATE_HOME", folder.resolve("person").toString());
         environment.put("XDG_CONFIG_HOME", folder.resolve("person/config").toString());
+        connect();
+    }
+
+    private void connect() {
+        TemporalConnection.open(ServerProfile.plain(server.address()), RpcDeadlines.WORKER)
+                .close();
         allowThisPerson();
         startWorker();
     }
@@ -76,24 +85,24 @@ final class LabCluster implements AutoCloseable {
         write(folder.resolve("state/allowed_signers"), line);
     }
 
-    LabHosts hosts() {
+    public LabHosts hosts() {
         return hosts;
     }
 
-    Path folder() {
+    public Path folder() {
         return folder;
     }
 
     /** Writes a manifest with all hosts and the given cluster name. */
-    Path manifest(String cluster) {
+    public Path manifest(String cluster) {
         return write(cluster, hosts.manifest(cluster));
     }
 
-    Path write(String cluster, String text) {
+    public Path write(String cluster, String text) {
         return write(folder.resolve(cluster + ".yaml"), text);
     }
 
-    static Path write(Path file, String text) {
+    public static Path write(Path file, String text) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             return Files.writeString(file, text);
@@ -149,13 +158,13 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** Starts the client without waiting for it to finish. */
-    Program startClient(List<String> arguments) {
+    public Program startClient(List<String> arguments) {
         var command = new ArrayList<>(List.of(binary("client")));
         command.addAll(arguments);
         return Program.start(environment, command);
     }
 
-    Ended client(String... arguments) {
+    public Ended client(String... arguments) {
         var command = new ArrayList<>(List.of(binary("client")));
         command.addAll(Arrays.asList(arguments));
         return Program.run(environment, command.toArray(String[]::new));
@@ -172,12 +181,22 @@ final class LabCluster implements AutoCloseable {
         startWorker();
     }
 
-    void startWorker() {
+    /** Starts over without the worker's state, the user's keys and Temporal's database. */
+    public void loseState() {
+        workers.forEach(Program::close);
+        server.kill();
+        Program.run(Map.of(), "env", "-C", folder.toString(), "sh", "-c", "rm -r state person temporal.db*")
+                .mustSucceed();
+        server.start();
+        connect();
+    }
+
+    public void startWorker() {
         workers.add(Program.start(environment, List.of(binary("worker"))));
     }
 
     /** Sends SIGKILL to the most recently started worker. Its jobs continue to run on the hosts. */
-    void killWorker() {
+    public void killWorker() {
         workers.get(workers.size() - 1).kill();
     }
 
@@ -197,12 +216,12 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** Returns the output of all workers. */
-    String workerOutput() {
+    public String workerOutput() {
         return workers.stream().map(Program::text).collect(Collectors.joining("\n"));
     }
 
     /** Returns all events of the cluster's latest run, including activity inputs and results. */
-    String history(String cluster) {
+    public String history(String cluster) {
         return Program.run(
                         Map.of(),
                         temporal.toString(),
@@ -219,7 +238,7 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** Returns "name status" for each node, as reported by the API server. */
-    List<String> nodes() {
+    public List<String> nodes() {
         return hosts.onHost(
                         hosts.controlPlane(1),
                         "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes --no-headers | awk '{print $1, $2}'")
@@ -228,7 +247,7 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** Returns the contents of all files that the worker stores: run logs, models and records. */
-    String stateFiles() {
+    public String stateFiles() {
         var state = folder.resolve("state");
         if (!Files.isDirectory(state)) {
             return "";

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The hosts of one test class, with a dedicated name prefix and address range. Closing removes them. */
-final class LabHosts implements AutoCloseable {
+public final class LabHosts implements AutoCloseable {
     static final String PREFIX = System.getenv().getOrDefault("LAB_PREFIX", "e2e-");
     private static final int FIRST = Integer.parseInt(System.getenv().getOrDefault("LAB_FIRST", "60"));
 
@@ -27,38 +27,55 @@ final class LabHosts implements AutoCloseable {
     private static FileLock ours;
 
     private final String prefix;
+    private final int controlPlanes;
     private final List<String> names;
     private final Map<String, String> settings;
 
     LabHosts(int controlPlanes, int workers) {
-        this(controlPlanes, workers, "");
-    }
-
-    /** @param systems the operating systems to assign in turn, in LAB_SYSTEMS format; "" for Debian 12 */
-    LabHosts(int controlPlanes, int workers, String systems) {
         this(
                 controlPlanes < 3 ? PREFIX : PREFIX + "ha-",
                 controlPlanes < 3 ? FIRST : FIRST + 10,
-                systems,
+                "",
                 controlPlanes,
                 workers);
+        start();
     }
 
     private LabHosts(String prefix, int first, String systems, int controlPlanes, int workers) {
         this.prefix = prefix;
+        this.controlPlanes = controlPlanes;
         names = Stream.concat(
                         IntStream.rangeClosed(1, controlPlanes).mapToObj(this::controlPlane),
                         IntStream.rangeClosed(1, workers).mapToObj(this::worker))
                 .toList();
         settings = Map.of("LAB_PREFIX", prefix, "LAB_FIRST", Integer.toString(first), "LAB_SYSTEMS", systems);
         claimPrefix();
-        lab("down"); // remove leftovers of an aborted run
-        lab("up", Integer.toString(controlPlanes), Integer.toString(workers));
     }
 
     /** Starts a second set of hosts with different names and addresses. */
     static LabHosts second(int controlPlanes, int workers) {
-        return new LabHosts(PREFIX + "b-", FIRST + 20, "", controlPlanes, workers);
+        return new LabHosts(PREFIX + "b-", FIRST + 20, "", controlPlanes, workers).start();
+    }
+
+    /** Starts hosts with the operating systems in turn, in LAB_SYSTEMS format. */
+    public static LabHosts with(String systems, int controlPlanes, int workers) {
+        return new LabHosts(PREFIX, FIRST, systems, controlPlanes, workers).start();
+    }
+
+    /** Returns the hosts of a chain without starting them. All chains have the same names, so each replaces the previous one. */
+    public static LabHosts ofChain(String systems, int controlPlanes, int workers) {
+        return new LabHosts(PREFIX + "ha-", FIRST + 10, systems, controlPlanes, workers);
+    }
+
+    /** Replaces any hosts that an earlier run has left. */
+    public LabHosts start() {
+        lab("down");
+        lab("up", Integer.toString(controlPlanes), Integer.toString(names.size() - controlPlanes));
+        return this;
+    }
+
+    static boolean areKept() {
+        return "1".equals(System.getenv("LAB_KEEP"));
     }
 
     /** Locks the prefix. Hosts with this prefix are removed without confirmation, so no other run may use it. */
@@ -79,15 +96,15 @@ final class LabHosts implements AutoCloseable {
         }
     }
 
-    String controlPlane(int number) {
+    public String controlPlane(int number) {
         return prefix + "cp-" + number;
     }
 
-    String worker(int number) {
+    public String worker(int number) {
         return prefix + "w-" + number;
     }
 
-    List<String> names() {
+    public List<String> names() {
         return names;
     }
 
@@ -96,23 +113,23 @@ final class LabHosts implements AutoCloseable {
         return settings;
     }
 
-    String manifest(String cluster) {
+    public String manifest(String cluster) {
         return lab("manifest", cluster);
     }
 
     /** Runs a lab command that must succeed and returns its output. */
-    String lab(String... arguments) {
+    public String lab(String... arguments) {
         return tryLab(arguments).mustSucceed().output();
     }
 
     /** Runs a lab command that must succeed with additional environment variables. */
-    String lab(Map<String, String> more, String... arguments) {
+    public String lab(Map<String, String> more, String... arguments) {
         var environment = new HashMap<>(settings);
         environment.putAll(more);
         return run(environment, arguments).mustSucceed().output();
     }
 
-    Ended tryLab(String... arguments) {
+    public Ended tryLab(String... arguments) {
         return run(settings, arguments);
     }
 
@@ -123,11 +140,11 @@ final class LabHosts implements AutoCloseable {
     }
 
     /** Gives all hosts a package source for keepalived and haproxy. Lab hosts have no source of their distribution. */
-    void addDistributionSource() {
+    public void addDistributionSource() {
         names.forEach(this::addDistributionSource);
     }
 
-    void addDistributionSource(String host) {
+    public void addDistributionSource(String host) {
         onHost(host, """
                 set -e
                 curl -fsS https://pkgs.k8s.io/distribution/Release.key -o /etc/apt/trusted.gpg.d/distribution.asc
@@ -136,16 +153,16 @@ final class LabHosts implements AutoCloseable {
     }
 
     /** Runs a shell command on a host as root and returns its output. */
-    String onHost(String host, String line) {
+    public String onHost(String host, String line) {
         return tryOnHost(host, line).mustSucceed().output();
     }
 
-    Ended tryOnHost(String host, String line) {
+    public Ended tryOnHost(String host, String line) {
         return Program.run(Map.of(), "docker", "exec", host, "bash", "-c", line);
     }
 
     /** Returns whether a process with the given name is running on the host. */
-    boolean runs(String host, String program) {
+    public boolean runs(String host, String program) {
         return tryOnHost(host, "pgrep -x " + program).code() == 0;
     }
 
@@ -158,19 +175,19 @@ final class LabHosts implements AutoCloseable {
      * Returns whether a shell command succeeds within five seconds. The loop runs on the host because docker exec is
      * CPU-intensive.
      */
-    boolean soon(String host, String line) {
+    public boolean soon(String host, String line) {
         return tryOnHost(host, "until " + line + "; do ((SECONDS < 5)) || exit; sleep 0.1; done")
                         .code()
                 == 0;
     }
 
     /** Returns the load balancer's log, which shows when and why API servers were marked down or up. */
-    String balancerLog() {
+    public String balancerLog() {
         return Program.run(Map.of(), "docker", "logs", "--timestamps", prefix + "lb")
                 .output();
     }
 
-    JobJournal journal(String host) {
+    public JobJournal journal(String host) {
         return JobJournal.parse(onHost(host, "cat /var/lib/kubeone/journal"));
     }
 
@@ -186,7 +203,7 @@ final class LabHosts implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!"1".equals(System.getenv("LAB_KEEP"))) {
+        if (!areKept()) {
             lab("down");
         }
     }

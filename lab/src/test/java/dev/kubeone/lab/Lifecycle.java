@@ -34,8 +34,7 @@ final class Lifecycle implements AutoCloseable {
     private final LabHosts hosts;
     private final ChangingCluster cluster;
     private final HostFaults faults;
-    private final WriteLedger ledger;
-    private final PeerPods pods;
+    private final Invariants invariants;
     private final Set<String> settings = new HashSet<>();
     private String spareAddress;
     private int newestHost = 3;
@@ -48,8 +47,7 @@ final class Lifecycle implements AutoCloseable {
         hosts = lab.hosts();
         cluster = new ChangingCluster(lab, "life", hosts.manifest("life"), optional());
         faults = new HostFaults(hosts);
-        ledger = new WriteLedger();
-        pods = new PeerPods(cluster);
+        invariants = new Invariants(lab, cluster);
         spareAddress = cluster.address(4);
     }
 
@@ -60,8 +58,7 @@ final class Lifecycle implements AutoCloseable {
         cluster.controlPlanes.addAll(hosts.names());
         cluster.version(version);
         run("apply", "-y");
-        cluster.writeData();
-        pods.deploy();
+        invariants.begin();
         run("backup", "create");
     }
 
@@ -71,11 +68,7 @@ final class Lifecycle implements AutoCloseable {
     }
 
     void assertInvariants(String after) throws IOException, InterruptedException {
-        ledger.assertComplete(after);
-        cluster.assertMembers();
-        cluster.assertVoters();
-        pods.assertReachableFromANewPod();
-        lab.client("drift", "-m", cluster.manifest().toString()).mustSucceed();
+        invariants.assertHold(after);
     }
 
     /** Runs a command that must succeed, at the latest after the advice of its refusals. */
@@ -93,9 +86,7 @@ final class Lifecycle implements AutoCloseable {
                 "  %s: exit code %d after %d s%n",
                 String.join(" ", command), ended.code(), ended.took().toSeconds());
         if (ended.code() == 0) {
-            ledger.follow(
-                    ApiProbe.adminTls(hosts, controlPlane(1)),
-                    cluster.controlPlanes.stream().map(cluster::addressOf).toList());
+            invariants.reconnect();
         }
         return ended;
     }
@@ -150,10 +141,9 @@ final class Lifecycle implements AutoCloseable {
 
     /** @param number counts from the oldest backup or snapshot, and wraps around */
     void restore(int number) {
-        var newestFirst =
-                lab.client("backup", "list", "life", "-o", "json").json().path("backups");
+        var newestFirst = invariants.backups();
         var backup = newestFirst.get(Math.floorMod(-number, newestFirst.size()));
-        ledger.announceRestoreOf(backup.findValue("revision").asLong());
+        invariants.announceRestoreOf(backup);
         run("restore", backup.path("name").asText(), "-y");
     }
 
@@ -231,6 +221,6 @@ final class Lifecycle implements AutoCloseable {
 
     @Override
     public void close() {
-        ledger.close();
+        invariants.close();
     }
 }

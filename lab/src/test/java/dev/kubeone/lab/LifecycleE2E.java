@@ -9,12 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Takes a cluster through a sequence of operations and faults, and checks the same invariants after each. See docs/contributing/testing.md. */
 @OnLabHosts.HighlyAvailable
-@Tag(Tier.LIFECYCLE)
+@Isolated("it measures availability")
+@Tag(Tier.RELEASE)
 class LifecycleE2E {
     /** An empty member that founds a cluster, and a replaced host that stays. */
     private static final List<String> REGRESSIONS = List.of("1.34.3 lose-disk:1 replace:2");

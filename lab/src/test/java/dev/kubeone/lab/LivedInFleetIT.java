@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rolls out to simulated clusters at two sites on which other things happen, and follows the rollouts by webhook. */
 @Chained
-@Tag(Tier.LIFECYCLE)
+@Tag(Tier.NIGHTLY)
 class LivedInFleetIT {
     private static final int WAITING = FailureKind.WAITING_FOR_DECISION.exitCode();
     private static final String WAVES = """

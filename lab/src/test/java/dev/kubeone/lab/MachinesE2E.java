@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnLabHosts
 @Chained
-@Tag(Tier.ROTATION)
+@Tag(Tier.RELEASE)
 class MachinesE2E {
     private static final String OLD = "1.33.4";
     private static final String NEW = "1.34.3";

@@ -8,10 +8,12 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Continues with a cluster that the last release installed, and whose API servers need a file of the user. */
 @OnLabHosts.HighlyAvailable
-@Tag(Tier.LIFECYCLE)
+@Isolated("it measures availability")
+@Tag(Tier.RELEASE)
 class MigrationE2E {
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
     private static final String FLAGS =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Copies images between repositories of a real registry. The lab's registry substitutes for all public registries. */
 @OnLabHosts
-@Tag(Tier.UPGRADES)
+@Tag(Tier.NIGHTLY)
 class MirrorImagesE2E {
     private static final String REGISTRY = "127.0.0.1:" + System.getenv().getOrDefault("LAB_REGISTRY_PORT", "5000");
     private static final String MANIFEST = "application/vnd.docker.distribution.manifest.v2+json";

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 
 /** A cluster that {@code lab/lib/plain.sh} installs and upgrades with kubeadm alone. */
-record PlainCluster(LabHosts hosts, int controlPlanes) {
+public record PlainCluster(LabHosts hosts, int controlPlanes) {
     /** @param action "install" or "upgrade" */
-    Program.Ended run(String action, String version) {
+    public Program.Ended run(String action, String version) {
         var environment = new HashMap<>(hosts.environment());
         environment.put("LAB_KUBERNETES", version);
         environment.put("LAB_CONTROL_PLANES", Integer.toString(controlPlanes));

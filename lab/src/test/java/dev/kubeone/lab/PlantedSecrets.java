@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Gives an install recognizable secrets, and searches histories, logs and process lists for them. */
-record PlantedSecrets(LabCluster cluster) {
-    static final String MARKER = "mark3r-of-a-registry-password";
+public record PlantedSecrets(LabCluster cluster) {
+    public static final String MARKER = "mark3r-of-a-registry-password";
 
     private static final String WEBHOOK_MARKER = "mark3r-of-a-webhook";
 
@@ -19,7 +19,7 @@ record PlantedSecrets(LabCluster cluster) {
 
     private static final Pattern JOIN_TOKEN = Pattern.compile("\\b[a-z0-9]{6}\\.[a-z0-9]{16}\\b");
 
-    static final Map<String, String> ENVIRONMENT = Map.of(
+    public static final Map<String, String> ENVIRONMENT = Map.of(
             "E2E_REGISTRY_USER",
             "e2e",
             "E2E_REGISTRY_PASSWORD",
@@ -30,7 +30,7 @@ record PlantedSecrets(LabCluster cluster) {
             "KUBEONE_WEBHOOK_SECRET",
             WEBHOOK_MARKER);
 
-    static final String MANIFEST = """
+    public static final String MANIFEST = """
             containerRuntime:
               containerd:
                 registries:

@@ -54,7 +54,7 @@ class PortableQuickstartIT {
     }
 
     @Test
-    @Tag(Tier.HOSTS)
+    @Tag(Tier.NIGHTLY)
     void installsASimulatedClusterAndRemovesIt() throws IOException {
         Files.createSymbolicLink(tools.resolve("temporal"), DevServer.program());
         var home = Checkout.unpackArchive(checkout.resolve("target/kubeone"));
@@ -81,7 +81,7 @@ class PortableQuickstartIT {
     }
 
     @Test
-    @Tag(Tier.HOSTS)
+    @Tag(Tier.NIGHTLY)
     void anInstallSurvivesTheCrashOfItsWorker() throws IOException {
         Files.createSymbolicLink(tools.resolve("temporal"), DevServer.program());
         Files.createFile(

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A child process of a test. Its output is written to a file, and it is terminated by process ID. */
-final class Program implements AutoCloseable {
+public final class Program implements AutoCloseable {
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
     private final Process process;
@@ -25,7 +25,7 @@ final class Program implements AutoCloseable {
         this.output = output;
     }
 
-    static Program start(Map<String, String> environment, List<String> command) {
+    public static Program start(Map<String, String> environment, List<String> command) {
         try {
             var output = Files.createTempFile(Checkout.outputs(), "output-", ".log");
             var builder = new ProcessBuilder(command)
@@ -39,7 +39,7 @@ final class Program implements AutoCloseable {
         }
     }
 
-    static Ended run(Map<String, String> environment, String... command) {
+    public static Ended run(Map<String, String> environment, String... command) {
         try (var program = start(environment, List.of(command))) {
             var ended = program.await(LONGEST);
             Files.delete(program.output); // the text is in the result
@@ -49,7 +49,7 @@ final class Program implements AutoCloseable {
         }
     }
 
-    Ended await(Duration longest) {
+    public Ended await(Duration longest) {
         try {
             if (!process.waitFor(longest.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new AssertionError("timed out after " + longest + "; output:\n" + text() + Standstill.report());
@@ -75,7 +75,7 @@ final class Program implements AutoCloseable {
         process.onExit().join();
     }
 
-    String text() {
+    public String text() {
         try {
             return Files.readString(output);
         } catch (IOException e) {
@@ -97,8 +97,8 @@ final class Program implements AutoCloseable {
     }
 
     /** The result of a process that has exited. */
-    record Ended(int code, String output, Duration took) {
-        JsonNode json() {
+    public record Ended(int code, String output, Duration took) {
+        public JsonNode json() {
             try {
                 return new ObjectMapper().readTree(mustSucceed().output());
             } catch (IOException e) {
@@ -106,8 +106,12 @@ final class Program implements AutoCloseable {
             }
         }
 
-        Ended mustSucceed() {
-            if (code != 0) {
+        public Ended mustSucceed() {
+            return mustExit(0);
+        }
+
+        public Ended mustExit(int expected) {
+            if (code != expected) {
                 throw new AssertionError("exit code " + code + "; output:\n" + output);
             }
             return this;

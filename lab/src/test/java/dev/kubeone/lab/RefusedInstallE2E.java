@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * unchanged.
  */
 @OnLabHosts
-@Tag(Tier.RECOVERY)
+@Tag(Tier.NIGHTLY)
 class RefusedInstallE2E {
     private static final int ACCESS_REFUSED = 13;
     private static final int UNREACHABLE = 14;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Both versions of containerd in the mirror pull from a registry that requires tokens, for steps and for the kubelet. */
 @OnLabHosts
-@Tag(Tier.HOSTS)
+@Tag(Tier.NIGHTLY)
 class RegistryCredentialsE2E {
     private static final Set<String> STEPS = Set.of("PrepareOs", "ConfigureRepositories", "InstallContainerd");
 

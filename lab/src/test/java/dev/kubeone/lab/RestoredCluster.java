@@ -12,47 +12,47 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** Writes data before and after a backup, and checks what a restore or a recovery has left of it. */
-final class RestoredCluster {
+public final class RestoredCluster {
 
-    static final String ENCRYPTION = "features:\n  encryptionProviders: {enable: true}\n";
-    static final String SECRET = "mark3r-of-a-restored-secret";
+    public static final String ENCRYPTION = "features:\n  encryptionProviders: {enable: true}\n";
+    public static final String SECRET = "mark3r-of-a-restored-secret";
 
     private final LabCluster cluster;
     private final LabHosts hosts;
     private final Path manifest;
 
-    RestoredCluster(LabCluster cluster, Path manifest) {
+    public RestoredCluster(LabCluster cluster, Path manifest) {
         this.cluster = cluster;
         this.hosts = cluster.hosts();
         this.manifest = manifest;
     }
 
     /** Runs the client with the manifest. */
-    Ended client(String... arguments) {
+    public Ended client(String... arguments) {
         return cluster.client(Stream.concat(Stream.of(arguments), Stream.of("-m", manifest.toString()))
                 .toArray(String[]::new));
     }
 
-    String kubectl(String arguments) {
+    public String kubectl(String arguments) {
         return kubectl(hosts.controlPlane(1), arguments);
     }
 
-    String kubectl(String host, String arguments) {
+    public String kubectl(String host, String arguments) {
         return hosts.onHost(host, "kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout 20s " + arguments)
                 .strip();
     }
 
-    void writeData() {
+    public void writeData() {
         kubectl("create secret generic before --from-literal=word=" + SECRET);
     }
 
-    void assertData(String host) {
+    public void assertData(String host) {
         assertThat(kubectl(host, "get secret before -o 'jsonpath={.data.word}' | base64 -d"))
                 .isEqualTo(SECRET);
     }
 
     /** Deletes the data, and creates a ConfigMap and a running pod that the backup does not have. */
-    void diverge() {
+    public void diverge() {
         kubectl("delete secret before");
         kubectl("create configmap after");
         kubectl(
@@ -66,7 +66,7 @@ final class RestoredCluster {
     }
 
     /** Asserts that {@link #diverge} was undone, in the API and on the worker. */
-    void assertRestored() {
+    public void assertRestored() {
         assertData(hosts.controlPlane(1));
         assertThat(kubectl("get configmap/after pod/ghost --ignore-not-found")).isEmpty();
         Awaitility.await("the ghost pod to be stopped")
@@ -80,7 +80,7 @@ final class RestoredCluster {
     }
 
     /** Calls etcd's JSON API on a host. */
-    Ended etcd(String host, String path, String body) {
+    public Ended etcd(String host, String path, String body) {
         return hosts.tryOnHost(
                 host,
                 "cd /etc/kubernetes/pki/etcd && curl -fsS --max-time 2 --cacert ca.crt --cert peer.crt --key peer.key -d '"
@@ -93,12 +93,12 @@ final class RestoredCluster {
      *
      * @return the names of the steps at which the worker was killed
      */
-    List<String> killingAtEveryStep(String... arguments) {
+    public List<String> killingAtEveryStep(String... arguments) {
         return killingAt(any -> true, arguments);
     }
 
     /** Like {@link #killingAtEveryStep}, for the steps with a matching name. */
-    List<String> killingAt(Predicate<String> steps, String... arguments) {
+    public List<String> killingAt(Predicate<String> steps, String... arguments) {
         var killed = new LinkedHashSet<String>();
         new StepStarts(cluster)
                 .killingAt(

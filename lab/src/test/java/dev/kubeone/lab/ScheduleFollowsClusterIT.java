@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(LabHosts.USUAL)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag(Tier.LIFECYCLE)
+@Tag(Tier.NIGHTLY)
 class ScheduleFollowsClusterIT {
     private SimulatedSite site;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** A schedule patches within the maintenance windows, on the authority of its signer. */
 @NeedsLab
 @ResourceLock(LabHosts.USUAL)
-@Tag(Tier.LIFECYCLE)
+@Tag(Tier.NIGHTLY)
 class ScheduledPatchIT {
     @Test
     void aFiringPatchesOnlyWithinAWindowAndWithTheRoleToApprove(@TempDir Path folder) throws IOException {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares what a restore reads from a snapshot, and expects of a member, with each etcd version of the lab's mirror. */
 @OnLabHosts
-@Tag(Tier.RECOVERY)
+@Tag(Tier.NIGHTLY)
 class SnapshotObjectsIT {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * then succeed on retry, disappear from the plan, and change nothing when it runs again.
  */
 @OnLabHosts
-@Tag(Tier.HOSTS)
+@Tag(Tier.RELEASE)
 class StepHarnessE2E {
     private static final String CLUSTER = "harness";
     private static final String FROM = "1.33.4";

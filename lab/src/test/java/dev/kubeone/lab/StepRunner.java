@@ -27,14 +27,14 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Runs single steps in this process against real hosts, as a worker would. */
-final class StepRunner implements AutoCloseable {
+public final class StepRunner implements AutoCloseable {
     private final String cluster;
     private final KubeOneCluster manifest;
     private final Hosts hosts;
     private final SnapshotDirectory snapshots;
     private final List<String> said = new CopyOnWriteArrayList<>();
 
-    StepRunner(String cluster, Path manifest, Path folder) {
+    public StepRunner(String cluster, Path manifest, Path folder) {
         this.cluster = cluster;
         this.manifest = read(manifest);
         this.hosts = new SshHosts(SshOptions.withKnownHosts(folder.resolve("known_hosts")));
@@ -42,7 +42,7 @@ final class StepRunner implements AutoCloseable {
     }
 
     /** @param host the host's display name, or "cluster" */
-    StepResult run(Step<?> step, String host, Map<String, String> inputs) {
+    public StepResult run(Step<?> step, String host, Map<String, String> inputs) {
         var planned = PlannedStepBuilder.builder()
                 .id(host + "/" + step.name())
                 .name(step.name())
@@ -81,11 +81,11 @@ final class StepRunner implements AutoCloseable {
     }
 
     /** Returns the progress messages that steps have reported since the last call to {@link #forget}. */
-    List<String> said() {
+    public List<String> said() {
         return said;
     }
 
-    void forget() {
+    public void forget() {
         said.clear();
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Inspects real etcd members that do not respond, with each version of the lab's mirror. It starts no lab hosts. */
 @OnLabHosts
-@Tag(Tier.RECOVERY)
+@Tag(Tier.NIGHTLY)
 class StoppedEtcdIT {
 
     private static final String PUT = "{\"key\":\"a2V5\"}";

@@ -93,7 +93,7 @@ class UnsignedStateIT {
     }
 
     @Test
-    @Tag(Tier.LIFECYCLE)
+    @Tag(Tier.NIGHTLY)
     void signingDoesNotReviveAManifestThatAnEarlierReleaseHasSuperseded() throws IOException {
         createSchedule(installed);
         var original = site.schedule();

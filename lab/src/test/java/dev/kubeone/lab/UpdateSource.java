@@ -1,7 +1,7 @@
 package dev.kubeone.lab;
 
 /** A package source on a host itself, which offers packages that a test makes up. */
-record UpdateSource(Shell shell) {
+public record UpdateSource(Shell shell) {
     /** What the packages of kernels and of the C library do. */
     static final String NEEDS_REBOOT = "touch /run/reboot-required";
 
@@ -10,12 +10,12 @@ record UpdateSource(Shell shell) {
         String run(String line);
     }
 
-    static UpdateSource on(LabHosts hosts, String host) {
+    public static UpdateSource on(LabHosts hosts, String host) {
         return new UpdateSource(line -> hosts.onHost(host, line));
     }
 
     /** Installs version 1 of the packages. */
-    UpdateSource installed(String... names) {
+    public UpdateSource installed(String... names) {
         for (var name : names) {
             shell.run(build("/tmp/base", name, 1, "", "") + "dpkg -i /tmp/base/" + name + "_1.deb");
         }
@@ -26,7 +26,7 @@ record UpdateSource(Shell shell) {
      * @param suite "updates" or "lab-security"
      * @param script runs when the package is configured
      */
-    UpdateSource offer(String suite, String name, int version, String depends, String script) {
+    public UpdateSource offer(String suite, String name, int version, String depends, String script) {
         shell.run(build("/srv/" + suite, name, version, depends, script) + """
                 cd /srv/%1$s
                 apt-ftparchive packages . >Packages
@@ -37,11 +37,11 @@ record UpdateSource(Shell shell) {
     }
 
     /** Offers a version that needs a reboot. */
-    void offer(String name, int version) {
+    public void offer(String name, int version) {
         offer("updates", name, version, "", NEEDS_REBOOT);
     }
 
-    String version(String name) {
+    public String version(String name) {
         return shell.run("dpkg-query -W -f '${Version}' " + name).strip();
     }
 

@@ -8,22 +8,22 @@ import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
 /** Waits and assertions for hosts during and after an upgrade. */
-final class UpgradedCluster {
+public final class UpgradedCluster {
     private UpgradedCluster() {}
 
     /** Waits until the host's job journal shows that the given step has started. */
-    static void awaitStep(LabHosts hosts, Program client, String host, String step) {
+    public static void awaitStep(LabHosts hosts, Program client, String host, String step) {
         await(
                 client,
                 step + " on " + host,
                 () -> hosts.soon(host, "grep -qi ' start [^ ]*" + step + "' /var/lib/kubeone/journal"));
     }
 
-    static void await(Program client, String what, Callable<Boolean> condition) {
+    public static void await(Program client, String what, Callable<Boolean> condition) {
         await(client, what, Duration.ofMinutes(15), condition);
     }
 
-    static void await(Program client, String what, Duration limit, Callable<Boolean> condition) {
+    public static void await(Program client, String what, Duration limit, Callable<Boolean> condition) {
         Awaitility.await(what)
                 .atMost(limit)
                 .pollInterval(Duration.ofMillis(100))
@@ -37,7 +37,7 @@ final class UpgradedCluster {
      * Asserts that every node is Ready at the given version, every control plane node runs that version, and no
      * finished job was started again on any host.
      */
-    static void assertEveryHostAt(
+    public static void assertEveryHostAt(
             LabCluster cluster, String version, List<String> controlPlanes, List<String> workers) {
         var hosts = cluster.hosts();
         assertThat(hosts.onHost(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -36,20 +37,22 @@ final class WriteLedger implements AutoCloseable {
     /** Less than a restore adds to the revision, and more than is written during one. */
     private static final long BEFORE_BUMP = 100_000;
 
-    private static final int SERVERS = 3;
+    private static final int MOST_SERVERS = 3;
 
     /** A rotation rewrites every Secret, so most writes are ConfigMaps. */
     private static final int WRITES_PER_SECRET = 25;
 
     private volatile List<String> servers;
     private volatile HttpClient http;
-    private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(SERVERS);
+    private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(MOST_SERVERS);
     private final List<Future<?>> writers = new ArrayList<>();
     private final List<Write> acknowledged = new CopyOnWriteArrayList<>();
     private final List<Loss> announced = new CopyOnWriteArrayList<>();
     private final List<String> notFound = new CopyOnWriteArrayList<>();
     private final AtomicLong reads = new AtomicLong();
     private final AtomicLong unanswered = new AtomicLong();
+
+    private int reader;
 
     private record Write(String kind, String name, String server, long revision) {}
 
@@ -62,15 +65,32 @@ final class WriteLedger implements AutoCloseable {
                 .sslContext(tls)
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
-        IntStream.range(writers.size(), SERVERS)
-                .forEach(n ->
-                        writers.add(clock.scheduleWithFixedDelay(() -> round(servers.get(n)), 0, 1, TimeUnit.SECONDS)));
+        IntStream.range(writers.size(), MOST_SERVERS)
+                .forEach(n -> writers.add(clock.scheduleWithFixedDelay(
+                        () -> servers.stream().skip(n).findFirst().ifPresent(this::round), 0, 1, TimeUnit.SECONDS)));
     }
 
     /** Accepts the loss of the writes between a backup's revision and the next restore. */
     void announceRestoreOf(long revision) {
-        announced.add(
-                new Loss(revision, acknowledged.get(acknowledged.size() - 1).revision() + BEFORE_BUMP));
+        var newest = acknowledged.stream().mapToLong(Write::revision).max().orElse(revision);
+        announced.add(new Loss(revision, newest + BEFORE_BUMP));
+    }
+
+    /** Reads an API path. After a failure, the next call uses the next server. */
+    String get(String path) throws IOException {
+        var known = servers;
+        var uri = URI.create("https://" + known.get(reader++ % known.size()) + ":6443" + path);
+        try {
+            var response = send(HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(3)));
+            if (response.statusCode() != 200) {
+                throw new IOException(uri + " returned " + response.statusCode());
+            }
+            reader--;
+            return response.body();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("reading " + uri);
+        }
     }
 
     private boolean mustExist(Write write) {

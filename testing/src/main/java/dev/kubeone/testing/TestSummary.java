@@ -34,10 +34,10 @@ public final class TestSummary {
                 %s
                 To run more tests, as root on Debian (see docs/contributing/testing.md):
                   .ci/run                 installs their tools, and adds the real Temporal server and lab hosts
-                  .ci/run nightly PART    one of: %s
+                  .ci/run nightly         long scenarios on lab clusters, and slow tests without a cluster
                   .ci/run release         conformance, benchmarks, scale, a large backup and a virtual machine
 
-                """.formatted(slowest(results), skipped(results), String.join(", ", Tier.NIGHTLY));
+                """.formatted(slowest(results), skipped(results));
     }
 
     private static String slowest(List<ClassResult> results) {

@@ -1,17 +1,14 @@
 package dev.kubeone.testing;
 
-import java.util.List;
-
 /** The tags of the tests that do not run on every change. A test has at most one; see docs/contributing/testing.md. */
 public final class Tier {
-    public static final String UPGRADES = "upgrades";
-    public static final String RECOVERY = "recovery";
-    public static final String ROTATION = "rotation";
-    public static final String HOSTS = "hosts";
-    public static final String LIFECYCLE = "lifecycle";
-    public static final String RELEASE = "release";
+    /** The nightly chains, each of which installs one cluster. */
+    public static final String CHAIN = "chain";
 
-    static final List<String> NIGHTLY = List.of(UPGRADES, RECOVERY, ROTATION, HOSTS, LIFECYCLE);
+    /** Nightly tests that install no cluster on lab hosts. */
+    public static final String NIGHTLY = "nightly";
+
+    public static final String RELEASE = "release";
 
     private Tier() {}
 }

@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A test with any other tag would never run. */
@@ -16,7 +14,7 @@ class TierTest {
     private static final Pattern TAG = Pattern.compile("@Tag\\((.*)\\)");
 
     @Test
-    void everyTagIsATierOfTheCiScript() throws IOException {
+    void everyTagIsATier() throws IOException {
         var used = new HashSet<String>();
         try (var modules =
                 Files.newDirectoryStream(Path.of(".."), each -> Files.exists(each.resolve("src/test/java")))) {
@@ -30,10 +28,6 @@ class TierTest {
             }
         }
 
-        assertThat(used)
-                .hasSameElementsAs(Stream.concat(Tier.NIGHTLY.stream(), Stream.of(Tier.RELEASE))
-                        .map(tier -> "Tier." + tier.toUpperCase(Locale.ROOT))
-                        .toList());
-        assertThat(Path.of("../.ci/run")).content().contains("parts='" + String.join("|", Tier.NIGHTLY) + "'");
+        assertThat(used).containsExactlyInAnyOrder("Tier.CHAIN", "Tier.NIGHTLY", "Tier.RELEASE");
     }
 }

@@ -86,7 +86,7 @@ class CrashMatrixIT {
     }
 
     @Test
-    @Tag(Tier.LIFECYCLE)
+    @Tag(Tier.NIGHTLY)
     void killedInTheMiddleOfEveryKindOfJob(@TempDir Path folder) {
         try (var site = new Site(folder, 5)) {
             var run = start(site);

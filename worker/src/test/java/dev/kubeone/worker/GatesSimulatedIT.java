@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** End-to-end test of manifest gates, with a real HTTP server as the shop and simulated hosts. */
 @Execution(CONCURRENT)
-@Tag(Tier.UPGRADES)
+@Tag(Tier.NIGHTLY)
 class GatesSimulatedIT {
     private static final String BROKEN_JOB = """
             failing:

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Workers for real and for simulated hosts on one Temporal server. */
 @Execution(CONCURRENT)
-@Tag(Tier.HOSTS)
+@Tag(Tier.NIGHTLY)
 class HostKindsIT {
 
     @Test

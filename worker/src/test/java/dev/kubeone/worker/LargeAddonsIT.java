@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs 5 MB of addons, which exceeds the Temporal payload limit, with a signed request. */
-@Tag(Tier.HOSTS)
+@Tag(Tier.NIGHTLY)
 class LargeAddonsIT {
     private static final int DEFINITIONS = 50;
     private static final int BYTES_EACH = 100_000;

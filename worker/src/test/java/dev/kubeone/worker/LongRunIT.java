@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Execution(CONCURRENT)
 @Isolated("it measures time")
-@Tag(Tier.LIFECYCLE)
+@Tag(Tier.NIGHTLY)
 class LongRunIT {
     /** An upgrade of six hosts has several hundred events. */
     private static final List<String> SHORT_HISTORIES =

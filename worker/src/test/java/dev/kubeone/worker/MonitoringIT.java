@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Monitors a worker with a real Prometheus and the configuration files that are shipped to operators. */
 @Execution(CONCURRENT)
-@Tag(Tier.ROTATION)
+@Tag(Tier.NIGHTLY)
 class MonitoringIT {
     private static final Pattern METRIC = Pattern.compile("\\bkubeone_[a-z_]+");
 

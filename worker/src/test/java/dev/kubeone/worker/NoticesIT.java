@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests run notifications with a real webhook that is initially unavailable and a worker that dies before it recovers.
  */
-@Tag(Tier.ROTATION)
+@Tag(Tier.NIGHTLY)
 class NoticesIT {
     private final List<JsonNode> taken = new CopyOnWriteArrayList<>();
     private final AtomicInteger refused = new AtomicInteger();

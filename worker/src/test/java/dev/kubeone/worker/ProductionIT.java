@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Tests the setup described in docs/guides/production.md: a server on PostgreSQL, two workers and large payloads in S3. */
 @Execution(CONCURRENT)
-@Tag(Tier.UPGRADES)
+@Tag(Tier.NIGHTLY)
 class ProductionIT {
     private static final String KEY = "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVowMTIzNDU=\n";
 

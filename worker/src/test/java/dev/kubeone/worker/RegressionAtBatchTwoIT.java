@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Upgrades five workers in batches of one, two and two. A workload fails during the second batch. */
 @Execution(CONCURRENT)
-@Tag(Tier.UPGRADES)
+@Tag(Tier.NIGHTLY)
 class RegressionAtBatchTwoIT {
     private static final String BROKEN = """
             failing:

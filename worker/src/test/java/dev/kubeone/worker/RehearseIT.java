@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end test of a rehearsal for an existing cluster. */
-@Tag(Tier.UPGRADES)
+@Tag(Tier.NIGHTLY)
 class RehearseIT {
 
     @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end test of removing simulated hosts from a cluster and adding them again. */
-@Tag(Tier.HOSTS)
+@Tag(Tier.NIGHTLY)
 class RemoveHostsSimulatedIT {
     private static final KubeOneCluster WHOLE = ExampleCluster.named("demo", "1.34.4", 2);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** End-to-end test of upgrading simulated workers in batches. */
 @Execution(CONCURRENT)
-@Tag(Tier.UPGRADES)
+@Tag(Tier.NIGHTLY)
 class RolloutSimulatedIT {
     private static final String BROKEN = """
             failing:

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a schedule on a real server. It never overlaps another run, survives a server crash, and does not change a
  * cluster without drift.
  */
-@Tag(Tier.LIFECYCLE)
+@Tag(Tier.NIGHTLY)
 class ScheduleIT {
     private static final String HELD = "not started: demo is locked by another run";
 

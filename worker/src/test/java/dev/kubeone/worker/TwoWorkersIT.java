@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Two workers share one run, and a single worker is enough to finish it. */
 @Execution(CONCURRENT)
-@Tag(Tier.LIFECYCLE)
+@Tag(Tier.NIGHTLY)
 class TwoWorkersIT {
     @Test
     void anUpgradeSurvivesAWorkerAndThenAServerCrash(@TempDir Path folder) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Kills the worker (kill -9) during an upgrade across two minor releases and restarts it immediately. */
 @Execution(CONCURRENT)
-@Tag(Tier.UPGRADES)
+@Tag(Tier.NIGHTLY)
 class UpgradeOverTwoReleasesIT {
     /**
      * The additional jobs of an upgrade across two releases. Each release is looked up on each host. For the

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Rolls out a newer worker build during an upgrade, as described in docs/guides/production.md. */
 @Execution(CONCURRENT)
-@Tag(Tier.LIFECYCLE)
+@Tag(Tier.NIGHTLY)
 class VersioningIT {
     @Test
     void aRunEndsOnTheBuildItBeganWithAndTheNextGoesToTheCurrentOne(@TempDir Path folder) {

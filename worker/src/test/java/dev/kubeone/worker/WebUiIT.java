@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a run appears in the Web UI. Screenshots are saved to {@code target/web-ui}. */
-@Tag(Tier.UPGRADES)
+@Tag(Tier.NIGHTLY)
 class WebUiIT {
     private static final Path PICTURES = Path.of("target/web-ui");
     private static final String DETAILS = "/user-metadata";

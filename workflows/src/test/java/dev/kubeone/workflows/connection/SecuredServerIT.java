@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Temporal server that requires a token, and whose certificate does not contain its address. */
-@Tag(Tier.UPGRADES)
+@Tag(Tier.NIGHTLY)
 class SecuredServerIT {
     private static final String CONFIGURATION = """
             log: {stdout: true, level: warn}

@@ -1,0 +1,63 @@
+package dev.kubeone.lab;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+
+/** What must be true of a cluster after every operation and every fault. See docs/contributing/testing.md. */
+public final class Invariants implements AutoCloseable {
+    private final LabCluster lab;
+    private final ChangingCluster cluster;
+    private final WriteLedger ledger = new WriteLedger();
+
+    public Invariants(LabCluster lab, ChangingCluster cluster) {
+        this.lab = lab;
+        this.cluster = cluster;
+    }
+
+    /** Adds a Secret and a pod on each node, and starts to write. */
+    public void begin() {
+        cluster.writeData();
+        new PeerPods(cluster).deploy();
+        reconnect();
+    }
+
+    /** Continues with the current control planes and credentials. */
+    public void reconnect() {
+        writeThrough(cluster.controlPlanes);
+    }
+
+    public void writeThrough(List<String> controlPlanes) {
+        ledger.follow(
+                ApiProbe.adminTls(lab.hosts(), controlPlanes.get(0)),
+                controlPlanes.stream().map(cluster::addressOf).toList());
+    }
+
+    public GuardedWorkload.Api api() {
+        return ledger::get;
+    }
+
+    /** Returns the backups and snapshots, newest first. */
+    public JsonNode backups() {
+        return lab.client("backup", "list", cluster.name(), "-o", "json").json().path("backups");
+    }
+
+    /** Accepts the loss of the writes since one of the {@link #backups}. */
+    public void announceRestoreOf(JsonNode backup) {
+        ledger.announceRestoreOf(backup.findValue("revision").asLong());
+    }
+
+    public void assertHold(String after) throws IOException, InterruptedException {
+        reconnect();
+        ledger.assertComplete(after);
+        cluster.assertMembers();
+        cluster.assertVoters();
+        new PeerPods(cluster).assertReachableFromANewPod();
+        lab.client("drift", "-m", cluster.manifest().toString()).mustSucceed();
+    }
+
+    @Override
+    public void close() {
+        ledger.close();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.kubeone.lab.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kubeone.lab.Checkout;
+import dev.kubeone.steps.render.Yaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the nightly tier small, and on the releases that users run. */
+class ChainsTest {
+    private static final int MOST_INSTALLS = 6;
+    private static final List<Chain> CHAINS = List.of(
+            new EverydayChainE2E(),
+            new UpgradesChainE2E(),
+            new RecoveryChainE2E(),
+            new AdoptedChainE2E(),
+            new SystemsChainE2E(),
+            new SmallChainE2E());
+    private static final Pattern STARTS_HOSTS =
+            Pattern.compile("new Lab(Cluster|Hosts)\\(|LabHosts\\.(second|with)\\(|hosts\\.start\\(");
+
+    /** {@link ChainRun} checks that a chain installs only once. */
+    @Test
+    void onlySixChainsInstallAClusterEveryNight() throws IOException {
+        assertThat(classes(source -> source.matches("(?s).*\nclass \\w+ extends Chain .*")))
+                .hasSizeLessThanOrEqualTo(MOST_INSTALLS)
+                .hasSameElementsAs(CHAINS.stream()
+                        .map(chain -> chain.getClass().getSimpleName())
+                        .toList());
+        assertThat(classes(source -> STARTS_HOSTS.matcher(source).find()
+                        && source.matches("(?s).*(Tag\\(Tier.(NIGHTLY|CHAIN)|extends Scenario ).*")))
+                .as(
+                        "A new lab check is a scenario in a chain. Only these classes start hosts, and all but Chain leave them without a cluster.")
+                .containsExactlyInAnyOrder(
+                        "Chain",
+                        "ChangingRepositoryE2E",
+                        "HostUpdatesE2E",
+                        "RefusedInstallE2E",
+                        "RegistryCredentialsE2E");
+    }
+
+    @Test
+    void everyScenarioIsInExactlyOneChain() throws IOException {
+        assertThat(CHAINS.stream().flatMap(chain -> chain.scenarios().stream()).map(Scenario::name))
+                .containsExactlyInAnyOrderElementsOf(
+                        classes(source -> source.matches("(?s).*\nfinal class \\w+ extends Scenario .*")));
+    }
+
+    @Test
+    void theChainsRunTheReadmesReleaseAndEndOnTheNewest() {
+        assertThat(Yaml.read(InstallReadmeManifest.readme())
+                        .at("/versions/kubernetes")
+                        .asText())
+                .isEqualTo(Chain.CURRENT);
+        assertThat(Yaml.read(Checkout.read("catalog/src/main/resources/catalog/kubernetes.yaml"))
+                        .findValuesAsText("newest"))
+                .endsWith(Chain.PREVIOUS, Chain.CURRENT, Chain.NEWEST);
+        assertThat(Checkout.read("lab/lib/settings.sh"))
+                .contains(
+                        "readme_version=v" + Chain.CURRENT + "\n",
+                        "chain_versions=(v" + Chain.PREVIOUS + " \"$readme_version\" v" + Chain.NEWEST + ")\n");
+    }
+
+    @Test
+    void theScriptAndTheResultsListEveryChain() {
+        var names = CHAINS.stream().map(Chain::name).toList();
+
+        assertThat(Checkout.read(".ci/run")).contains("chains=(" + String.join(" ", names) + ")");
+        assertThat(Checkout.read("docs/reference/tested.md"))
+                .contains(names.stream()
+                        .map(name -> "\n| `.ci/run nightly " + name + "` | ")
+                        .toList());
+    }
+
+    @Test
+    void aRerunSelectsOneScenarioOrTheRest() {
+        var all = new UpgradesChainE2E().scenarios();
+
+        assertThat(Chain.select(all, "")).isEqualTo(all);
+        assertThat(Chain.select(all, all.get(1).name())).containsExactly(all.get(1));
+        assertThat(Chain.select(all, all.get(1).name() + "..")).isEqualTo(all.subList(1, all.size()));
+        assertThatThrownBy(() -> Chain.select(all, "Other"))
+                .hasMessageContainingAll("no scenario Other", all.get(0).name());
+    }
+
+    private static List<String> classes(Predicate<String> source) throws IOException {
+        try (var files = Files.walk(Checkout.ROOT.resolve("lab/src/test/java"))) {
+            return files.filter(file -> Files.isRegularFile(file)
+                            && !file.endsWith("ChainsTest.java")
+                            && source.test(Checkout.read(file.toString())))
+                    .map(file -> file.getFileName().toString().replace(".java", ""))
+                    .toList();
+        }
+    }
+}

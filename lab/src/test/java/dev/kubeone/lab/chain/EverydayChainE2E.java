@@ -1,0 +1,32 @@
+package dev.kubeone.lab.chain;
+
+import dev.kubeone.lab.LabHosts;
+import java.util.List;
+
+/** The README's cluster: three control planes behind a virtual IP, a worker node and the default components. */
+class EverydayChainE2E extends Chain {
+    @Override
+    LabHosts hosts() {
+        return LabHosts.ofChain("", 3, 1);
+    }
+
+    @Override
+    List<Scenario> scenarios() {
+        return List.of(
+                new InstallReadmeManifest(),
+                new ConnectPods(),
+                new StopEtcdMember(),
+                new CutPowerOfVirtualIp(),
+                new BreakEndpointUnits(),
+                new RotateCas(),
+                new PatchHosts(),
+                new ResetWithKilledWorkers());
+    }
+
+    @Override
+    String remark() {
+        return InstallReadmeManifest.mirrorHasCanal(hosts())
+                ? "with Canal"
+                : "with flannel, because the mirror lacks Canal's images";
+    }
+}

@@ -1,0 +1,65 @@
+package dev.kubeone.lab.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.lab.RestoredCluster;
+import dev.kubeone.steps.render.Yaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** All hosts, the worker's state and the Temporal server are lost. An archive and its key rebuild the cluster at other addresses. */
+final class RebuildOnNewHosts extends Scenario {
+    @Override
+    void run() throws IOException {
+        invariants.announceRestoreOf(Yaml.read(Files.readString(file("opened/backup.json"))));
+        lab.loseState();
+        replace(cluster.controlPlanes, hosts.controlPlane(6), 7);
+        replace(cluster.workers, hosts.worker(2), 8);
+        cluster.endpoint("host: " + cluster.address(7));
+        var restore = new String[] {
+            "restore",
+            "--file",
+            file(ExportBackup.ARCHIVE).toString(),
+            "--key",
+            file(ExportBackup.KEY).toString()
+        };
+        var manifest = cluster.text();
+
+        cluster.change("{versions: {kubernetes: " + Chain.PREVIOUS
+                + "}, features: null, clusterNetwork: {podSubnet: 10.200.0.0/16}}");
+        assertThat(client(Stream.concat(Stream.of(restore), Stream.of("-y")).toArray(String[]::new))
+                        .mustExit(BLOCKED)
+                        .output())
+                .contains(
+                        "the backup is from Kubernetes " + Chain.CURRENT + ", which " + Chain.PREVIOUS + " cannot run",
+                        "encryption is disabled",
+                        "the manifest has podSubnet 10.200.0.0/16");
+        cluster.use(manifest);
+
+        assertThat(data().killingAtEveryStep(restore))
+                .contains(
+                        "UploadSnapshot",
+                        "PrepareRestore",
+                        "RemoveLostNodes",
+                        "KubeadmInit",
+                        "RemoveLostPods",
+                        "JoinWorker");
+
+        data().assertData(controlPlane(1));
+        onFirst("grep -qa k8s:enc:secretbox /var/lib/etcd/member/snap/db && ! grep -a " + RestoredCluster.SECRET
+                + " /var/lib/etcd/member/snap/db");
+        assertThat(file("opened/files" + PKI + "ca.crt")).hasContent(onFirst("cat " + PKI + "ca.crt"));
+        kubectl("wait --for=condition=Available --timeout=15s deployment/guarded");
+        assertThat(lab.history(cluster.name()) + lab.workerOutput()).doesNotContain("PRIVATE KEY");
+    }
+
+    private void replace(List<String> role, String host, int offset) {
+        role.forEach(lost -> hosts.lab("host", "down", lost));
+        role.clear();
+        hosts.lab("host", "up", host, cluster.address(offset));
+        role.add(host);
+        availability.expectFailureOf(host);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.kubeone.lab.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A setting that the kubelet, containerd or the API server rejects is rolled back on the first host. */
+final class RejectSettings extends Scenario {
+    @Override
+    void run() {
+        availability.expectOutage();
+        assertRolledBack(
+                "kubeletConfig: {extraConfig: {topologyManagerPolicy: wrong}}",
+                "the kubelet did not start.*topologyManagerPolicy");
+        assertRolledBack(ChangeSettings.FILES.formatted("None", "[debug"), "containerd did not start");
+        assertRolledBack(
+                ChangeSettings.FILES.formatted("Wrong", ChangeSettings.DROP_IN),
+                "the API server did not become ready.*audit");
+
+        apply();
+    }
+
+    private void assertRolledBack(String change, String error) {
+        var good = cluster.text();
+        cluster.change(change);
+
+        var refused = client("apply", "-y");
+
+        cluster.use(good);
+        assertThat(refused.mustExit(PARKED).output()).containsPattern(error).contains("restored");
+        cancel();
+        assertThat(
+                        onFirst(
+                                "cat /etc/audit/policy.yaml /etc/containerd/conf.d/debug.toml /etc/kubernetes/kubelet.conf.d/10-kubeone.conf"))
+                .contains("level: None", "warn")
+                .doesNotContain("wrong");
+    }
+}

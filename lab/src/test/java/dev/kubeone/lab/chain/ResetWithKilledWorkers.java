@@ -1,0 +1,29 @@
+package dev.kubeone.lab.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.lab.HostScan;
+
+/** The workload's budget cannot be kept, and a reset must not wait for it. The worker is killed at every step. */
+final class ResetWithKilledWorkers extends Scenario {
+    @Override
+    void run() {
+        assertThat(new HostScan(hosts).findings(controlPlane(1)))
+                .as("the scan can see a cluster")
+                .isNotEmpty();
+
+        assertThat(data().killingAtEveryStep("start-reset")).contains("ResetHost");
+
+        assertThat(hosts.names()).flatMap(new HostScan(hosts)::findings).isEmpty();
+        for (var host : cluster.controlPlanes) {
+            assertThat(hosts.onHost(host, "ip -o address; ps -e; ls /etc/systemd/system"))
+                    .doesNotContain(cluster.address(9), "haproxy", "keepalived", "api-watchdog");
+        }
+        assertThat(succeed("start-reset", "-y")).contains("othing to do");
+    }
+
+    @Override
+    boolean endsHealthy() {
+        return false;
+    }
+}

@@ -1,0 +1,30 @@
+package dev.kubeone.lab.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Old tokens stay valid until the last phase, which waits for a Secret with such a token to be deleted. */
+final class RotateServiceAccountKey extends Scenario {
+    @Override
+    void run() {
+        kubectl("create token default --duration 24h >/root/token");
+        create("""
+                {apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token,
+                 metadata: {name: legacy, annotations: {kubernetes.io/service-account.name: default}}}
+                """);
+
+        succeed("rotate", "service-account-key", "--to", "switch", "-y");
+        assertThat(withOldToken()).isEqualTo("200");
+        assertThat(client("rotate", "service-account-key", "--dry-run").output())
+                .contains("[NoDependents]", "Secret default/legacy");
+        kubectl("delete secret legacy");
+        assertThat(data().killingAt("InstallKeys"::equals, "rotate", "service-account-key"))
+                .containsExactly("InstallKeys");
+
+        assertThat(withOldToken()).isEqualTo("401");
+    }
+
+    private String withOldToken() {
+        return onFirst(
+                "curl -ks -o /dev/null -w '%{http_code}' -H \"Authorization: Bearer $(</root/token)\" https://127.0.0.1:6443/version");
+    }
+}

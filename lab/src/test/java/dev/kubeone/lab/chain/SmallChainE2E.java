@@ -1,0 +1,29 @@
+package dev.kubeone.lab.chain;
+
+import dev.kubeone.lab.LabHosts;
+import java.util.List;
+
+/** One control plane and up to two worker nodes, for what needs no high availability. */
+class SmallChainE2E extends Chain {
+    @Override
+    LabHosts hosts() {
+        return LabHosts.ofChain("", 1, 2);
+    }
+
+    @Override
+    List<Scenario> scenarios() {
+        return List.of(
+                new InstallOnUsedHost(),
+                new ChangeSettings(),
+                new RejectSettings(),
+                new ReplaceOwnEncryptionKey(),
+                new RepairNodes(),
+                new MisleadProbes(),
+                new RestartStaticPods(),
+                new JoinBesideDeadWorker(),
+                new DrainWithBudget(),
+                new FailPatches(),
+                new RemoveHostWithVolume(),
+                new ResetUsedHost());
+    }
+}

@@ -1,0 +1,18 @@
+package dev.kubeone.lab.chain;
+
+import dev.kubeone.lab.LabHosts;
+import java.util.List;
+
+/** Three hardened control planes behind a virtual IP and a worker node, which end on the newest release. */
+class UpgradesChainE2E extends Chain {
+    @Override
+    LabHosts hosts() {
+        return LabHosts.ofChain("", 3, 1);
+    }
+
+    @Override
+    List<Scenario> scenarios() {
+        return List.of(
+                new InstallHardened(), new UpgradeTwoReleases(), new MoveFromDeadEndpoint(), new ExpireCertificates());
+    }
+}

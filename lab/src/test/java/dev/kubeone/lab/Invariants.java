@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 
 /** What must be true of a cluster after every operation and every fault. See docs/contributing/testing.md. */
@@ -24,13 +25,9 @@ public final class Invariants implements AutoCloseable {
 
     /** Continues with the current control planes and credentials. */
     public void reconnect() {
-        writeThrough(cluster.controlPlanes);
-    }
-
-    public void writeThrough(List<String> controlPlanes) {
         ledger.follow(
-                ApiProbe.adminTls(lab.hosts(), controlPlanes.get(0)),
-                controlPlanes.stream().map(cluster::addressOf).toList());
+                ApiProbe.adminTls(lab.hosts(), cluster.controlPlanes.get(0)),
+                cluster.controlPlanes.stream().map(cluster::addressOf).toList());
     }
 
     public GuardedWorkload.Api api() {
@@ -49,11 +46,14 @@ public final class Invariants implements AutoCloseable {
 
     public void assertHold(String after) throws IOException, InterruptedException {
         reconnect();
-        ledger.assertComplete(after);
-        cluster.assertMembers();
-        cluster.assertVoters();
-        new PeerPods(cluster).assertReachableFromANewPod();
-        lab.client("drift", "-m", cluster.manifest().toString()).mustSucceed();
+        try (var drift =
+                lab.startClient(List.of("drift", "-m", cluster.manifest().toString()))) {
+            ledger.assertComplete(after);
+            cluster.assertMembers();
+            cluster.assertVoters();
+            new PeerPods(cluster).assertReachableFromANewPod();
+            drift.await(Duration.ofMinutes(10)).mustSucceed();
+        }
     }
 
     @Override

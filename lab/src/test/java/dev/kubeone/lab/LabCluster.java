@@ -105,7 +105,8 @@ public final class LabCluster implements AutoCloseable {
     public static Path write(Path file, String text) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            return Files.writeString(file, text);
+            // A client may be reading the file.
+            return Files.exists(file) && Files.readString(file).equals(text) ? file : Files.writeString(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException("could not write " + file, e);
         }

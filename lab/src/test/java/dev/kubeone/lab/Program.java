@@ -112,7 +112,7 @@ public final class Program implements AutoCloseable {
 
         public Ended mustExit(int expected) {
             if (code != expected) {
-                throw new AssertionError("exit code " + code + "; output:\n" + output);
+                throw new AssertionError("exit code " + code + " instead of " + expected + "; output:\n" + output);
             }
             return this;
         }

@@ -15,7 +15,7 @@ final class Adopt extends Scenario {
     @Override
     void run() throws IOException {
         var before = processes();
-        try (var probe = new ApiProbe(hosts, 10)) {
+        try (var probe = new ApiProbe(hosts, 5)) {
             assertThat(apply("--adopt")).contains("take a snapshot of etcd", "record ownership");
             assertThat(probe.failed()).isEmpty();
         }

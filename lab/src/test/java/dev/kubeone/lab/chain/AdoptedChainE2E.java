@@ -21,8 +21,8 @@ class AdoptedChainE2E extends Chain {
                 new Adopt(),
                 new EncryptSecretsAndBackUp(),
                 new UpgradeAdopted(),
-                new GrowAndRollBackCas(),
                 new RotateServiceAccountKey(),
+                new AddControlPlane(),
                 new RotateEncryptionKey(),
                 new RestoreFirstBackup());
     }

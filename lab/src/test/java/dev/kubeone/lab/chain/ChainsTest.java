@@ -80,7 +80,7 @@ class ChainsTest {
 
     @Test
     void aRerunSelectsOneScenarioOrTheRest() {
-        var all = new UpgradesChainE2E().scenarios();
+        var all = new RecoveryChainE2E().scenarios();
 
         assertThat(Chain.select(all, "")).isEqualTo(all);
         assertThat(Chain.select(all, all.get(1).name())).containsExactly(all.get(1));

@@ -50,7 +50,7 @@ final class ChangeSettings extends Scenario {
         assertThat(kubectl("-n kube-system get daemonsets -o name")).doesNotContain("node-local");
 
         cluster.change(FILES.formatted("None", DROP_IN) + """
-                features: null
+                features: {alwaysPullImages: null, podSecurity: null, openidConnect: null, coreDNS: null, nodeLocalDNS: null}
                 kubeletConfig: {extraConfig: {cpuManagerPolicy: static}}
                 controlPlaneComponents: {etcd: {quotaBackendBytes: 4294967296}, scheduler: {extraEnvs: [{name: GOGC, value: "150"}]}}
                 """);

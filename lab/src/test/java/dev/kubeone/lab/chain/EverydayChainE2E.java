@@ -15,12 +15,10 @@ class EverydayChainE2E extends Chain {
         return List.of(
                 new InstallReadmeManifest(),
                 new ConnectPods(),
-                new StopEtcdMember(),
+                new HangEtcdMember(),
                 new CutPowerOfVirtualIp(),
-                new BreakEndpointUnits(),
-                new RotateCas(),
                 new PatchHosts(),
-                new ResetWithKilledWorkers());
+                new RotateCas());
     }
 
     @Override

@@ -2,7 +2,9 @@ package dev.kubeone.lab.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The cluster was off until all certificates but the CAs expired: kubelets do not start, and etcd members reject each other. */
+import java.util.stream.Stream;
+
+/** The cluster was off until all certificates but the CAs expired: kubelets do not start, and admin.conf is rejected. */
 final class ExpireCertificates extends Scenario {
     /**
      * Reissues certificates with past dates. The hosts do not have faketime, and this works with every OpenSSL version.
@@ -53,11 +55,9 @@ final class ExpireCertificates extends Scenario {
         availability.expectOutage();
         var certificate = onFirst(PAST + "kubelet_of " + hosts.worker(1));
         hosts.onHost(hosts.worker(1), "cat >" + KUBELET + " <<'PEM'\n" + certificate + "\nPEM\n");
-        for (var host : cluster.controlPlanes) {
-            hosts.onHost(host, PAST + "kubelet_of " + host + " >new && cat new >" + KUBELET);
-            hosts.onHost(host, CONTROL_PLANE);
-        }
-        hosts.names().parallelStream().forEach(host -> hosts.lab("reboot", host));
+        onFirst(PAST + "kubelet_of " + controlPlane(1) + " >new && cat new >" + KUBELET);
+        onFirst(CONTROL_PLANE);
+        Stream.of(hosts.worker(1), controlPlane(1)).forEach(host -> hosts.lab("reboot", host));
 
         assertThat(client("drift").mustExit(DRIFT).output())
                 .contains("certificates have expired", "the kubelet client certificate has expired");

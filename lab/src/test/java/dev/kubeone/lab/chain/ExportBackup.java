@@ -28,8 +28,8 @@ final class ExportBackup extends Scenario {
         for (var path : List.of(PKI + "etcd/ca.key", PKI + "sa.key", encryption)) {
             assertThat(file("opened/files" + path)).hasContent(onFirst("cat " + path));
         }
-        shell("grep -q /registry/secrets/default/before opened/snapshot.db");
-        assertThat(Stream.of("/registry/secrets/default/before", "PRIVATE KEY")
+        shell("grep -q /registry/daemonsets/default/peer opened/snapshot.db");
+        assertThat(Stream.of("/registry/daemonsets/default/peer", "PRIVATE KEY")
                         .filter((lab.stateFiles() + lab.workerOutput())::contains))
                 .isEmpty();
     }

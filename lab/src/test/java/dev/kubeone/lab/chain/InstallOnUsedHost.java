@@ -58,6 +58,7 @@ final class InstallOnUsedHost extends Scenario {
         var used = hosts.worker(1);
         cluster.workers.retainAll(List.of(used));
         cluster.version(Chain.CURRENT);
+        cluster.change(ReplaceOwnEncryptionKey.keys("a", "b"));
         cluster.change(ChangeSettings.INITIAL + "packageSources: {containerd: {version: 2.3.7}}");
         hosts.onHost(used, LIFE + "echo 'KUBELET_EXTRA_ARGS=--container-runtime=remote' >/etc/default/kubelet");
         assertThat(client("plan").mustExit(BLOCKED).output())

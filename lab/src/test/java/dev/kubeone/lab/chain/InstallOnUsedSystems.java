@@ -58,11 +58,11 @@ final class InstallOnUsedSystems extends Scenario {
 
     @Override
     void run() {
-        onFirst(UFW + "; sed -i '1i MaxSessions 1' /etc/ssh/sshd_config && systemctl restart ssh");
-        assertThat(hosts.onHost(controlPlane(2), OWN_RUNTIME + "date --version; sudo --version"))
-                .contains("uutils", "sudo-rs");
+        hosts.onHost(hosts.worker(2), UFW);
+        onFirst("sed -i '1i MaxSessions 1' /etc/ssh/sshd_config && systemctl restart ssh");
+        assertThat(onFirst(OWN_RUNTIME + "date --version; sudo --version")).contains("uutils", "sudo-rs");
         hosts.onHost(
-                controlPlane(3),
+                controlPlane(2),
                 "dnf -q -y install toolbox && firewall-cmd --state && rm /usr/bin/{tar,cmp,diff,cpio,openssl}");
         hosts.onHost(hosts.worker(1), DOCKER);
         LabCluster.write(file("theirs.txt"), theirs(hosts));
@@ -71,23 +71,23 @@ final class InstallOnUsedSystems extends Scenario {
 
         assertThat(client("plan").mustExit(BLOCKED).output())
                 .contains(
-                        "cp-2: installing the containerd package would remove runc",
-                        "cp-3: installing the containerd package would remove podman, runc, toolbox");
+                        "cp-1: installing the containerd package would remove runc",
+                        "cp-2: installing the containerd package would remove podman, runc, toolbox");
         assertThat(file("theirs.txt")).hasContent(theirs(hosts));
 
         cluster.change("hostPolicy: {containerRuntimes: replace}");
         assertThat(apply())
                 .contains(
-                        "cp-1: ufw is active",
-                        "cp-3: firewalld is active",
-                        "cp-3: podman will be removed",
+                        "w-2: ufw is active",
+                        "cp-2: firewalld is active",
+                        "cp-2: podman will be removed",
                         "w-1: Docker remains installed",
                         "docker.sources instead of adding a duplicate source",
                         "held again: containerd.io",
                         "settings for that registry until a reset",
                         "zramswap.service",
                         "not installed: cmp, cpio, diff, openssl, tar",
-                        "has not been tested on rocky 9.5 (" + controlPlane(3) + ")");
+                        "has not been tested on rocky 9.5 (" + controlPlane(2) + ")");
         assertThat(apply()).contains("Nothing to do").doesNotContain("has not been tested");
         data().writeData();
     }

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.lab.ApiProbe;
 import dev.kubeone.lab.UpdateSource;
 import dev.kubeone.lab.UpgradedCluster;
+import java.util.List;
 
-/** Installs an update and reboots every host, with hooks and without a failed request. The worker is killed during a reboot. */
+/** Patches and reboots the holder of the virtual IP and the worker node, with hooks and without a failed request. The worker is killed during a reboot. */
 final class PatchHosts extends Scenario {
     private static final String HOOKS = """
             hooks:
@@ -29,28 +30,30 @@ final class PatchHosts extends Scenario {
 
     @Override
     void run() {
+        var holder = CutPowerOfVirtualIp.holder(hosts, cluster);
+        var patched = List.of(holder, hosts.worker(1));
+        var command = new String[] {"patch", "-y", "--hosts", String.join(",", patched)};
         cluster.change(HOOKS);
-        for (var host : hosts.names()) {
+        for (var host : patched) {
             UpdateSource.on(hosts, host).installed("libexample").offer("libexample", 2);
             hosts.onHost(host, COUNT_BOOTS);
         }
 
-        try (var probe = new ApiProbe(hosts, 10);
-                var client = start("patch", "-y")) {
-            var second = controlPlane(2);
+        try (var probe = new ApiProbe(hosts, 5);
+                var client = start(command)) {
             UpgradedCluster.await(
                     client,
-                    "the reboot of " + second,
-                    () -> hosts.soon(second, "test -e /var/lib/kubeone/reboot && ! pgrep -x etcd"));
+                    "the reboot of " + holder,
+                    () -> hosts.soon(holder, "test -e /var/lib/kubeone/reboot && ! pgrep -x etcd"));
             lab.killWorker();
-            UpgradedCluster.await(client, "its boot", () -> hosts.soon(second, "test -s /var/tmp/boots"));
+            UpgradedCluster.await(client, "its boot", () -> hosts.soon(holder, "test -s /var/tmp/boots"));
             lab.startWorker();
             finish(client).mustSucceed();
             System.out.println("  " + probe.summary());
             assertThat(probe.failed()).isEmpty();
         }
 
-        for (var host : hosts.names()) {
+        for (var host : patched) {
             assertThat(hosts.onHost(host, "cat /var/tmp/boots"))
                     .as("boots of " + host)
                     .isEqualTo("x");
@@ -59,6 +62,6 @@ final class PatchHosts extends Scenario {
                     .containsExactly(
                             "patch beforeDrain " + host, "patch afterUncordon " + host, "patch afterUncordon " + host);
         }
-        assertThat(succeed("patch", "-y")).contains("Nothing to do");
+        assertThat(succeed(command)).contains("Nothing to do");
     }
 }

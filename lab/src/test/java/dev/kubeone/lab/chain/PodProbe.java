@@ -7,7 +7,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 
 /**
- * Sends ten requests per second to the API from a pod on the first worker. The client is kubectl, which reads the CA once
+ * Sends five requests per second to the API from a pod on the first worker. The client is kubectl, which reads the CA once
  * and its token again every minute, like most controllers. An API server that stops responds to requests on open
  * connections with 503; the probe repeats such a request once, as client-go does.
  */

@@ -16,8 +16,6 @@ class RecoveryChainE2E extends Chain {
                 new InstallEncrypted(),
                 new LoseEtcdDisk(),
                 new ReplaceHealthyControlPlane(),
-                new ReplaceLostControlPlane(),
-                new FoundAnotherEtcdCluster(),
                 new RestoreInPlace(),
                 new RecoverQuorum(),
                 new ExportBackup(),

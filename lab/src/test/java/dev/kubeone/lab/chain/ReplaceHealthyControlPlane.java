@@ -13,7 +13,7 @@ final class ReplaceHealthyControlPlane extends Scenario {
         hosts.lab(Map.of("LAB_ROLE", "control-plane"), "host", "up", hosts.controlPlane(4), cluster.address(5));
         var removed = cluster.controlPlanes.set(1, hosts.controlPlane(4));
 
-        try (var probe = new ApiProbe(hosts, 10)) {
+        try (var probe = new ApiProbe(hosts, 5)) {
             apply("--remove-hosts");
             System.out.println("  " + probe.summary());
             assertThat(probe.failed())

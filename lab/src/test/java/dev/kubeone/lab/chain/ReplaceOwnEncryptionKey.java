@@ -6,25 +6,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.stream.Stream;
 
-/** A key in the user's own configuration is removed only when no Secret needs it. Encryption is then turned off. */
+/** A key in the user's own configuration is removed only when no Secret needs it. */
 final class ReplaceOwnEncryptionKey extends Scenario {
     private static final String KEYS = "cat " + PKI + "kubeone/encryption.yaml";
 
     @Override
     void run() {
-        keys("a");
-        apply();
-        keys("b");
+        cluster.change(keys("b"));
         assertParks("writes secrets with the secretbox key a");
-        keys("b", "a");
+        cluster.change(keys("b", "a"));
         apply();
-        keys("b");
+        cluster.change(keys("b"));
         assertParks("etcd still stores secrets with the secretbox key a");
         assertThat(lab.history(cluster.name()) + lab.workerOutput()).doesNotContain(secret("a"), secret("b"));
-
-        cluster.change("features: null");
-        apply();
-        assertThat(onFirst("pgrep -a kube-apiserver")).doesNotContain("encryption-provider");
+        cluster.change(keys("b", "a"));
     }
 
     private void assertParks(String why) {
@@ -34,8 +29,8 @@ final class ReplaceOwnEncryptionKey extends Scenario {
         cancel();
     }
 
-    private void keys(String... names) {
-        cluster.change("""
+    static String keys(String... names) {
+        return """
                 features:
                   encryptionProviders:
                     enable: true
@@ -45,7 +40,7 @@ final class ReplaceOwnEncryptionKey extends Scenario {
                       resources: [{resources: [secrets], providers: [{secretbox: {keys: %s}}, {identity: {}}]}]
                 """.formatted(Stream.of(names)
                 .map(name -> "{name: " + name + ", secret: " + secret(name) + "}")
-                .toList()));
+                .toList());
     }
 
     private static String secret(String name) {

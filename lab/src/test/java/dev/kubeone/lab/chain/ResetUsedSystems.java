@@ -20,17 +20,17 @@ final class ResetUsedSystems extends Scenario {
 
     @Override
     void run() {
-        hosts.onHost(controlPlane(2), CALICO);
+        onFirst(CALICO);
 
         succeed("start-reset", "-y", "--remove-binaries");
 
         assertThat(file("theirs.txt")).hasContent(InstallOnUsedSystems.theirs(hosts));
-        assertThat(hosts.onHost(controlPlane(2), "rm -f /opt/cni/bin/flannel-real; cat /root/cni-calls"))
+        assertThat(onFirst("rm -f /opt/cni/bin/flannel-real; cat /root/cni-calls"))
                 .doesNotContain("DEL");
         assertThat(cluster.controlPlanes)
                 .flatMap(new HostScan(hosts)::findingsWithPackages)
                 .isEmpty();
-        assertThat(hosts.onHost(controlPlane(3), "rpm -qa 'kube*' 'containerd*'"))
+        assertThat(hosts.onHost(controlPlane(2), "rpm -qa 'kube*' 'containerd*'"))
                 .isBlank();
     }
 

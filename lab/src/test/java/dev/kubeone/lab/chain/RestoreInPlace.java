@@ -19,7 +19,8 @@ final class RestoreInPlace extends Scenario {
         data().diverge();
         var revision = revision();
         availability.expectOutage();
-        invariants.announceRestoreOf(invariants.backups().get(0));
+        var backups = invariants.backups();
+        invariants.announceRestoreOf(backups.get(0));
 
         assertThat(data().killingAtEveryStep("restore", "latest"))
                 .contains(
@@ -35,7 +36,7 @@ final class RestoreInPlace extends Scenario {
         assertThat(revision()).isGreaterThan(revision + 1_000_000_000);
         assertThat(invariants.backups())
                 .as("with the backup of the state before the restore")
-                .hasSize(2);
+                .hasSize(backups.size() + 1);
         hosts.onHost(controlPlane(3), "test -s /var/lib/etcd-kept/*/member/snap/db");
         assertThat(hosts.journal(controlPlane(1)).finishedAndStartedAgain()).isEmpty();
         assertThat(lab.history(cluster.name()) + lab.workerOutput())

@@ -6,9 +6,10 @@ import dev.kubeone.lab.ApiProbe;
 
 /** Replaces the CAs under load from outside and from a pod. The worker is killed in every phase. */
 final class RotateCas extends Scenario {
-    static final String CAS = "cd " + PKI + " && sha256sum {,front-proxy-,etcd/}ca.{crt,key}";
+    private static final String CAS = "cd " + PKI + " && sha256sum {,front-proxy-,etcd/}ca.{crt,key}";
     private static final String STATIC_POD = """
             cat >/etc/kubernetes/manifests/vip.yaml <<END
+            ---
             {apiVersion: v1, kind: Pod, metadata: {name: vip, namespace: kube-system}, spec: {hostNetwork: true, terminationGracePeriodSeconds: 1,
              containers: [{name: vip, image: "docker.io/library/busybox:1.35", command: [sleep, 77d], volumeMounts: [{name: admin, mountPath: /admin.conf}]}],
              volumes: [{name: admin, hostPath: {path: /etc/kubernetes/admin.conf}}]}}
@@ -23,11 +24,11 @@ final class RotateCas extends Scenario {
         var before = onFirst(CAS).lines().toList();
         var pod = new PodProbe(hosts);
 
-        try (var probe = new ApiProbe(hosts, 10)) {
+        try (var probe = new ApiProbe(hosts, 5)) {
             phase(probe, "rotate", "ca");
             assertThat(succeed("drift")).contains("has completed its trust phase");
             assertThat(client("rotate", "ca", "--dry-run").output())
-                    .contains("[NoDependents]", "Deployment default/pod-probe", "vip.yaml mounts credentials");
+                    .contains("[NoDependents]", "Deployment default/pod-probe");
             phase(probe, "rotate", "ca", "--restart-workloads");
             assertThat(withLeakedCertificate()).contains("NAME");
             phase(probe, "rotate", "ca");

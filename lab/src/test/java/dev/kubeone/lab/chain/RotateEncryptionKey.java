@@ -11,7 +11,7 @@ final class RotateEncryptionKey extends Scenario {
     void run() {
         var before = onFirst(EncryptSecretsAndBackUp.KEYS).strip();
 
-        try (var probe = new ApiProbe(hosts, 10)) {
+        try (var probe = new ApiProbe(hosts, 5)) {
             assertThat(data().killingAt("InstallKeys"::equals, "rotate", "encryption-key", "--to", "drop"))
                     .containsExactly("InstallKeys");
             System.out.println("  " + probe.summary());

@@ -13,7 +13,7 @@ final class RunEtcdCommands extends Scenario {
         kubectl("-n kube-system create job defrag --from=cronjob/etcd-defrag");
         kubectl("-n kube-system wait --for=condition=Complete --timeout=60s job/defrag");
         assertThat(kubectl("-n kube-system logs job/defrag").lines())
-                .hasSize(3)
+                .hasSameSizeAs(cluster.controlPlanes)
                 .allMatch(line -> line.startsWith("Finished defragmenting etcd member"));
         kubectl("-n kube-system delete job/defrag");
 
@@ -36,7 +36,7 @@ final class RunEtcdCommands extends Scenario {
         var leader = status.replaceFirst("(?sm).*^(\\S+) [^\n]* leader .*", "$1");
         assertThat(succeed("etcd", "defragment", "--all").lines())
                 .filteredOn(line -> line.startsWith("Defragmented "))
-                .hasSize(3)
+                .hasSameSizeAs(cluster.controlPlanes)
                 .last()
                 .asString()
                 .startsWith("Defragmented " + leader + " ");

@@ -111,7 +111,7 @@ abstract class Scenario {
     }
 
     final void create(String objects) {
-        kubectl("apply -f - <<'END'\n" + objects + "\nEND\n");
+        kubectl("apply -f - <<'END'\n---\n" + objects + "\nEND\n");
     }
 
     /** Returns a file next to the manifest. Scenarios pass values on in files, so that each can be rerun alone. */

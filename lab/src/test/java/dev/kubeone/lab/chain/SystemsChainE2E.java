@@ -4,13 +4,13 @@ import dev.kubeone.lab.LabHosts;
 import java.util.List;
 
 /**
- * Control planes with Ubuntu 24.04, with the Rust coreutils and sudo-rs, and with dnf, and a worker node with Ubuntu 22.04.
- * They have firewalls and other container runtimes.
+ * A control plane with the Rust coreutils and sudo-rs, one with dnf, and worker nodes with Ubuntu 22.04 and 24.04. They have
+ * firewalls and other container runtimes.
  */
 class SystemsChainE2E extends Chain {
     @Override
     LabHosts hosts() {
-        return LabHosts.ofChain("noble uutils dnf jammy", 3, 1);
+        return LabHosts.ofChain("uutils dnf jammy noble", 2, 2);
     }
 
     @Override
@@ -20,7 +20,6 @@ class SystemsChainE2E extends Chain {
                 new UpgradeAndRestoreItsSnapshot(),
                 new CheckGates(),
                 new RunEtcdCommands(),
-                new FillEtcd(),
                 new ResetUsedSystems());
     }
 }

@@ -65,7 +65,7 @@ final class UpgradeTwoReleases extends Scenario {
     private void firstRelease(Program client) {
         var second = controlPlane(2);
         availability.expectFailureOf(second, controlPlane(3));
-        try (var probe = new ApiProbe(hosts, 10)) {
+        try (var probe = new ApiProbe(hosts, 5)) {
             UpgradedCluster.await(
                     client, "the manifests to be removed", () -> hosts.soon(second, "test ! -e " + API_SERVER));
             fail("reboot", second);

@@ -12,7 +12,6 @@ class UpgradesChainE2E extends Chain {
 
     @Override
     List<Scenario> scenarios() {
-        return List.of(
-                new InstallHardened(), new UpgradeTwoReleases(), new MoveFromDeadEndpoint(), new ExpireCertificates());
+        return List.of(new InstallHardened(), new UpgradeTwoReleases(), new ResetWithKilledWorkers());
     }
 }

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 
-/** Stops etcd on the control plane that a worker node's kubelet and two long-lived clients use. They must leave it. */
-final class StopEtcdMember extends Scenario {
+/** Suspends etcd on the control plane that a worker node's kubelet and two long-lived clients use. They must leave it. */
+final class HangEtcdMember extends Scenario {
     private static final Duration FAILOVER = Duration.ofSeconds(30);
     private static final URI SERVICE = URI.create("https://10.96.0.1");
-    /** Longer than the 50 seconds after which a node without heartbeats is not ready. */
-    private static final int SECONDS = 70;
+    /** Longer than the 50 seconds after which a node without heartbeats is not ready, and shorter than etcd's liveness probe allows. */
+    private static final int SECONDS = 60;
 
     /** Transition times show a change even if it was reverted between two samples. */
     private static final String READINESS = """
@@ -36,7 +36,7 @@ final class StopEtcdMember extends Scenario {
             ofService.connectTo(cluster.addressOf(host));
             try (var endpoint = ofEndpoint.probe(2);
                     var service = ofService.probe(2)) {
-                stopEtcdForAWhile(host, endpoint);
+                suspendEtcd(host, endpoint);
 
                 System.out.printf(
                         "  no write for %d ms through the endpoint, and %d ms through the Service%n",
@@ -68,14 +68,16 @@ final class StopEtcdMember extends Scenario {
     }
 
     /** The probe sends two requests per second. */
-    private void stopEtcdForAWhile(String host, ApiProbe probe) {
-        hosts.onHost(host, "mv /etc/kubernetes/manifests/etcd.yaml ~/");
+    private void suspendEtcd(String host, ApiProbe probe) {
+        hosts.onHost(host, "pkill -STOP -x etcd");
         try {
             var last = probe.sent() + 2 * SECONDS;
             Awaitility.await().atMost(Duration.ofMinutes(3)).until(() -> probe.sent() > last);
-            assertThat(hosts.runs(host, "etcd")).as("etcd still runs").isFalse();
+            assertThat(hosts.onHost(host, "ps -C etcd -o state="))
+                    .as("etcd is still suspended")
+                    .startsWith("T");
         } finally {
-            hosts.onHost(host, "mv ~/etcd.yaml /etc/kubernetes/manifests/");
+            hosts.onHost(host, "pkill -CONT -x etcd");
         }
     }
 

@@ -89,6 +89,8 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
     public Script script(String variant) {
         return Script.onAnyFamily(getClass())
                 .with(
+                        "etcd/etcd.sh",
+                        "etcd/leadership.sh",
                         "firewall/firewall.sh",
                         "kubelet/static-pods.sh",
                         "join/earlier-node.sh",

@@ -97,6 +97,8 @@ if [[ ${API_GOES_ON:-false} == true && -e /etc/kubernetes/manifests/kube-apiserv
   systemctl stop kubelet
   pkill -f '^kube-apiserver .*=/etc/kubernetes/' || true
   wait_until 120 "the API server to exit" no_api_server
+  # A leader that is removed does not hand over, and writes are lost until the others notice.
+  hand_over_leadership
   if [[ $member == remove ]] && timeout 120 kubeadm reset phase remove-etcd-member </dev/null; then
     changed "etcd member removed"
     member=removed

@@ -12,7 +12,6 @@ import dev.kubeone.hosts.ssh.SshHosts;
 import dev.kubeone.hosts.ssh.SshOptions;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.facts.ClusterFacts;
-import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
@@ -28,7 +27,6 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.addons.objects.Components;
-import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.secrets.Secrets;
@@ -85,11 +83,6 @@ final class InProcess implements AutoCloseable {
         return look.plan(new PlanRequest(kind, manifest, addons, new ClusterFacts(seen, api), options));
     }
 
-    /** The facts of the leader. */
-    HostFacts observe(KubeOneCluster manifest) {
-        return new HostObserver(hosts, OsCatalog.shipped()).observe(manifest, manifest.leader());
-    }
-
     /** @param run the run ID; a finished step is not started again in the same run */
     StepResult run(KubeOneCluster manifest, PlannedStep step, String run, long fence) {
         var input = StepInputBuilder.builder()
@@ -102,11 +95,6 @@ final class InProcess implements AutoCloseable {
                 .source(ObjectSource.of(step, manifest, addons))
                 .build();
         return Operations.step(step.name()).run(new StepContext(input, services, this::hear));
-    }
-
-    /** Connects to the API the way a step does. The caller must close the connection. */
-    ClusterApi api(KubeOneCluster manifest) {
-        return services.apis().connect(manifest.controlPlane().hosts());
     }
 
     /** Returns all progress messages that steps have reported. */

@@ -74,10 +74,6 @@ public final class LabHosts implements AutoCloseable {
         return this;
     }
 
-    static boolean areKept() {
-        return "1".equals(System.getenv("LAB_KEEP"));
-    }
-
     /** Locks the prefix. Hosts with this prefix are removed without confirmation, so no other run may use it. */
     private static synchronized void claimPrefix() {
         if (ours != null) {
@@ -203,7 +199,7 @@ public final class LabHosts implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!areKept()) {
+        if (!"1".equals(System.getenv("LAB_KEEP"))) {
             lab("down");
         }
     }

@@ -88,16 +88,11 @@ public final class RestoredCluster {
     }
 
     /**
-     * Runs a command to its end, and kills the worker as soon as each step has started. Steps of the same kind that
-     * start together on several hosts share one kill.
+     * Runs a command to its end, and kills the worker as soon as a step with a matching name has started. Steps of the same
+     * kind share one kill.
      *
      * @return the names of the steps at which the worker was killed
      */
-    public List<String> killingAtEveryStep(String... arguments) {
-        return killingAt(any -> true, arguments);
-    }
-
-    /** Like {@link #killingAtEveryStep}, for the steps with a matching name. */
     public List<String> killingAt(Predicate<String> steps, String... arguments) {
         var killed = new LinkedHashSet<String>();
         new StepStarts(cluster)

@@ -76,10 +76,6 @@ public final class StepRunner implements AutoCloseable {
                 this::hear));
     }
 
-    SnapshotDirectory snapshots() {
-        return snapshots;
-    }
-
     /** Returns the progress messages that steps have reported since the last call to {@link #forget}. */
     public List<String> said() {
         return said;

@@ -44,7 +44,9 @@ final class Availability implements AutoCloseable {
     /** Exempts nodes and their pods until the next check. */
     void expectFailureOf(String... nodes) {
         failing.addAll(List.of(nodes));
-        workload.expectFailureOf(failing);
+        if (hasBegun()) {
+            workload.expectFailureOf(failing);
+        }
     }
 
     void expectOutage() {

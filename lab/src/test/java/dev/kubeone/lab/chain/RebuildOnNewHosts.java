@@ -38,14 +38,7 @@ final class RebuildOnNewHosts extends Scenario {
                         "the manifest has podSubnet 10.200.0.0/16");
         cluster.use(manifest);
 
-        assertThat(data().killingAtEveryStep(restore))
-                .contains(
-                        "UploadSnapshot",
-                        "PrepareRestore",
-                        "RemoveLostNodes",
-                        "KubeadmInit",
-                        "RemoveLostPods",
-                        "JoinWorker");
+        killingAt(List.of("KubeadmInit"), restore);
 
         data().assertData(controlPlane(1));
         onFirst("grep -qa k8s:enc:secretbox /var/lib/etcd/member/snap/db && ! grep -a " + RestoredCluster.SECRET

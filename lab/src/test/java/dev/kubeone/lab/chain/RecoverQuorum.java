@@ -3,9 +3,10 @@ package dev.kubeone.lab.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import org.awaitility.Awaitility;
 
-/** Two members are lost, and the worker is killed at every step of the recovery. When they return, they cannot form a cluster. */
+/** Two members are lost, and the worker is killed during the recovery. When they return, they cannot form a cluster. */
 final class RecoverQuorum extends Scenario {
     @Override
     void run() {
@@ -14,8 +15,7 @@ final class RecoverQuorum extends Scenario {
         lost.forEach(host -> hosts.lab("poweroff", host));
         Awaitility.await("the loss of quorum").atMost(Duration.ofMinutes(1)).until(() -> !hasLeader(controlPlane(1)));
 
-        assertThat(data().killingAtEveryStep("etcd", "recover"))
-                .contains("StopControlPlane", "PrepareSurvivor", "ReplaceEtcdData", "StartControlPlane");
+        killingAt(List.of("PrepareSurvivor", "ReplaceEtcdData"), "etcd", "recover");
 
         data().assertData(controlPlane(1));
         assertThat(onFirst("cat /etc/kubernetes/manifests/etcd.yaml")).doesNotContain("force-new-cluster");

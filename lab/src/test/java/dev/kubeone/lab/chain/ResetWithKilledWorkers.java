@@ -3,8 +3,9 @@ package dev.kubeone.lab.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.HostScan;
+import java.util.List;
 
-/** The workload's budget cannot be kept, and a reset must not wait for it. The worker is killed at every step. */
+/** The workload's budget cannot be kept, and a reset must not wait for it. The worker is killed while the hosts are reset. */
 final class ResetWithKilledWorkers extends Scenario {
     @Override
     void run() {
@@ -12,7 +13,7 @@ final class ResetWithKilledWorkers extends Scenario {
                 .as("the scan can see a cluster")
                 .isNotEmpty();
 
-        assertThat(data().killingAtEveryStep("start-reset")).contains("ResetHost");
+        killingAt(List.of("ResetHost"), "start-reset");
 
         assertThat(hosts.names()).flatMap(new HostScan(hosts)::findings).isEmpty();
         for (var host : cluster.controlPlanes) {

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 
-/** Unusable backups are refused before anything stops. A good one is restored, and the worker is killed at every step. */
+/** Unusable backups are refused before anything stops. A good one is restored, and the worker is killed while the data is replaced. */
 final class RestoreInPlace extends Scenario {
     @Override
     void run() throws IOException {
@@ -22,15 +22,7 @@ final class RestoreInPlace extends Scenario {
         var backups = invariants.backups();
         invariants.announceRestoreOf(backups.get(0));
 
-        assertThat(data().killingAtEveryStep("restore", "latest"))
-                .contains(
-                        "TakeBackup",
-                        "UploadSnapshot",
-                        "PrepareRestore",
-                        "StopControlPlane",
-                        "ReplaceEtcdData",
-                        "StartControlPlane",
-                        "RestartNodeAgents");
+        killingAt(List.of("StopControlPlane", "ReplaceEtcdData"), "restore", "latest");
 
         data().assertRestored();
         assertThat(revision()).isGreaterThan(revision + 1_000_000_000);

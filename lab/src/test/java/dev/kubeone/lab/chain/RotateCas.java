@@ -3,6 +3,7 @@ package dev.kubeone.lab.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.ApiProbe;
+import java.util.List;
 
 /** Replaces the CAs under load from outside and from a pod. The worker is killed in every phase. */
 final class RotateCas extends Scenario {
@@ -56,7 +57,7 @@ final class RotateCas extends Scenario {
     }
 
     private void phase(ApiProbe probe, String... command) {
-        assertThat(data().killingAt("InstallKeys"::equals, command)).containsExactly("InstallKeys");
+        killingAt(List.of("InstallKeys"), command);
         probe.reloadKubeconfig();
         invariants.reconnect();
     }

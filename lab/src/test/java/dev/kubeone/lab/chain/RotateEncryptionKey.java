@@ -3,6 +3,7 @@ package dev.kubeone.lab.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.ApiProbe;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Replaces the encryption key on two control planes without a failed request. The worker is killed in the first phase. */
@@ -12,8 +13,7 @@ final class RotateEncryptionKey extends Scenario {
         var before = onFirst(EncryptSecretsAndBackUp.KEYS).strip();
 
         try (var probe = new ApiProbe(hosts, 5)) {
-            assertThat(data().killingAt("InstallKeys"::equals, "rotate", "encryption-key", "--to", "drop"))
-                    .containsExactly("InstallKeys");
+            killingAt(List.of("InstallKeys"), "rotate", "encryption-key", "--to", "drop");
             System.out.println("  " + probe.summary());
             assertThat(probe.failed())
                     .as("load balancer log:%n%s", hosts.balancerLog())

@@ -2,6 +2,8 @@ package dev.kubeone.lab.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+
 /** Old tokens stay valid until the last phase, which waits for a Secret with such a token to be deleted. */
 final class RotateServiceAccountKey extends Scenario {
     @Override
@@ -17,8 +19,7 @@ final class RotateServiceAccountKey extends Scenario {
         assertThat(client("rotate", "service-account-key", "--dry-run").output())
                 .contains("[NoDependents]", "Secret default/legacy");
         kubectl("delete secret legacy");
-        assertThat(data().killingAt("InstallKeys"::equals, "rotate", "service-account-key"))
-                .containsExactly("InstallKeys");
+        killingAt(List.of("InstallKeys"), "rotate", "service-account-key");
 
         assertThat(withOldToken()).isEqualTo("401");
     }

@@ -89,6 +89,11 @@ abstract class Scenario {
         assertThat(lab.client("watch", cluster.name()).output()).contains("cancelled");
     }
 
+    /** Runs a command to its end, and kills the worker when each of the steps has started. */
+    final void killingAt(List<String> steps, String... arguments) {
+        assertThat(data().killingAt(steps::contains, arguments)).hasSameElementsAs(steps);
+    }
+
     final RestoredCluster data() {
         return new RestoredCluster(lab, cluster.manifest());
     }

@@ -36,12 +36,7 @@ final class ScratchEtcd {
                 """));
     }
 
-    /** Returns the number of keys that the cluster had at the snapshot's revision. */
-    long liveKeysAt(Snapshot snapshot) {
-        return liveKeysAt(snapshot, hosts.controlPlane(1));
-    }
-
-    /** The API server compacts old revisions after five minutes. */
+    /** Returns the number of keys that the cluster had at the snapshot's revision. The API server compacts it after five minutes. */
     long liveKeysAt(Snapshot snapshot, String host) {
         return number(hosts.onHost(host, """
                 pki=/etc/kubernetes/pki/etcd

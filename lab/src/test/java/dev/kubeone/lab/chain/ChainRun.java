@@ -3,6 +3,7 @@ package dev.kubeone.lab.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.ChangingCluster;
+import dev.kubeone.lab.Checkout;
 import dev.kubeone.lab.Invariants;
 import dev.kubeone.lab.LabCluster;
 import java.io.IOException;
@@ -86,7 +87,9 @@ final class ChainRun implements AutoCloseable {
     }
 
     private String saveSupportBundle() {
-        var bundle = lab.folder().resolve("support-bundle-" + Instant.now().getEpochSecond() + ".zip");
+        // The next chain replaces the cluster's directory.
+        var bundle = Checkout.outputs()
+                .resolve(chain + "-support-bundle-" + Instant.now().getEpochSecond() + ".zip");
         try {
             lab.client(
                             "support-bundle",

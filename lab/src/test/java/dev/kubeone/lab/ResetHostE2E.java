@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ResetHostE2E {
     private static final String LEFT_BEHIND = """
             set -e
-            mkdir -p /etc/kubernetes/manifests /etc/cni/net.d /var/lib/cni '/var/lib/kubelet/pods/a/vol ume' /etc/kubeone
+            mkdir -p /etc/kubernetes/manifests /etc/cni/net.d /var/lib/cni '/var/lib/kubelet/pods/a/vol ume' /var/lib/kubelet/pods-api /etc/kubeone
             touch /etc/kubernetes/admin.conf /etc/cni/net.d/10-flannel.conflist
             mount -t tmpfs pod-volume '/var/lib/kubelet/pods/a/vol ume'
             touch '/var/lib/kubelet/pods/a/vol ume/data'

@@ -15,7 +15,7 @@ empty() {
   while IFS= read -r -d '' entry; do
     case $entry in
       /var/lib/containerd/io.containerd.* | /var/lib/containerd/tmpmounts) ;;
-      /var/lib/kubelet/pods | /var/lib/kubelet/plugins* | /var/lib/kubelet/pod-resources | /var/lib/kubelet/device-plugins) ;;
+      /var/lib/kubelet/pods | /var/lib/kubelet/pods-api | /var/lib/kubelet/plugins* | /var/lib/kubelet/pod-resources | /var/lib/kubelet/device-plugins) ;;
       /var/lib/kubelet/checkpoints | /var/lib/kubelet/image_manager | /var/lib/kubelet/pki | /var/lib/kubelet/seccomp) ;;
       /var/lib/kubelet/*_state | /var/lib/kubelet/*config.yaml | /var/lib/kubelet/kubeadm-flags.env) ;;
       */lost+found) continue ;;

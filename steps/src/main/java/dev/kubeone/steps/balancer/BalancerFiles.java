@@ -61,17 +61,31 @@ public record BalancerFiles(KubeOneCluster manifest) {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** With multicast, the file does not depend on the membership: a host that joins or leaves still hears the holder. */
+    /**
+     * With multicast, the file does not depend on the membership: a host that joins or leaves still hears the holder.
+     *
+     * <p>A host that is cut off holds the address too. It has the lowest priority while it reaches no ready API server, so that it
+     * yields when it returns, and the connections through the other holder survive.
+     */
     String keepalived(HostConfig host) {
         var address = manifest.apiEndpoint().virtualIP();
         var routerId = Math.max(1, Integer.parseInt(address.substring(address.lastIndexOf('.') + 1)));
-        return HEADER + """
+        return HEADER
+                + """
                 global_defs {
                   vrrp_version 3
                   vrrp_mcast_group4 %s
                   vrrp_priority -20
                   vrrp_garp_master_delay 1
                   vrrp_garp_master_refresh 60
+                  enable_script_security
+                  script_user haproxy
+                }
+                vrrp_script ready {
+                  script "/usr/bin/curl -fks --noproxy 127.0.0.1 --max-time 2 https://127.0.0.1:%d/readyz"
+                  interval 3
+                  fall 2
+                  weight -253
                 }
                 vrrp_instance api {
                   include /etc/kubeone/endpoint/interface.conf
@@ -80,11 +94,15 @@ public record BalancerFiles(KubeOneCluster manifest) {
                   priority %d
                   virtual_router_id %d
                   advert_int 0.4
+                  track_script {
+                    ready
+                  }
                   virtual_ipaddress {
                     %s/32
                   }
                 }
-                """.formatted(GROUP, priority(host.privateAddress()), routerId, address);
+                """.formatted(
+                        GROUP, manifest.apiEndpoint().port(), priority(host.privateAddress()), routerId, address);
     }
 
     /**

@@ -35,10 +35,10 @@ fi
 
 differs() { ! printf '%s' "$2" | cmp -s - "$1"; }
 units=/etc/systemd/system
-# The running unit removes the previous address when it stops.
+# The running unit removes the previous address when it stops. Other changes need only a reload, which keeps the address.
 # shellcheck disable=SC2154 # of built-in.sh
-if systemctl is-active --quiet "$keepalived_unit" && { differs "$endpoint_files/keepalived.conf" "$KEEPALIVED_CONFIG" ||
-  differs "$units/$keepalived_unit.service" "$KEEPALIVED_SERVICE" || differs "$endpoint_files/interface.conf" "interface $interface"$'\n'; }; then
+if systemctl is-active --quiet "$keepalived_unit" && { differs "$units/$keepalived_unit.service" "$KEEPALIVED_SERVICE" ||
+  differs "$endpoint_files/interface.conf" "interface $interface"$'\n'; }; then
   systemctl stop "$keepalived_unit"
 fi
 # shellcheck disable=SC2154 # of built-in.sh
@@ -58,6 +58,7 @@ write_file "$units/$haproxy_unit.service" 0644 "$HAPROXY_SERVICE" || true
 write_file "$units/$keepalived_unit.service" 0644 "$KEEPALIVED_SERVICE" || true
 systemctl daemon-reload
 if systemctl is-active --quiet "$haproxy_unit"; then systemctl reload "$haproxy_unit"; fi
+if systemctl is-active --quiet "$keepalived_unit"; then systemctl kill --kill-who=main --signal=HUP "$keepalived_unit"; fi
 unit_on "$haproxy_unit"
 unit_on "$keepalived_unit"
 

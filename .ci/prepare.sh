@@ -51,8 +51,8 @@ lab/lab prepare
 if [[ -n $(docker ps -q --filter "name=^$network-front$") ]]; then front_before=1; fi
 note "lab: mirror (about 20 minutes unless it is cached)"
 lab/lab mirror
-if runs {Everyday,Recovery,Systems,Small}ChainE2E; then lab/lab mirror "$readme_version"; fi
-if runs {Upgrades,Systems,Small}ChainE2E; then lab/lab mirror "${chain_versions[@]}"; fi
+if runs {Everyday,Upgrades,Recovery,Systems,Small}ChainE2E; then lab/lab mirror "$readme_version"; fi
+if runs {Upgrades,Systems,Small}ChainE2E; then lab/lab mirror "$newest_version"; fi
 if runs EverydayChainE2E; then lab/lab mirror-component canal || note "the everyday chain uses flannel"; fi
 if runs AwsE2E; then lab/lab mirror-aws; fi
 if runs MachinesE2E ClusterApiE2E; then lab/lab mirror-cloud; fi
@@ -60,7 +60,7 @@ if runs ClusterApiE2E; then lab/lab mirror-cluster-api; fi
 if runs ConformanceE2E; then lab/lab mirror-conformance; fi
 if runs SystemsChainE2E; then
   for name in noble uutils jammy; do lab/lib/host-image.sh "$name"; done
-  LAB_SYSTEMS=dnf lab/lib/mirror.sh systems "${chain_versions[@]:0:2}"
+  LAB_SYSTEMS=dnf lab/lib/mirror.sh systems "$readme_version" "$newest_version"
 fi
 if runs SystemsChainE2E ChangingRepositoryE2E HostUpdatesE2E; then lab/lib/host-image.sh dnf; fi
 KUBEONE_TEMPORAL=$(lab/lib/temporal.sh)

@@ -25,9 +25,9 @@ key=$cache/ssh/id_ed25519
 state=$cache/run
 suite=bookworm
 default_versions=(v1.33.4 v1.34.3)
-# The nightly chains use the README's release and those next to it.
+# The nightly chains use the README's release and the newest one.
 readme_version=v1.36.3
-chain_versions=(v1.35.4 "$readme_version" v1.37.2)
+newest_version=v1.37.2
 export DOCKER_BUILDKIT=0
 
 say() { printf '%s\n' "$*"; }

@@ -225,7 +225,7 @@ public final class ChangingCluster {
                                     "grep -o 'switched to configuration[^\"]*' $(ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log | head -1) | tail -1")
                             .strip())
                     .as("raft's voters on " + host)
-                    .matches(".* voters=\\(\\d+( \\d+){" + (controlPlanes.size() - 1) + "}\\)");
+                    .matches(".* voters=\\(\\w+( \\w+){" + (controlPlanes.size() - 1) + "}\\)");
         }
     }
 

@@ -2,7 +2,6 @@ package dev.kubeone.lab;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 
 /** The job journal of a host, with one line for each job start and each job exit. */
 public record JobJournal(List<Line> lines) {
@@ -35,13 +34,5 @@ public record JobJournal(List<Line> lines) {
                 .map(Line::job)
                 .distinct()
                 .toList();
-    }
-
-    /** Counts the successful jobs whose ID contains the given text. */
-    public long finished(String part) {
-        return lines.stream()
-                .filter(line ->
-                        line.finished() && line.job().toLowerCase(Locale.ROOT).contains(part))
-                .count();
     }
 }

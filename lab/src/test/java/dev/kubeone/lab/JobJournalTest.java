@@ -11,7 +11,6 @@ class JobJournalTest {
         var journal = JobJournal.parse("1 start a 1 -\n2 end a 1 cut\n3 start a 2 -\n4 end a 2 0\n");
 
         assertThat(journal.finishedAndStartedAgain()).isEmpty();
-        assertThat(journal.finished("a")).isEqualTo(1);
     }
 
     @Test

@@ -32,7 +32,7 @@ final class Adopt extends Scenario {
                         "the pod's resources",
                         "config import");
         var completed = succeed("config", "import");
-        cluster.use(completed.substring(completed.indexOf("apiVersion: kubeone")));
+        cluster.use(completed.substring(completed.indexOf("apiVersion:")));
         assertThat(succeed("plan")).doesNotContain("the manifest lacks");
         cluster.use(imported);
 

@@ -23,9 +23,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("it measures availability")
 abstract class Chain {
     /** The releases of the chains, which lab/lib/settings.sh lists for the mirror. */
-    static final String PREVIOUS = "1.35.4";
-
     static final String CURRENT = "1.36.3";
+
     static final String NEWEST = "1.37.2";
 
     abstract LabHosts hosts();

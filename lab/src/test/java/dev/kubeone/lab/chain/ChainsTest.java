@@ -60,11 +60,9 @@ class ChainsTest {
                 .isEqualTo(Chain.CURRENT);
         assertThat(Yaml.read(Checkout.read("catalog/src/main/resources/catalog/kubernetes.yaml"))
                         .findValuesAsText("newest"))
-                .endsWith(Chain.PREVIOUS, Chain.CURRENT, Chain.NEWEST);
+                .endsWith(Chain.CURRENT, Chain.NEWEST);
         assertThat(Checkout.read("lab/lib/settings.sh"))
-                .contains(
-                        "readme_version=v" + Chain.CURRENT + "\n",
-                        "chain_versions=(v" + Chain.PREVIOUS + " \"$readme_version\" v" + Chain.NEWEST + ")\n");
+                .contains("readme_version=v" + Chain.CURRENT + "\n", "newest_version=v" + Chain.NEWEST + "\n");
     }
 
     @Test

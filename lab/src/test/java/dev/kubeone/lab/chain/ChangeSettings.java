@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The install has applied custom settings, and later runs change and remove them and turn features on and off. */
 final class ChangeSettings extends Scenario {
     static final String DROP_IN = "version = 3\\n[debug]\\nlevel = 'warn'\\n";
-    /** Takes an audit level and a drop-in for containerd. */
+    /** Takes a drop-in for containerd. */
     static final String FILES = """
             files:
-              - {path: /etc/audit/policy.yaml, hosts: [controlPlane], content: "apiVersion: audit.k8s.io/v1\\nkind: Policy\\nrules: [{level: %s}]"}
+              - {path: /etc/audit/policy.yaml, hosts: [controlPlane], content: "apiVersion: audit.k8s.io/v1\\nkind: Policy\\nrules: [{level: None}]"}
               - {path: /etc/containerd/conf.d/debug.toml, content: "%s"}
             """;
 
-    static final String INITIAL = FILES.formatted("None", DROP_IN) + """
+    static final String INITIAL = FILES.formatted(DROP_IN) + """
               - {path: /etc/shop/token, secret: planted-token}
             journald: {systemMaxUse: 1G}
             kubeletConfig: {kubeReserved: {cpu: 100m}}
@@ -49,7 +49,7 @@ final class ChangeSettings extends Scenario {
                 .isEqualTo("3");
         assertThat(kubectl("-n kube-system get daemonsets -o name")).doesNotContain("node-local");
 
-        cluster.change(FILES.formatted("None", DROP_IN) + """
+        cluster.change(FILES.formatted(DROP_IN) + """
                 features: {alwaysPullImages: null, podSecurity: null, openidConnect: null, coreDNS: null, nodeLocalDNS: null}
                 kubeletConfig: {extraConfig: {cpuManagerPolicy: static}}
                 controlPlaneComponents: {etcd: {quotaBackendBytes: 4294967296}, scheduler: {extraEnvs: [{name: GOGC, value: "150"}]}}

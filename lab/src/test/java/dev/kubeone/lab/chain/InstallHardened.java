@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.LabHosts;
 
-/** Installs the previous release with the settings of the CIS benchmark, after two unusable virtual IPs were refused. */
+/** Installs the current release with the settings of the CIS benchmark, after two unusable virtual IPs were refused. */
 final class InstallHardened extends Scenario {
     @Override
     void run() {
         hosts.addDistributionSource();
-        cluster.version(Chain.PREVIOUS);
+        cluster.version(Chain.CURRENT);
         cluster.change("features: {cisHardening: {enable: true}}");
         cluster.endpoint("virtualIP: " + cluster.address(0));
         assertThat(client("apply", "-y").mustExit(BLOCKED).output())

@@ -66,7 +66,7 @@ final class InstallOnUsedSystems extends Scenario {
                 "dnf -q -y install toolbox && firewall-cmd --state && rm /usr/bin/{tar,cmp,diff,cpio,openssl}");
         hosts.onHost(hosts.worker(1), DOCKER);
         LabCluster.write(file("theirs.txt"), theirs(hosts));
-        cluster.version(Chain.PREVIOUS);
+        cluster.version(Chain.CURRENT);
         cluster.change(REGISTRY);
 
         assertThat(client("plan").mustExit(BLOCKED).output())

@@ -10,8 +10,8 @@ final class JoinBesideDeadWorker extends Scenario {
         availability.expectOutage();
         faults().cutPower(dead);
         cluster.workers.add(hosts.worker(2));
-        cluster.change(ChangeSettings.FILES.formatted("None", ChangeSettings.DROP_IN)
-                + "  - {path: /etc/shop/motd, content: open}");
+        cluster.change(
+                ChangeSettings.FILES.formatted(ChangeSettings.DROP_IN) + "  - {path: /etc/shop/motd, content: open}");
 
         assertThat(client("apply", "-y").mustExit(DONE_IN_PART).output()).contains("quarantined: " + dead);
         assertThat(client("certificates", "renew", "-y").mustExit(DONE_IN_PART).output())

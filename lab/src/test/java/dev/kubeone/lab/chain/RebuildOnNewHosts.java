@@ -27,13 +27,12 @@ final class RebuildOnNewHosts extends Scenario {
         };
         var manifest = cluster.text();
 
-        cluster.change("{versions: {kubernetes: " + Chain.PREVIOUS
-                + "}, features: null, clusterNetwork: {podSubnet: 10.200.0.0/16}}");
+        cluster.change("{versions: {kubernetes: 1.35.4}, features: null, clusterNetwork: {podSubnet: 10.200.0.0/16}}");
         assertThat(client(Stream.concat(Stream.of(restore), Stream.of("-y")).toArray(String[]::new))
                         .mustExit(BLOCKED)
                         .output())
                 .contains(
-                        "the backup is from Kubernetes " + Chain.CURRENT + ", which " + Chain.PREVIOUS + " cannot run",
+                        "the backup is from Kubernetes " + Chain.CURRENT + ", which 1.35.4 cannot run",
                         "encryption is disabled",
                         "the manifest has podSubnet 10.200.0.0/16");
         cluster.use(manifest);

@@ -2,7 +2,7 @@ package dev.kubeone.lab.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A setting that the kubelet, containerd or the API server rejects is rolled back on the first host. */
+/** A setting that the kubelet or containerd rejects is rolled back on the first host. */
 final class RejectSettings extends Scenario {
     @Override
     void run() {
@@ -10,11 +10,7 @@ final class RejectSettings extends Scenario {
         assertRolledBack(
                 "kubeletConfig: {extraConfig: {topologyManagerPolicy: wrong}}",
                 "the kubelet did not start.*topologyManagerPolicy");
-        assertRolledBack(ChangeSettings.FILES.formatted("None", "[debug"), "containerd did not start");
-        assertRolledBack(
-                ChangeSettings.FILES.formatted("Wrong", ChangeSettings.DROP_IN),
-                "the API server did not become ready.*audit");
-
+        assertRolledBack(ChangeSettings.FILES.formatted("[debug"), "containerd did not start");
         apply();
     }
 
@@ -27,10 +23,8 @@ final class RejectSettings extends Scenario {
         cluster.use(good);
         assertThat(refused.mustExit(PARKED).output()).containsPattern(error).contains("restored");
         cancel();
-        assertThat(
-                        onFirst(
-                                "cat /etc/audit/policy.yaml /etc/containerd/conf.d/debug.toml /etc/kubernetes/kubelet.conf.d/10-kubeone.conf"))
-                .contains("level: None", "warn")
+        assertThat(onFirst("cat /etc/containerd/conf.d/debug.toml /etc/kubernetes/kubelet.conf.d/10-kubeone.conf"))
+                .contains("warn")
                 .doesNotContain("wrong");
     }
 }

@@ -12,8 +12,8 @@ final class ResetUsedSystems extends Scenario {
             iptables -A FORWARD -m comment --comment cali:S93hcgKJrXEqnTfs -m mark --mark 0x10000/0x10000 -j ACCEPT
             nft add table arp calico-arp
             mkdir -p /var/log/calico/cni /run/nodeagent
-            mv /opt/cni/bin/flannel /opt/cni/bin/flannel-real
-            printf '%s\\n' '#!/bin/sh' 'pgrep -x kubeadm >/dev/null && echo $CNI_COMMAND >>/root/cni-calls' 'exec /opt/cni/bin/flannel-real' >/opt/cni/bin/flannel
+            mv /opt/cni/bin/flannel /root/flannel
+            printf '%s\\n' '#!/bin/sh' 'pgrep -x kubeadm >/dev/null && echo $CNI_COMMAND >>/root/cni-calls' 'exec /root/flannel' >/opt/cni/bin/flannel
             chmod +x /opt/cni/bin/flannel
             touch /root/cni-calls
             """;
@@ -25,8 +25,7 @@ final class ResetUsedSystems extends Scenario {
         succeed("start-reset", "-y", "--remove-binaries");
 
         assertThat(file("theirs.txt")).hasContent(InstallOnUsedSystems.theirs(hosts));
-        assertThat(onFirst("rm -f /opt/cni/bin/flannel-real; cat /root/cni-calls"))
-                .doesNotContain("DEL");
+        assertThat(onFirst("cat /root/cni-calls")).doesNotContain("DEL");
         assertThat(cluster.controlPlanes)
                 .flatMap(new HostScan(hosts)::findingsWithPackages)
                 .isEmpty();

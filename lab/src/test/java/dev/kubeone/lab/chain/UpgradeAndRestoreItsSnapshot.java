@@ -8,19 +8,19 @@ import dev.kubeone.lab.UpgradedCluster;
 final class UpgradeAndRestoreItsSnapshot extends Scenario {
     @Override
     void run() {
-        cluster.version(Chain.CURRENT);
+        cluster.version(Chain.NEWEST);
 
         apply();
 
-        UpgradedCluster.assertEveryHostAt(lab, Chain.CURRENT, cluster.controlPlanes, cluster.workers);
+        UpgradedCluster.assertEveryHostAt(lab, Chain.NEWEST, cluster.controlPlanes, cluster.workers);
         availability.assertKept();
 
         data().diverge();
         availability.expectOutage();
         invariants.announceRestoreOf(invariants.backups().get(0));
-        assertThat(succeed("restore", "-y", "latest")).contains("configmaps/default/after");
+        assertThat(succeed("restore", "-y", "latest")).contains("may grant access: secrets/default/before");
 
         data().assertRestored();
-        assertThat(kubectl("-n kube-system get daemonset kube-proxy -o wide")).contains("kube-proxy:v" + Chain.CURRENT);
+        assertThat(kubectl("-n kube-system get daemonset kube-proxy -o wide")).contains("kube-proxy:v" + Chain.NEWEST);
     }
 }

@@ -12,6 +12,6 @@ class UpgradesChainE2E extends Chain {
 
     @Override
     List<Scenario> scenarios() {
-        return List.of(new InstallHardened(), new UpgradeTwoReleases(), new ResetWithKilledWorkers());
+        return List.of(new InstallHardened(), new UpgradeToNewest(), new ResetWithKilledWorkers());
     }
 }

@@ -22,7 +22,9 @@ spec:
   template:
     spec:
       topologySpreadConstraints:
-        - maxSkew: 1
+        {{- /* While a host is drained, maxSkew limits the pods on each other host. They must hold all but one, or the budget blocks the drain. */}}
+        {{- $others := sub $hosts 1 | max 1 }}
+        - maxSkew: {{ div (add $dns.Replicas $others -2) $others | max 1 }}
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
           # While nodes are still joining, a pod waits for the next one instead of sharing the first.

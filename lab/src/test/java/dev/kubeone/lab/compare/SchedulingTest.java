@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.components.ComponentCatalog;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,24 @@ class SchedulingTest {
                         .at("/spec/template/spec/topologySpreadConstraints/0/minDomains")
                         .asInt())
                 .isEqualTo(nodes);
+    }
+
+    /** With fewer nodes than minDomains, a node takes at most maxSkew pods. The budget lets one pod wait. */
+    @ParameterizedTest
+    @CsvSource({"2, 2, 1", "2, 3, 2", "2, 4, 3", "3, 2, 1", "3, 3, 1", "3, 4, 2", "3, 5, 2", "1, 1, 1", "1, 2, 1"})
+    void coreDnsFitsOnTheOtherNodesDuringADrain(int nodes, int replicas, int maxSkew) {
+        var hosts = IntStream.rangeClosed(1, nodes)
+                .mapToObj(number -> "{publicAddress: 192.0.2.1" + number + "}")
+                .toList();
+        var rendered = Rendered.of(
+                "coredns",
+                "{controlPlane: {hosts: %s}, staticWorkers: null, features: {coreDNS: {replicas: %d}}}"
+                        .formatted(hosts, replicas));
+
+        assertThat(rendered.object("Deployment/coredns")
+                        .at("/spec/template/spec/topologySpreadConstraints/0/maxSkew")
+                        .asInt())
+                .isEqualTo(maxSkew);
     }
 
     /** A second pod on the node would need the same host ports. */

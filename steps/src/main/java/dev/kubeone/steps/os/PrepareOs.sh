@@ -24,6 +24,14 @@ fi
 
 install -d -m 700 "$KUBEONE_STATE"
 if [[ ! -s $KUBEONE_STATE/cluster ]]; then
+  # A reset deletes this directory, and then restores what it contained before.
+  if [[ -d /etc/cni/net.d && ! -e /etc/kubernetes/kubelet.conf ]]; then
+    while IFS= read -r path; do
+      install -d -m 700 "$KUBEONE_STATE/aside${path%/*}"
+      cp -af -- "$path" "$KUBEONE_STATE/aside$path"
+      remember file "$path"
+    done < <(find /etc/cni/net.d ! -type d)
+  fi
   echo "$CLUSTER" >"$KUBEONE_STATE/cluster"
   changed "host belongs to cluster $CLUSTER"
 fi

@@ -34,9 +34,9 @@ final class DrainWithBudget extends Scenario {
             steps = runner;
             escalateUntilThereIsRoom();
             uncordonOnlyWhatWeCordoned();
-            kubectl("delete deployment/web poddisruptionbudget/web --cascade=foreground");
             waitForADeadNode();
         }
+        kubectl("delete deployment/web");
     }
 
     private void escalateUntilThereIsRoom() throws Exception {
@@ -71,13 +71,19 @@ final class DrainWithBudget extends Scenario {
         kubectl("patch pod by-hand -p '{\"metadata\": {\"finalizers\": null}}'");
     }
 
+    /** The other replicas are on the dead node, so the one on this node must stay. */
     private void waitForADeadNode() throws Exception {
+        kubectl("delete poddisruptionbudget/web");
+        kubectl("scale deployment/web --replicas=4");
+        kubectl("rollout status deployment/web --timeout=90s");
         var other = hosts.worker(node.equals(hosts.worker(1)) ? 2 : 1);
         availability.expectFailureOf(other);
         hosts.lab("poweroff", other);
 
         var drain = drainUntil("waiting for the other nodes to respond: " + other);
 
+        assertThat(kubectl("get pods -o name --field-selector spec.nodeName=" + node))
+                .contains("pod/web");
         assertThat(kubectl("get node " + node)).doesNotContain("SchedulingDisabled");
         hosts.lab("start", other);
         drain.get(100, TimeUnit.SECONDS);

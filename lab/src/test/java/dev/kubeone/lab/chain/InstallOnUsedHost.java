@@ -3,9 +3,7 @@ package dev.kubeone.lab.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.LabCluster;
-import dev.kubeone.lab.Program;
 import dev.kubeone.lab.UpgradedCluster;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -73,9 +71,13 @@ final class InstallOnUsedHost extends Scenario {
         balancer(600);
 
         try (var client = start("apply", "-y")) {
-            awaitWaiting(client, "/var/lib/apt/lists/lock");
+            UpgradedCluster.await(
+                    client,
+                    "the wait for the load balancer",
+                    () -> client.text().contains("waiting for " + cluster.address(0) + ":6443 to forward to"));
+            assertThat(lab.client("status", cluster.name(), "-o", "json").output())
+                    .containsPattern("waiting .*/var/lib/apt/lists/lock");
             hosts.onHost(used, "systemctl stop somebody");
-            awaitWaiting(client, cluster.address(0) + ":6443 to forward to");
             balancer(1);
             assertThat(finish(client).mustSucceed().output())
                     .contains(
@@ -97,13 +99,5 @@ final class InstallOnUsedHost extends Scenario {
                 controlPlane(1).replace("cp-1", "lb"),
                 cluster.address(0),
                 cluster.address(1));
-    }
-
-    private static void awaitWaiting(Program client, String what) {
-        UpgradedCluster.await(
-                client,
-                "a step that waits for " + what,
-                Duration.ofMinutes(5),
-                () -> client.text().lines().anyMatch(line -> line.contains("waiting") && line.contains(what)));
     }
 }

@@ -23,6 +23,7 @@ final class UpgradeToNewest extends Scenario {
     @Override
     void run() {
         cluster.version(Chain.NEWEST);
+        moveVirtualIpToLast();
         rollBackEtcd();
         onFirst("ctr -n k8s.io images rm " + ETCD + " && ctr -n k8s.io images pull --hosts-dir /etc/containerd/certs.d "
                 + ETCD);
@@ -37,6 +38,16 @@ final class UpgradeToNewest extends Scenario {
         }
         UpgradedCluster.assertEveryHostAt(lab, Chain.NEWEST, cluster.controlPlanes, cluster.workers);
         InstallHardened.assertHardened(hosts);
+    }
+
+    /** The host that is cut off later must be the holder, which could take the address back when it returns. */
+    private void moveVirtualIpToLast() {
+        var others = cluster.controlPlanes.subList(0, 2);
+        others.forEach(host -> hosts.onHost(host, "systemctl stop api-endpoint-keepalived"));
+        assertThat(hosts.soon(controlPlane(3), "ip -o address show to " + cluster.address(9) + " | grep ."))
+                .as("the last control plane has the virtual IP")
+                .isTrue();
+        others.forEach(host -> hosts.onHost(host, "systemctl start api-endpoint-keepalived"));
     }
 
     /** The new etcd cannot start, because its tag points to another image. */

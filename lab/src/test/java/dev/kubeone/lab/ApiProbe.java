@@ -168,11 +168,10 @@ public final class ApiProbe implements AutoCloseable {
     private static int answer(HttpURLConnection connection) throws IOException {
         var status = connection.getResponseCode();
         try (var body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-            if (body != null) {
-                body.readAllBytes();
-            }
+            var text = body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
+            // client-go repeats a request that a stopping server did not accept. kubectl proxy cannot repeat a write.
+            return status == 500 && text.contains("graceful shutdown GOAWAY") ? 503 : status;
         }
-        return status;
     }
 
     /** Fails if any request failed or was slow. The failure message includes the load balancer's log. */

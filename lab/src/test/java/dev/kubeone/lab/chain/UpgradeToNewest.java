@@ -27,10 +27,12 @@ final class UpgradeToNewest extends Scenario {
         rollBackEtcd();
         onFirst("ctr -n k8s.io images rm " + ETCD + " && ctr -n k8s.io images pull --hosts-dir /etc/containerd/certs.d "
                 + ETCD);
-        try (var probe = new ApiProbe(hosts, 5);
-                var client = upgradeFirstControlPlane()) {
-            failHosts(client);
-            finish(client).mustSucceed();
+        try (var probe = new ApiProbe(hosts, 5)) {
+            upgradeFirstControlPlane();
+            try (var client = lab.startClient(List.of("watch", cluster.name()))) {
+                failHosts(client);
+                finish(client).mustSucceed();
+            }
             System.out.println("  " + probe.summary() + "; no write for "
                     + probe.longestGap().toMillis() + " ms");
             assertThat(probe.failed()).as("hosts failed at " + hostFailures).allMatch(this::duringAFailover);
@@ -74,15 +76,14 @@ final class UpgradeToNewest extends Scenario {
     }
 
     /** A client that keeps its connection to the first API server, as kubelets do, must not notice the restart. */
-    private Program upgradeFirstControlPlane() {
+    private void upgradeFirstControlPlane() {
         try (var proxy = new LongLivedClient(hosts, ApiProbe.endpoint(hosts))) {
             proxy.connectTo(cluster.addressOf(controlPlane(1)));
-            try (var probe = proxy.probe(5)) {
-                var client = retry();
+            try (var probe = proxy.probe(5);
+                    var client = retry()) {
                 UpgradedCluster.awaitStep(hosts, client, controlPlane(2), "KubeadmUpgrade");
                 System.out.println("  over one connection: " + probe.summary());
                 assertThat(probe.failed()).isEmpty();
-                return client;
             }
         }
     }

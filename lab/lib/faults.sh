@@ -128,8 +128,8 @@ case "$action ${2:-}" in
   "disk free") free_disk "$host" ;;
   "disk slow") throttle "$host" "${4:-1048576}" ;;
   "disk fast") throttle "$host" 0 ;;
-  kill\ *) docker kill "$host" >/dev/null ;;
-  stop\ * | poweroff\ *) docker stop "$host" >/dev/null ;;
+  kill\ *) end_hosts kill "$host" ;;
+  stop\ * | poweroff\ *) end_hosts stop "$host" ;;
   start\ *) "$lab/lib/hosts.sh" up "$host" ;;
   reboot\ *) reboot_host "$host" ;;
   clock\ *) no_own_clock "$host" ;;

@@ -152,7 +152,7 @@ down() { # [NAME]
     mapfile -t names < <(containers_of "$prefix")
   fi
   if [[ ${#names[@]} == 0 ]]; then return; fi
-  docker rm -f -v "${names[@]}" >/dev/null
+  end_hosts "rm -f -v" "${names[@]}"
   say "removed: ${names[*]}"
 }
 

@@ -102,3 +102,22 @@ well_known_names() {
 containers_of() {
   docker ps -a --filter network="$network" --filter "label=lab.prefix=$1" --format '{{.Names}}' | sort -V
 }
+
+# end_hosts DOCKER_COMMAND NAME…: runs "kill", "stop" or "rm -f -v" on hosts. runc freezes a pod's cgroup for a moment while it
+# changes it. If the host dies in that moment, cgroup v1 keeps those processes from dying, and so the host, until they are thawed.
+end_hosts() {
+  local words ids id job file
+  read -ra words <<<"$1"
+  shift
+  ids=$(docker inspect -f '{{.Id}}' "$@" 2>/dev/null) || true # the command decides whether a missing host is an error
+  docker "${words[@]}" "$@" >/dev/null &
+  job=$!
+  while sleep 0.2 && kill -0 "$job" 2>/dev/null; do
+    for id in $ids; do
+      # Cgroups disappear while their host stops.
+      grep -rlsE --include=freezer.state 'FROZEN|FREEZING' "/sys/fs/cgroup/freezer/docker/$id" |
+        while read -r file; do echo THAWED 2>/dev/null >"$file"; done || true
+    done
+  done
+  wait "$job"
+}

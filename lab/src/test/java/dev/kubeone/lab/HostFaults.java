@@ -7,7 +7,10 @@ import org.awaitility.Awaitility;
 
 /** Faults of a control plane host. Their effects are awaited on the host, so that a test runs each product command once. */
 public record HostFaults(LabHosts hosts) {
-    /** A pod's status can predate the fault, so each of the node's containers must also run on the host. */
+    /**
+     * A pod's status can predate the fault, so each of the node's containers must also run on the host. A restarted controller
+     * is Ready before it has its Lease again.
+     */
     private static final String RECOVERED = """
             set -exo pipefail
             export KUBECONFIG=/etc/kubernetes/admin.conf
@@ -18,6 +21,8 @@ public record HostFaults(LabHosts hosts) {
                 (any(.status.conditions[]?; .type == "Ready" and .status == "True") and
                   (.spec.nodeName != $node or all(.status.containerStatuses[]; .containerID | inside($running)))) | not
               ) | "not ready: " + .metadata.name | error'
+            kubectl -n kube-system get lease kube-controller-manager kube-scheduler -o json | jq '.items[] |
+              select(.spec.renewTime[0:19] + "Z" | fromdate < now - 6) | "no leader: " + .metadata.name | error'
             """;
 
     /** Stops etcd, hides its data like a disk that did not mount, and starts it. */

@@ -10,9 +10,13 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.manifest.CloudProvider;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.ObservedCluster;
+import dev.kubeone.steps.balancer.BalancerFiles;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +124,42 @@ class EndpointChangeTest {
 
         assertThat(ids(plan, MOVES)).contains("cp-3/ConfigureBalancer");
         assertThat(plan.findings()).anyMatch(finding -> finding.what().contains("on 2 hosts at once: cp-1, cp-2"));
+    }
+
+    @Test
+    void aStoppedUnitOfTheBuiltInEndpointIsStartedAgain() {
+        virtualIp();
+        uses("192.0.2.100:8443", "192.0.2.100:8443");
+        cluster.add(
+                "cp-2",
+                CheckFact.of("balancer.configured"),
+                CheckFact.of("balancer.stoppedUnits", "api-endpoint-haproxy"));
+
+        assertThat(cluster.plan(RunKind.APPLY).steps())
+                .filteredOn(step -> step.differences().stream()
+                        .anyMatch(Difference.because("api-endpoint-haproxy is not running, or not enabled")::equals))
+                .extracting(PlannedStep::id)
+                .containsExactly("cp-2/ConfigureBalancer");
+    }
+
+    @Test
+    void theBuiltInEndpointIsRemovedOnlyAfterEveryNodeHasLeftIt() {
+        uses("192.0.2.100:8443", "192.0.2.100:8443");
+        for (var host : ObservedCluster.CONTROL_PLANES) {
+            cluster.put(cluster.host(host).toBuilder()
+                    .files(Map.of(BalancerFiles.HAPROXY_UNIT, "digest"))
+                    .build());
+        }
+
+        var plan = cluster.plan(RunKind.APPLY);
+
+        assertThat(ids(plan, MOVES))
+                .containsSubsequence("w-1/MoveKubeconfigs", "cp-1/PublishEndpoint", "cp-1/ConfigureBalancer");
+        assertThat(plan.steps())
+                .filteredOn(step -> step.name().equals("ConfigureBalancer"))
+                .hasSize(3)
+                .extracting(PlannedStep::title)
+                .containsOnly("remove the built-in API endpoint");
     }
 
     private void virtualIp() {

@@ -46,7 +46,8 @@ public final class Processes {
                 // The CPU time distinguishes a process that hangs from one on an overloaded machine.
                 var used = process.info().totalCpuDuration().map(cpu -> cpu.toMillis() + " ms");
                 kill(process);
-                throw failure("did not finish within a minute (CPU time: " + used.orElse("unknown") + ")", log, command);
+                throw failure(
+                        "did not finish within a minute (CPU time: " + used.orElse("unknown") + ")", log, command);
             }
             if (process.exitValue() != 0) {
                 throw failure("exited with " + process.exitValue(), log, command);

@@ -37,8 +37,13 @@ abstract class Chain {
     }
 
     /** Returns the name for {@code .ci/run nightly}. */
-    final String name() {
+    String name() {
         return getClass().getSimpleName().replace("ChainE2E", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** @param scenario "" for the whole chain */
+    String command(String scenario) {
+        return (".ci/run nightly " + name() + " " + scenario).strip();
     }
 
     @Test
@@ -57,7 +62,7 @@ abstract class Chain {
         } else if (!Files.exists(folder.resolve(name() + ".yaml"))
                 || !hosts.lab("list").contains(hosts.controlPlane(1))) {
             throw new IllegalStateException(
-                    "no cluster of this chain was kept. To keep one, run: LAB_KEEP=1 .ci/run nightly " + name());
+                    "no cluster of this chain was kept. To keep one, run: LAB_KEEP=1 " + command(""));
         }
         try (var lab = new LabCluster(hosts, PlantedSecrets.ENVIRONMENT, Checkout.CLIENT.getParent(), folder);
                 var run = new ChainRun(name(), lab)) {
@@ -65,7 +70,7 @@ abstract class Chain {
                 var index = all.indexOf(selected.get(0));
                 run.resume(index > 0 && all.get(index - 1).endsHealthy());
             }
-            run.perform(selected, remark());
+            run.perform(selected, remark(), this::command);
         }
     }
 

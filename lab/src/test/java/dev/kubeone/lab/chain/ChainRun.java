@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** One run of a {@link Chain}. It stops at the first failure, which later ones would only hide. */
 final class ChainRun implements AutoCloseable {
@@ -44,7 +45,8 @@ final class ChainRun implements AutoCloseable {
         }
     }
 
-    void perform(List<Scenario> scenarios, String remark) {
+    /** @param rerun returns the command that runs only the named scenario */
+    void perform(List<Scenario> scenarios, String remark, UnaryOperator<String> rerun) {
         for (var scenario : scenarios) {
             var began = Instant.now();
             System.out.println(began + " " + chain + ": " + scenario.name());
@@ -56,8 +58,12 @@ final class ChainRun implements AutoCloseable {
                 }
             } catch (Exception | AssertionError e) {
                 throw new AssertionError(
-                        "scenario %s failed: %s%n%s%nTo rerun it on a kept cluster: .ci/run nightly %s %1$s"
-                                .formatted(scenario.name(), e.getMessage(), saveSupportBundle(), chain),
+                        "scenario %s failed: %s%n%s%nTo rerun it on a kept cluster: %s"
+                                .formatted(
+                                        scenario.name(),
+                                        e.getMessage(),
+                                        saveSupportBundle(),
+                                        rerun.apply(scenario.name())),
                         e);
             }
             System.out.println(

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the nightly tier small, and on the releases that users run. */
@@ -47,7 +48,10 @@ class ChainsTest {
 
     @Test
     void everyScenarioIsInExactlyOneChain() throws IOException {
-        assertThat(CHAINS.stream().flatMap(chain -> chain.scenarios().stream()).map(Scenario::name))
+        var nightly = CHAINS.stream().flatMap(chain -> chain.scenarios().stream());
+        var afterInstall = new CaRotationE2E().scenarios().stream().skip(1);
+
+        assertThat(Stream.concat(nightly, afterInstall).map(Scenario::name))
                 .containsExactlyInAnyOrderElementsOf(
                         classes(source -> source.matches("(?s).*\nfinal class \\w+ extends Scenario .*")));
     }

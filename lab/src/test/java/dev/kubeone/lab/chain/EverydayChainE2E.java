@@ -17,8 +17,7 @@ class EverydayChainE2E extends Chain {
                 new ConnectPods(),
                 new HangEtcdMember(),
                 new CutPowerOfVirtualIp(),
-                new PatchHosts(),
-                new RotateCas());
+                new PatchHosts());
     }
 
     @Override

@@ -101,8 +101,10 @@ class EtcdVotersIT {
 
         var newest = etcd.data("cp-2").resolve("member/snap/ffffffffffffffff-ffffffffffffffff.snap");
         Files.writeString(newest, "damaged");
-        assertThat(etcd.gateway().status().health()).isEqualTo(Health.UNKNOWN);
-        assertThat(etcd.observe("cp-2").unknownVoters()).isPresent();
+        // From 3.7 on, etcd takes the voters from its database.
+        var usesFile = binary.toString().matches(".*/etcd-v3\\.[56]\\..*");
+        assertThat(etcd.gateway().status().health()).isEqualTo(usesFile ? Health.UNKNOWN : Health.HEALTHY);
+        assertThat(etcd.observe("cp-2").unknownVoters().isPresent()).isEqualTo(usesFile);
     }
 
     private void install(Runnable afterEachChange) {

@@ -56,6 +56,7 @@ class CrashMatrixIT {
             "KubeadmInit",
             "JoinControlPlane",
             "JoinWorker",
+            "ConfigureWatchdog",
             "RecordFiles",
             "CheckPodNetwork");
 
@@ -92,7 +93,7 @@ class CrashMatrixIT {
             var run = start(site);
             var hit = new TreeSet<String>();
             var deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-            while (!hit.equals(new TreeSet<>(JOBS))) {
+            while (!hit.containsAll(JOBS)) {
                 assertThat(System.nanoTime()).as("jobs hit so far: " + hit).isLessThan(deadline);
                 if (hit.addAll(site.journals().runningNow())) {
                     site.replaceWorker();

@@ -8,6 +8,9 @@ import dev.kubeone.manifests.credentials.CredentialSources.Role;
 import dev.kubeone.manifests.credentials.Credentials;
 import dev.kubeone.manifests.credentials.CredentialsFile;
 import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.YamlTree;
+import dev.kubeone.model.beside.FileRefusedException;
+import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -15,7 +18,6 @@ import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.DynamicWorker;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -69,7 +71,9 @@ public final class CredentialCheck {
             return Map.of();
         }
         var findings = new Findings();
-        var values = CredentialsFile.read(text(file, directory.resolve(file)), findings);
+        var text = text(file, directory.resolve(file));
+        var values = CredentialsFile.read(text, findings);
+        var space = YamlTree.noBreakSpace(text);
         return values.orElseThrow(() -> failure(
                 "read the credentials",
                 file,
@@ -78,7 +82,7 @@ public final class CredentialCheck {
                                 ? problem.message()
                                 : "line " + problem.line() + ": " + problem.path() + ": " + problem.message())
                         .collect(Collectors.joining("; ")),
-                "use one NAME: value entry per line",
+                space.isEmpty() ? "use one NAME: value entry per line" : space,
                 null));
     }
 
@@ -91,7 +95,9 @@ public final class CredentialCheck {
                             "the file is larger than 1 MB",
                             "check the path passed to --credentials",
                             null));
-            return new String(content, StandardCharsets.UTF_8);
+            return FileText.of(content);
+        } catch (FileRefusedException cause) {
+            throw failure("read the credentials", file, "the file " + cause.getMessage(), "save it as UTF-8", cause);
         } catch (IOException cause) {
             var why = "could not read the file (" + cause.getClass().getSimpleName() + ")";
             throw failure("read the credentials", file, why, "check the path passed to --credentials", cause);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Values files and addons are accepted in the forms that Helm, kubectl and KubeOne accept. */
+/** Values files, addons, credentials and annotations are accepted in the forms that Helm, kubectl and KubeOne accept. */
 class InputFilesTest {
     private static final String CLUSTER = """
             apiVersion: kubeone.k8c.io/v1beta2
@@ -180,5 +180,48 @@ class InputFilesTest {
 
         assertThatThrownBy(() -> load("addons: {path: addons}"))
                 .hasMessageContaining("b.yaml is a broken symbolic link");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "# comment\n", "---\n", "\uFEFF\r\n"})
+    void aCredentialsFileMayHaveNoEntries(String text) throws IOException {
+        write("credentials.yaml", text);
+
+        assertThat(CredentialCheck.read("credentials.yaml", working)).isEmpty();
+    }
+
+    @Test
+    void aCredentialIsNeverChangedByItsEncoding() throws IOException {
+        write("wide.yaml", "\uFEFFA: mark3r-ü\r\n".getBytes(UTF_16LE));
+        write("latin.yaml", "A: mark3r-ü\n".getBytes(ISO_8859_1));
+
+        assertThat(CredentialCheck.read("wide.yaml", working)).containsEntry("A", "mark3r-ü");
+        assertThatThrownBy(() -> CredentialCheck.read("latin.yaml", working))
+                .hasMessageContaining("is not valid UTF-8 in line 1")
+                .hasMessageNotContaining("mark3r");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"A:\u00a0mark3r\n", "A:\u00a0mark3r\nB: mark3r\n"})
+    void aNoBreakSpaceInACredentialsFileIsNamed(String text) throws IOException {
+        write("credentials.yaml", text);
+
+        assertThatThrownBy(() -> CredentialCheck.read("credentials.yaml", working))
+                .hasMessageContaining("Line 1 has a no-break space")
+                .hasMessageNotContaining("mark3r");
+    }
+
+    @Test
+    void anAnnotationMayHaveSeveralLines() throws IOException {
+        var worker = "staticWorkers:\n  hosts:\n  - publicAddress: 192.0.2.2\n    annotations:\n      description: ";
+
+        assertThat(load(worker + "|\n        one\n        two\n")
+                        .manifest()
+                        .staticWorkers()
+                        .hosts()
+                        .get(0)
+                        .annotations())
+                .containsEntry("description", "one\ntwo\n");
+        assertThatThrownBy(() -> load(worker + "\"\\e[2J\"\n")).hasMessageContaining("without control characters");
     }
 }

@@ -30,6 +30,10 @@ public final class CredentialsFile {
     public static Optional<Map<String, String>> read(String text, Findings findings) {
         Findings parsing = new Findings();
         Optional<Node> root = YamlTree.parse(text, parsing);
+        if (root.map(Scalars::isNull)
+                .orElseGet(() -> parsing.problems().get(0).message().equals(YamlTree.EMPTY))) {
+            return Optional.of(Map.of());
+        }
         // Do not use the parser's message, which can quote secret values.
         parsing.problems().forEach(problem -> findings.problem("", "has invalid YAML at line " + problem.line(), ""));
         return root.flatMap(node -> values(node, findings));

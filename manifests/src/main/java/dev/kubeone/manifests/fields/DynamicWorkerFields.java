@@ -178,7 +178,7 @@ final class DynamicWorkerFields {
     }
 
     private static Field<Map<String, String>> annotations(String name, String meaning) {
-        return map(name, TextCheck.METADATA_KEY, TextCheck.ANY, meaning).like("{example.com/owner: team-a}");
+        return map(name, TextCheck.METADATA_KEY, TextCheck.ANNOTATION, meaning).like("{example.com/owner: team-a}");
     }
 
     private DynamicWorkerFields() {}

@@ -103,7 +103,7 @@ final class HostFields {
     static final Field<Map<String, String>> ANNOTATIONS = map(
                     "annotations",
                     TextCheck.LABEL_KEY,
-                    TextCheck.ANY,
+                    TextCheck.ANNOTATION,
                     "Annotations of the node. A key with a trailing `-` and an empty value removes the annotation.")
             .like("{example.com/owner: team-a}");
     static final Field<KubeletConfig> KUBELET =

@@ -68,7 +68,7 @@ final class ManagedControlPlaneFields {
                     "serviceType", new Choice(List.of("LoadBalancer", "NodePort", "ClusterIP")), "Type of the service.")
             .like("LoadBalancer");
     static final Field<Map<String, String>> SERVICE_ANNOTATIONS = map(
-                    "annotations", TextCheck.METADATA_KEY, TextCheck.ANY, "Annotations of the service.")
+                    "annotations", TextCheck.METADATA_KEY, TextCheck.ANNOTATION, "Annotations of the service.")
             .like("{example.com/pool: public}");
     static final Field<CloudProvider.KubevirtLoadBalancer> KUBEVIRT_BALANCER = Field.of(
                     "loadBalancer",

@@ -27,7 +27,7 @@ final class NodeSetFields {
                     "labels", TextCheck.METADATA_KEY, TextCheck.LABEL_VALUE, "Labels of the nodes.")
             .like("{example.com/rack: r1}");
     static final Field<Map<String, String>> ANNOTATIONS = map(
-                    "annotations", TextCheck.METADATA_KEY, TextCheck.ANY, "Annotations of the nodes.")
+                    "annotations", TextCheck.METADATA_KEY, TextCheck.ANNOTATION, "Annotations of the nodes.")
             .like("{example.com/owner: team-a}");
     static final Field<List<Taint>> TAINTS = Field.of("taints", new ListOf<>(TaintFields.SHAPE), "Taints of the nodes.")
             .or(List.of(TaintFields.CONTROL_PLANE), "`node-role.kubernetes.io/control-plane:NoSchedule`")

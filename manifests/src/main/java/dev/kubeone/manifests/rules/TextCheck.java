@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 /** Validators for string values. An empty string represents an absent field and is never validated. */
 public enum TextCheck implements Check<String> {
     ANY("string", "a string", "", value -> true),
+    ANNOTATION("string", "a string", "", value -> true),
     CLUSTER_NAME("name", "a lowercase DNS name (letters, digits, - and .)", "", Names::dnsSubdomain),
     HOSTNAME("hostname", "a lowercase DNS name (letters, digits, - and .)", "", Names::dnsSubdomain),
     ADDRESS(
@@ -129,5 +130,10 @@ public enum TextCheck implements Check<String> {
     @Override
     public boolean holds(String value) {
         return test.test(value);
+    }
+
+    @Override
+    public boolean allowsLines() {
+        return this == ANNOTATION;
     }
 }

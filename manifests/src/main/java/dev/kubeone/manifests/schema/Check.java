@@ -12,4 +12,9 @@ public interface Check<T> {
     String hint();
 
     boolean holds(T value);
+
+    /** Whether a text may contain line breaks and tabs. Such a text must never become part of a command or a file. */
+    default boolean allowsLines() {
+        return false;
+    }
 }

@@ -3,7 +3,7 @@ package dev.kubeone.manifests.schema;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** A validated single-line string. An empty string counts as absent. */
+/** A validated string, which is a single line unless its check allows more. An empty string counts as absent. */
 public record Text(Check<String> check) implements Type<String> {
     @Override
     public String read(Node node, YamlPath path, Findings findings) {
@@ -12,8 +12,11 @@ public record Text(Check<String> check) implements Type<String> {
             return empty();
         }
         String value = scalar.getValue();
-        if (value.chars().anyMatch(Character::isISOControl)) {
-            findings.problem(path, node, "expected a single line without control characters", "");
+        if ((check.allowsLines() ? value.replaceAll("[\n\t]", "") : value)
+                .chars()
+                .anyMatch(Character::isISOControl)) {
+            var form = check.allowsLines() ? "a text" : "a single line";
+            findings.problem(path, node, "expected " + form + " without control characters", "");
             return empty();
         }
         if (!value.isEmpty() && !check.holds(value)) {

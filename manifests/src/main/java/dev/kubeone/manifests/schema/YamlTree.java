@@ -18,6 +18,9 @@ public final class YamlTree {
     /** The maximum document length in characters. */
     public static final int LONGEST = 3 * 1024 * 1024;
 
+    /** The problem of a text that has only blank lines and comments. */
+    public static final String EMPTY = "the file is empty";
+
     /** Parsing time is quadratic in the line length. */
     private static final int LONGEST_LINE = 100_000;
 
@@ -55,7 +58,7 @@ public final class YamlTree {
     }
 
     /** Text that was copied from a web page can have this invisible character, often lines before the error. */
-    private static String noBreakSpace(String text) {
+    public static String noBreakSpace(String text) {
         var at = text.indexOf('\u00a0');
         return at < 0
                 ? ""
@@ -81,7 +84,7 @@ public final class YamlTree {
         String plain = text.startsWith("\uFEFF") ? text.substring(1) : text;
         Composer composer = new Composer(new ParserImpl(new StreamReader(plain), options), new Resolver(), options);
         if (!composer.checkNode()) {
-            findings.problem((Mark) null, "the file is empty", "");
+            findings.problem((Mark) null, EMPTY, "");
             return Optional.empty();
         }
         Node root = composer.getNode();

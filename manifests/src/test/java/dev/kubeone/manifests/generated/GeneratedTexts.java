@@ -64,6 +64,7 @@ final class GeneratedTexts {
     private static Map<TextCheck, Function<Random, String>> texts() {
         Map<TextCheck, Function<Random, String>> texts = new EnumMap<>(TextCheck.class);
         texts.put(TextCheck.ANY, random -> pick(random, ANY));
+        texts.put(TextCheck.ANNOTATION, random -> pick(random, ANY) + (random.nextBoolean() ? "" : "\n\tmore\n"));
         texts.put(
                 TextCheck.DATA_OBJECT,
                 random -> pick(random, List.of("Namespace/shop", "PersistentVolumeClaim/shop/data")));

@@ -144,8 +144,9 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
                                     ? Difference.missing(what + " " + key)
                                     : Difference.of(
                                             what + " " + key,
-                                            seen.getOrDefault(key, Difference.ABSENT),
-                                            entry.getValue()));
+                                            seen.getOrDefault(key, Difference.ABSENT)
+                                                    .replace("\n", "\\n"),
+                                            entry.getValue().replace("\n", "\\n")));
         });
     }
 

@@ -93,8 +93,7 @@ public final class RunDialogue {
                 "prompt for approval",
                 "",
                 "standard input is not a terminal; nothing was changed",
-                "add -y to run the plan without prompting, or review it first: kubeone-client "
-                        + kind.names().planCommand());
+                "add -y to run the plan above without prompting");
     }
 
     private RunRequest request(ManifestFile file, boolean planOnly) {

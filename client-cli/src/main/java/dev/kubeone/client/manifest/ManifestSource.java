@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs from which a manifest is loaded.
@@ -141,8 +140,12 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
         var path = directory.resolve(file);
         try {
             return BoundedFile.read(path, LARGEST)
-                    .orElseThrow(
-                            () -> unreadable(file, "the file is larger than " + LARGEST / 1_000_000 + " MB", null));
+                    .orElseThrow(() -> new OperatorException(
+                            FailureKind.MANIFEST,
+                            "read the manifest",
+                            file,
+                            "the file is larger than " + LARGEST / 1_000_000 + " MB",
+                            "check that it is the manifest; one with 1,000 hosts is under 1 MB"));
         } catch (NoSuchFileException cause) {
             throw unreadable(file, "no such file", cause);
         } catch (IOException cause) {
@@ -150,7 +153,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
         }
     }
 
-    private static OperatorException unreadable(String file, String why, @Nullable Throwable cause) {
+    private static OperatorException unreadable(String file, String why, Throwable cause) {
         return new OperatorException(
                 new Failure(FailureKind.MANIFEST, "read the manifest", file, why, "specify the manifest with -m FILE"),
                 cause);

@@ -120,6 +120,10 @@ final class ManifestScaffold {
         if (reading.good() && !reading.manifest().name().equals(options.cluster())) {
             return List.of("\"" + options.cluster() + "\" is not a valid cluster name");
         }
-        return reading.problems().stream().map(Problem::text).toList();
+        if (reading.problems().stream().anyMatch(problem -> problem.path().isEmpty())) {
+            return List.of("\"" + options.cluster() + "\" is not a valid cluster name, or \"" + options.version()
+                    + "\" is not a valid version");
+        }
+        return reading.problems().stream().map(Problem::withoutPosition).toList();
     }
 }

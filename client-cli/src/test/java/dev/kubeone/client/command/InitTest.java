@@ -143,7 +143,9 @@ final class InitTest {
         assertThat(run("hetznr\nhetzner\nNot_A_Name\nblue\n1.2.3\nv1.34.4\nmaybe\nno\n", "init", "new"))
                 .isZero();
 
-        assertThat(err()).contains("\"hetznr\" is not a supported provider", "Not_A_Name", "1.2.3", "enter yes or no");
+        assertThat(err())
+                .contains("\"hetznr\" is not a supported provider", "Not_A_Name", "1.2.3", "enter yes or no")
+                .doesNotContain("kubeone.yaml:");
         assertThat(folder.resolve("new/kubeone.yaml")).content().contains("name: blue", "hetzner: {}", "1.34.4");
     }
 
@@ -177,7 +179,8 @@ final class InitTest {
 
         assertThat(err())
                 .contains("\"awz\" is not a supported provider; expected one of aws")
-                .contains("kubeone.yaml:4:7: name: ")
+                .contains("directory: name: expected")
+                .contains("is not a valid cluster name, or")
                 .contains("\"a # b\" is not a valid cluster name")
                 .contains("Kubernetes 1.14.2 is not supported")
                 .contains("there is no Terraform example for nutanix");

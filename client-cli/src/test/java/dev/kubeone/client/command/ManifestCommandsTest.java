@@ -65,7 +65,7 @@ final class ManifestCommandsTest extends CommandCase {
     @Test
     void rejectsAnEndlessDeviceAsManifest() {
         assertThat(run("validate", "-m", "/dev/zero")).isEqualTo(15);
-        assertThat(err()).contains("larger than 8 MB");
+        assertThat(err()).contains("larger than 8 MB").doesNotContain("-m FILE");
         forget();
         assertThat(run("validate", "-c", "/dev/zero")).isEqualTo(15);
         assertThat(err()).contains("larger than 1 MB");

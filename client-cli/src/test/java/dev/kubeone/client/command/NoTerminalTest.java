@@ -47,10 +47,16 @@ final class NoTerminalTest extends CommandCase {
     }
 
     @Test
-    void withoutATerminalAResetNamesItsPlan() {
+    void withoutATerminalTheHintOfAResetWorks() {
         cluster.plans(Samples.reset("cp-1"));
 
         assertThat(run("start-reset")).isEqualTo(2);
-        assertThat(err()).contains("kubeone-client plan --reset");
+        assertThat(err()).contains("add -y");
+        assertThat(out()).contains("Plan for prod");
+        assertThat(cluster.ran).isEmpty();
+
+        cluster.plans(Samples.reset());
+        assertThat(run("start-reset", "-y")).isZero();
+        assertThat(cluster.ran).isNotEmpty();
     }
 }

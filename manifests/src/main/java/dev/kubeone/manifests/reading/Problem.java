@@ -14,8 +14,13 @@ public record Problem(String file, int line, int column, String path, String mes
 
     /** Formats the problem in compiler style: {@code kubeone.yaml:12:5: controlPlane.hosts[0].sshPort: expected …}. */
     public String text() {
+        return file + ":" + line + ":" + column + ": " + withoutPosition();
+    }
+
+    /** Formats the problem for a text that is not in a file. */
+    public String withoutPosition() {
         String place = path.isEmpty() ? "" : path + ": ";
         String advice = hint.isEmpty() ? "" : ". " + hint;
-        return file + ":" + line + ":" + column + ": " + place + message + advice;
+        return place + message + advice;
     }
 }

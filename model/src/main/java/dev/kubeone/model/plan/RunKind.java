@@ -13,7 +13,7 @@ import java.util.Set;
  */
 public enum RunKind {
     INSTALL(
-            new Names("install", "Install %s %s", "Plan %s %s", "plan"),
+            new Names("install", "Install %s %s", "Plan %s %s"),
             Effect.APPLIES_MANIFEST,
             Role.OPERATOR,
             Confirmation.YES,
@@ -21,7 +21,7 @@ public enum RunKind {
             Facts.OBJECTS,
             Facts.CONNECTIONS),
     UPGRADE(
-            new Names("upgrade", "Upgrade %s to %s", "Plan to upgrade %s to %s", "plan --upgrade"),
+            new Names("upgrade", "Upgrade %s to %s", "Plan to upgrade %s to %s"),
             Effect.APPLIES_MANIFEST,
             Role.OPERATOR,
             Confirmation.YES,
@@ -31,7 +31,7 @@ public enum RunKind {
             Facts.SAFETY,
             Facts.UPDATES_IF_REQUESTED),
     RECONCILE(
-            new Names("reconcile", "Reconcile %s %s", "Check %s %s for drift", "drift"),
+            new Names("reconcile", "Reconcile %s %s", "Check %s %s for drift"),
             Effect.REPAIRS_DRIFT,
             Role.OPERATOR,
             Confirmation.YES,
@@ -39,14 +39,14 @@ public enum RunKind {
             Facts.OBJECTS,
             Facts.PROBE_PODS),
     RESET(
-            new Names("reset", "Reset %s %s", "Plan to reset %s %s", "plan --reset"),
+            new Names("reset", "Reset %s %s", "Plan to reset %s %s"),
             Effect.REMOVES_CLUSTER,
             Role.ADMIN,
             Confirmation.CLUSTER_NAME,
             Unreachable.TOLERATED),
     /** Runs an install, upgrade or reconcile as needed. The resulting plan has one of those kinds. */
     APPLY(
-            new Names("apply", "Apply the manifest of %s %s", "Plan changes to %s %s", "plan"),
+            new Names("apply", "Apply the manifest of %s %s", "Plan changes to %s %s"),
             Effect.APPLIES_MANIFEST,
             Role.OPERATOR,
             Confirmation.YES,
@@ -58,14 +58,14 @@ public enum RunKind {
             Facts.CONNECTIONS,
             Facts.LEAVING_HOSTS),
     ADOPT(
-            new Names("adopt", "Adopt %s %s", "Plan to adopt %s %s", "plan --adopt"),
+            new Names("adopt", "Adopt %s %s", "Plan to adopt %s %s"),
             Effect.ONE_OFF,
             Role.OPERATOR,
             Confirmation.YES,
             Unreachable.AWAITED,
             Facts.SAFETY),
     RESTORE(
-            new Names("restore", "Restore %s %s", "Plan to restore %s %s", "restore BACKUP --dry-run"),
+            new Names("restore", "Restore %s %s", "Plan to restore %s %s"),
             Effect.ONE_OFF,
             Role.ADMIN,
             Confirmation.CLUSTER_NAME,
@@ -73,28 +73,20 @@ public enum RunKind {
             Facts.CONNECTIONS,
             Facts.BACKUP),
     RECOVER(
-            new Names("recover", "Recover etcd of %s %s", "Plan to recover etcd of %s %s", "etcd recover --dry-run"),
+            new Names("recover", "Recover etcd of %s %s", "Plan to recover etcd of %s %s"),
             Effect.ONE_OFF,
             Role.ADMIN,
             Confirmation.CLUSTER_NAME,
             Unreachable.AWAITED,
             Facts.ETCD_DATA),
     RENEW(
-            new Names(
-                    "renew",
-                    "Renew the certificates of %s %s",
-                    "Plan to renew the certificates of %s %s",
-                    "certificates renew --dry-run"),
+            new Names("renew", "Renew the certificates of %s %s", "Plan to renew the certificates of %s %s"),
             Effect.ONE_OFF,
             Role.OPERATOR,
             Confirmation.YES,
             Unreachable.AWAITED),
     ROTATE(
-            new Names(
-                    "rotate",
-                    "Rotate a credential of %s %s",
-                    "Plan to rotate a credential of %s %s",
-                    "rotate CREDENTIAL --dry-run"),
+            new Names("rotate", "Rotate a credential of %s %s", "Plan to rotate a credential of %s %s"),
             Effect.ONE_OFF,
             Role.ADMIN,
             Confirmation.YES,
@@ -102,7 +94,7 @@ public enum RunKind {
             Facts.SAFETY,
             Facts.CREDENTIAL_USERS),
     PATCH(
-            new Names("patch", "Patch %s %s", "Plan to patch %s %s", "patch --dry-run"),
+            new Names("patch", "Patch %s %s", "Plan to patch %s %s"),
             Effect.MAINTAINS_HOSTS,
             Role.OPERATOR,
             Confirmation.YES,
@@ -110,7 +102,7 @@ public enum RunKind {
             Facts.SAFETY,
             Facts.UPDATES),
     REBOOT(
-            new Names("reboot", "Reboot %s %s", "Plan to reboot %s %s", "reboot --dry-run"),
+            new Names("reboot", "Reboot %s %s", "Plan to reboot %s %s"),
             Effect.MAINTAINS_HOSTS,
             Role.OPERATOR,
             Confirmation.YES,
@@ -186,9 +178,8 @@ public enum RunKind {
      * @param verb one lowercase word; also determines the workflow type and the operation's package
      * @param title of a run in the Web UI, a format for the cluster's name and version
      * @param planTitle the same for a run that only plans
-     * @param planCommand the CLI arguments that show the plan
      */
-    public record Names(String verb, String title, String planTitle, String planCommand) {}
+    public record Names(String verb, String title, String planTitle) {}
 
     /** What a successful run has done to the cluster. */
     public enum Effect {

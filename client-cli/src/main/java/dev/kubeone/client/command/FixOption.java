@@ -18,7 +18,7 @@ final class FixOption {
             defaultValue = "",
             paramLabel = "KINDS",
             description = "Comma-separated kinds of drift to repair: os, repositories, containerd, packages, files, "
-                    + "labels, addons; or all or none. Other drift is only reported.")
+                    + "labels, addons, machines, certificates; or all or none. Other drift is only reported.")
     private String kinds;
 
     boolean given() {

@@ -38,7 +38,7 @@ final class TimesOption {
     @Option(
             names = "--time-zone",
             paramLabel = "NAME",
-            description = "Time zone for --cron, such as Europe/Berlin. Default: UTC.")
+            description = "Time zone for --cron, such as Europe/Berlin. Default for new schedules: UTC.")
     private @Nullable String zone;
 
     @Option(
@@ -81,6 +81,9 @@ final class TimesOption {
         if (when.every != null) {
             return Rhythm.every(when.every, DurationOptions.round("--every", when.every));
         }
+        if (when.cron != null && !CronDates.exist(when.cron)) {
+            throw wrong("--cron", "\"" + when.cron + "\" never fires, because none of its months has such a day");
+        }
         return when.cron == null ? null : Rhythm.cron(when.cron, zone());
     }
 
@@ -94,7 +97,7 @@ final class TimesOption {
 
     private String zone() {
         try {
-            return zone == null ? "UTC" : ZoneId.of(zone).getId();
+            return zone == null ? "" : ZoneId.of(zone).getId();
         } catch (DateTimeException e) {
             throw wrong("--time-zone", "unknown time zone \"" + zone + "\"");
         }

@@ -30,26 +30,37 @@ public record ScheduleTimes(
                             .build());
         }
 
+        /** @param zone "" for the schedule's current time zone, or UTC if it has none */
         public static Rhythm cron(String expression, String zone) {
             return new Rhythm(
-                    "at \"" + expression + "\" " + zone,
+                    ("at \"" + expression + "\" " + zone).strip(),
                     ScheduleSpec.newBuilder()
                             .addCronString(expression)
                             .setTimezoneName(zone)
                             .build());
         }
+
+        private Rhythm replacing(ScheduleSpec current) {
+            return spec.getCronStringCount() == 0 || !spec.getTimezoneName().isEmpty()
+                    ? this
+                    : cron(
+                            spec.getCronString(0),
+                            current.getTimezoneName().isEmpty() ? "UTC" : current.getTimezoneName());
+        }
     }
 
     StoredSchedule appliedTo(StoredSchedule schedule) {
-        var changed = schedule.with(this::apply);
-        return rhythm == null ? changed : changed.withRhythm(rhythm.text());
+        if (rhythm == null) {
+            return schedule.with(this::applyLimits);
+        }
+        var current = schedule.schedule().getSpec();
+        var next = rhythm.replacing(current);
+        return schedule.with(changed ->
+                        applyLimits(changed.setSpec(next.spec().toBuilder().setJitter(current.getJitter()))))
+                .withRhythm(next.text());
     }
 
-    private void apply(Schedule.Builder schedule) {
-        if (rhythm != null) {
-            schedule.setSpec(
-                    rhythm.spec().toBuilder().setJitter(schedule.getSpec().getJitter()));
-        }
+    private void applyLimits(Schedule.Builder schedule) {
         if (jitter != null) {
             schedule.getSpecBuilder().setJitter(seconds(jitter));
         }

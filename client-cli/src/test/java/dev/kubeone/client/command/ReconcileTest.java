@@ -3,6 +3,7 @@ package dev.kubeone.client.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
+import dev.kubeone.model.plan.DriftKind;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,14 @@ final class ReconcileTest extends CommandCase {
         assertThat(run("schedule", "create", "--cron", "0 3 * * *", "--time-zone", "Mars/Base"))
                 .isEqualTo(2);
         assertThat(err()).contains("unknown time zone");
+        assertThat(run("schedule", "update", "--cron", "0 3 31 2 *")).isEqualTo(2);
+        assertThat(err()).contains("never fires");
         assertThat(run("schedule", "create")).isEqualTo(2);
+    }
+
+    @Test
+    void theHelpListsEveryKindThatCanBeFixed() {
+        assertThat(run("reconcile", "--help")).isZero();
+        assertThat(out().replaceAll("\\s+", " ")).contains(DriftKind.fixableNames());
     }
 }

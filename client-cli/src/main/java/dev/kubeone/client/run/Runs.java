@@ -25,6 +25,7 @@ import io.temporal.serviceclient.OperatorServiceStubsOptions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Starts and looks up runs. */
 public final class Runs {
@@ -109,16 +110,36 @@ public final class Runs {
     /**
      * Finds a run by the name of its cluster. The result has a run ID, so that it never refers to a later run.
      *
-     * @param runId "" for the latest run
+     * @param runId Temporal's ID, the short one that a run prints, or "" for the latest run
      * @throws OperatorException of kind USAGE if it does not exist, or is for the other kind of hosts
      */
     public RunReference find(String cluster, String runId) {
         try {
-            var execution = describe(cluster, runId).getExecution();
+            var execution = describe(cluster, fullId(cluster, runId)).getExecution();
             return new RunReference(execution.getWorkflowId(), execution.getRunId());
         } catch (WorkflowNotFoundException cause) {
             throw TemporalRun.noSuchRun(cause);
         }
+    }
+
+    /** A run prints the end of its first execution's ID. The server may not list the latest run yet. */
+    private String fullId(String cluster, String runId) {
+        if (runId.isEmpty() || runId.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+            return runId;
+        }
+        var listed = server.complete()
+                ? server.client().listExecutions("WorkflowId = '" + Names.clusterWorkflow(cluster) + "'")
+                : Stream.<WorkflowExecutionMetadata>empty();
+        return Stream.concat(describeLatest(cluster).stream(), listed)
+                .map(run -> run.getExecution().getRunId())
+                .filter(id -> id.endsWith("-" + runId))
+                .findFirst()
+                .orElseThrow(() -> new OperatorException(
+                        FailureKind.USAGE,
+                        "find the run",
+                        cluster,
+                        "it has no run with the ID \"" + runId + "\"",
+                        "list its runs: kubeone-client history " + cluster));
     }
 
     /** Returns empty if the cluster has no run. */

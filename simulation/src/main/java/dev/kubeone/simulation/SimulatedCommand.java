@@ -2,6 +2,8 @@ package dev.kubeone.simulation;
 
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.CommandResult;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.runtime.ContainerdVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -70,7 +72,13 @@ final class SimulatedCommand {
                                 ? SimulatedCa.pem().replaceAll("-----[^-]+-----|\\s", "")
                                         + " /etc/kubernetes/pki/ca.crt\n"
                                 : "");
-            default -> throw new IllegalArgumentException("command " + command.name() + " is not simulated");
+            default ->
+                throw new OperatorException(
+                        FailureKind.USAGE,
+                        "run " + command.name(),
+                        "",
+                        "this operation is not simulated",
+                        "try it on real hosts, such as those of ./quickstart --real");
         };
     }
 

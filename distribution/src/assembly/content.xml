@@ -30,6 +30,14 @@
       <fileMode>0644</fileMode>
       <filtered>true</filtered>
     </file>
+    <!-- The number of the state format, which is one more than the released ones; see WorkerBuild. -->
+    <file>
+      <source>src/assembly/format.txt</source>
+      <outputDirectory>lib</outputDirectory>
+      <destName>format</destName>
+      <fileMode>0644</fileMode>
+      <filtered>true</filtered>
+    </file>
     <file>
       <source>../LICENSE</source>
       <fileMode>0644</fileMode>

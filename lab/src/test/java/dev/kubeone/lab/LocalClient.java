@@ -12,9 +12,21 @@ import java.util.Map;
 record LocalClient(Path directory) implements AutoCloseable {
 
     Program.Ended client(String... arguments) {
+        return Program.run(environment(), command(arguments).toArray(String[]::new));
+    }
+
+    Program start(String... arguments) {
+        return Program.start(environment(), command(arguments));
+    }
+
+    private List<String> command(String... arguments) {
         var command = new ArrayList<>(List.of("env", "-C", directory.toString(), Checkout.CLIENT.toString()));
         command.addAll(List.of(arguments));
-        var environment = Map.of(
+        return command;
+    }
+
+    private Map<String, String> environment() {
+        return Map.of(
                 "XDG_STATE_HOME",
                 directory.toString(),
                 "XDG_CONFIG_HOME",
@@ -23,7 +35,6 @@ record LocalClient(Path directory) implements AutoCloseable {
                 "simulated",
                 "KUBEONE_SIMULATION_SPEED",
                 "100");
-        return Program.run(environment, command.toArray(String[]::new));
     }
 
     /** Runs the client with {@code -o json} and parses the output. */

@@ -7,12 +7,14 @@ import dev.kubeone.testing.NeedsLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** The shipped client in local mode, with a running worker that another build has started. */
+/** The shipped client in local mode, with a worker that another build has started, or that dies. */
 @NeedsLab
 @ResourceLock(LabHosts.USUAL)
 class LocalWorkerUpgradeIT {
@@ -47,6 +49,8 @@ class LocalWorkerUpgradeIT {
         recordBuild("");
 
         assertThat(client("local", "start").mustSucceed().output()).contains("is kept while runs may be open");
+        assertThat(client("patch", "--dry-run").mustExit(22).output())
+                .contains("from an earlier release", "kubeone-client local stop");
         assertThat(worker()).isEqualTo(first);
 
         Files.delete(fault);
@@ -65,6 +69,25 @@ class LocalWorkerUpgradeIT {
         recordBuild("build=999.0.0 later");
         client("local", "start").mustSucceed();
         assertThat(worker()).isEqualTo(second);
+    }
+
+    @Test
+    void aClientThatFollowsARunRestartsADeadWorker() throws IOException {
+        Files.writeString(directory.resolve("kubeone.yaml"), MANIFEST);
+        client("local", "start").mustSucceed();
+        var first = ProcessHandle.of(worker()).orElseThrow();
+
+        try (var apply = new LocalClient(directory).start("apply", "-y")) {
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofMillis(20))
+                    .until(() -> apply.text().contains("Plan for prod"));
+            first.destroyForcibly();
+
+            assertThat(apply.await(Duration.ofMinutes(4)).mustSucceed().output())
+                    .contains("The local worker is not running", "Starting a local worker");
+        }
+        assertThat(worker()).isNotEqualTo(first.pid());
     }
 
     private void recordBuild(String line) throws IOException {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,5 +80,16 @@ class StoredStateIT {
                                 .asText(),
                         text -> !text.isEmpty() && !text.equals("RUNNING"));
         assertThat(outcome).isEqualTo(expected);
+    }
+
+    @Test
+    void theFormatOfThisBuildFollowsTheReleasedOnes() throws IOException {
+        try (var files = Files.list(Checkout.ROOT.resolve("lab/src/test/resources/stored-state"))) {
+            var released =
+                    files.filter(file -> file.toString().endsWith(".tar.gz")).count();
+            assertThat(Checkout.ROOT.resolve("target/kubeone/lib/format"))
+                    .as("raise distribution/src/assembly/format.txt after recording a format")
+                    .hasContent(String.valueOf(released + 1));
+        }
     }
 }

@@ -25,7 +25,7 @@ public final class LocalDialogue {
 
     public int start(LocalMode local) {
         Logging.quiet();
-        local.open(Purpose.WORK).close();
+        local.open(Purpose.START).close();
         return status(local);
     }
 

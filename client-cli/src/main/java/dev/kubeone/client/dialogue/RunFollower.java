@@ -41,7 +41,7 @@ final class RunFollower {
         this.server = server;
         this.source = source;
         this.view = view;
-        this.watch = new Watch(source, view, screen.around().clock());
+        this.watch = new Watch(source, view, screen.around().clock(), () -> server.restartDeadWorker(view::end));
     }
 
     /** Polls until the condition is met or the run finishes. Later output appears below the progress display. */

@@ -40,7 +40,17 @@ public final class LocalMode {
             var connection = server.open(purpose);
             worker.ensure(connection, purpose);
             tend(connection);
-            return connection;
+            return connection.inLocalMode(beforePrinting -> restartDeadWorker(connection, beforePrinting));
+        });
+    }
+
+    private void restartDeadWorker(Server connection, Runnable beforePrinting) {
+        LocalLock.with(folders.lock(), () -> {
+            // Without a server, the worker was stopped on purpose.
+            if (server.running().isPresent()) {
+                worker.restartIfDead(connection, beforePrinting);
+            }
+            return null;
         });
     }
 

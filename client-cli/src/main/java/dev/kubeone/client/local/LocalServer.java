@@ -53,7 +53,7 @@ final class LocalServer {
         var record = running().orElseGet(this::start);
         if (record.kind().equals(TEST)) {
             // Runs that are already on this server can still be watched and decided.
-            if (purpose == Purpose.WORK) {
+            if (purpose != Purpose.LOOK) {
                 requireInMemoryAllowed(
                         "use the local Temporal server",
                         "the running server is the in-memory test server",

@@ -30,9 +30,11 @@ final class LocalWorker {
     private static final String OPEN = "ExecutionStatus = 'Running'";
     private static final Duration START = Duration.ofSeconds(60);
     private static final Duration STEP = Duration.ofMillis(150);
+    private static final int MOST_RESTARTS = 3;
 
     private final ConsoleContext around;
     private final LocalDirectories folders;
+    private int restarts;
 
     LocalWorker(ConsoleContext around, LocalDirectories folders) {
         this.around = around;
@@ -56,28 +58,53 @@ final class LocalWorker {
             return;
         }
         var kind = HostKind.of(around);
-        running(kind).filter(this::outdated).ifPresent(worker -> stopIfIdle(server, worker));
+        running(kind).ifPresent(worker -> stopIfOutdated(server, worker, purpose));
         if (!runs(kind)) {
             start(server, kind);
         }
     }
 
-    private boolean outdated(ProcessRecord worker) {
-        return Launcher.worker(around)
-                .filter(launcher -> WorkerBuild.installed(launcher).supersedes(new WorkerBuild(worker.build())))
-                .isPresent();
-    }
-
     /** Open runs may need the environment of the running worker, such as its SSH agent and referenced variables. */
-    private void stopIfIdle(Server server, ProcessRecord worker) {
+    private void stopIfOutdated(Server server, ProcessRecord worker, Purpose purpose) {
+        var running = new WorkerBuild(worker.build());
+        var installed = Launcher.worker(around).map(WorkerBuild::installed).filter(build -> build.supersedes(running));
+        if (installed.isEmpty()) {
+            return;
+        }
         if (server.complete() && server.client().countWorkflows(OPEN).getCount() == 0) {
             around.err().println("Stopping the local worker, which is outdated");
             worker.stop();
+        } else if (purpose == Purpose.WORK && installed.get().isLaterReleaseThan(running)) {
+            throw new OperatorException(
+                    FailureKind.HELD_BY_ANOTHER_RUN,
+                    "use the local worker",
+                    "",
+                    "it is from an earlier release, and is kept while runs may be open",
+                    "finish those runs (kubeone-client list), or replace the worker now: kubeone-client local stop");
         } else {
             around.err()
                     .println("warning: the local worker is outdated, but is kept while runs may be open;"
                             + " to replace it now, run: kubeone-client local stop");
         }
+    }
+
+    /** Starts the worker of the selected host kind again if it has exited, but not endlessly. */
+    void restartIfDead(Server server, Runnable beforePrinting) {
+        var kind = HostKind.of(around);
+        if (runs(kind) || Launcher.worker(around).isEmpty()) {
+            return;
+        }
+        beforePrinting.run();
+        if (++restarts > MOST_RESTARTS) {
+            throw new OperatorException(
+                    FailureKind.HOST_UNREACHABLE,
+                    "follow the run",
+                    "",
+                    "the local worker has exited " + restarts + " times; the run stays open",
+                    "find the cause with kubeone-client local logs, then run: kubeone-client local start");
+        }
+        around.err().println("The local worker is not running. To see its log, run: kubeone-client local logs");
+        start(server, kind);
     }
 
     private boolean runs(HostKind kind) {

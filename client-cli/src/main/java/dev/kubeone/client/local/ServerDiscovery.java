@@ -21,6 +21,6 @@ public final class ServerDiscovery implements ServerAccess {
         Logging.quiet();
         return new NamedServer(around)
                 .open(flags)
-                .orElseGet(() -> LocalMode.of(around).open(purpose).inLocalMode());
+                .orElseGet(() -> LocalMode.of(around).open(purpose));
     }
 }

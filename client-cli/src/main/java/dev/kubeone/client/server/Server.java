@@ -12,6 +12,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** An open connection to a Temporal server. */
 public final class Server implements AutoCloseable {
@@ -21,7 +22,7 @@ public final class Server implements AutoCloseable {
     private final boolean complete;
     private final String taskQueue;
     private final Runnable end;
-    private final boolean local;
+    private final @Nullable LocalWorkers local;
 
     /**
      * @param webUi the base address of the Web UI, or "" if unknown
@@ -31,7 +32,7 @@ public final class Server implements AutoCloseable {
      */
     public Server(
             WorkflowClient client, String address, String webUi, boolean complete, String taskQueue, Runnable end) {
-        this(client, address, webUi, complete, taskQueue, end, false);
+        this(client, address, webUi, complete, taskQueue, end, null);
     }
 
     private Server(
@@ -41,7 +42,7 @@ public final class Server implements AutoCloseable {
             boolean complete,
             String taskQueue,
             Runnable end,
-            boolean local) {
+            @Nullable LocalWorkers local) {
         this.local = local;
         this.end = end;
         this.client = client;
@@ -63,8 +64,24 @@ public final class Server implements AutoCloseable {
     }
 
     /** Returns the same connection, marked as that of local mode. */
-    public Server inLocalMode() {
-        return new Server(client, address, webUi, complete, taskQueue, end, true);
+    public Server inLocalMode(LocalWorkers workers) {
+        return new Server(client, address, webUi, complete, taskQueue, end, workers);
+    }
+
+    /** The workers of local mode, which nothing but a client restarts. */
+    public interface LocalWorkers {
+        void restartIfDead(Runnable beforePrinting);
+    }
+
+    /**
+     * For commands that wait for a worker. Does nothing outside local mode.
+     *
+     * @param beforePrinting ends a progress display
+     */
+    public void restartDeadWorker(Runnable beforePrinting) {
+        if (local != null) {
+            local.restartIfDead(beforePrinting);
+        }
     }
 
     /**
@@ -74,7 +91,7 @@ public final class Server implements AutoCloseable {
      * @throws OperatorException of kind USAGE in local mode, where a request to a site would wait forever
      */
     public Server at(String site) {
-        if (local && !site.isEmpty()) {
+        if (local() && !site.isEmpty()) {
             throw new OperatorException(
                     FailureKind.USAGE,
                     "find the workers of site " + site,
@@ -117,7 +134,7 @@ public final class Server implements AutoCloseable {
 
     /** Whether the worker runs on this machine for this user. */
     public boolean local() {
-        return local;
+        return local != null;
     }
 
     public WorkflowClient client() {
@@ -144,9 +161,9 @@ public final class Server implements AutoCloseable {
         return complete;
     }
 
-    /** Returns the Web UI link for a run. */
+    /** Returns the Web UI link to the tab that shows the state of a run and the next command. */
     public Optional<String> link(String workflowId, String runId) {
-        return listLink("").map(list -> list + "/" + encoded(workflowId) + "/" + encoded(runId));
+        return listLink("").map(list -> list + "/" + encoded(workflowId) + "/" + encoded(runId) + Names.DETAILS_TAB);
     }
 
     /**

@@ -27,12 +27,15 @@ public final class Watch {
     private final RunSource source;
     private final WatchView view;
     private final Clock clock;
+    private final Runnable noWorker;
     private Duration rest = QUICK;
     private Duration unchanged = Duration.ZERO;
     private @Nullable RunStatus last;
     private long silentSinceMs;
 
-    public Watch(RunSource source, WatchView view, Clock clock) {
+    /** @param noWorker called whenever the server has responded to a poll and no worker has */
+    public Watch(RunSource source, WatchView view, Clock clock, Runnable noWorker) {
+        this.noWorker = noWorker;
         this.source = source;
         this.view = view;
         this.clock = clock;
@@ -124,6 +127,7 @@ public final class Watch {
             silentSinceMs = silentSinceMs == 0 ? now : silentSinceMs;
             rest = slower(rest);
             view.silent(snapshot.description().isPresent() ? "a worker" : "the Temporal server", silentSinceMs, now);
+            snapshot.description().ifPresent(open -> noWorker.run());
         }
     }
 

@@ -55,7 +55,9 @@ final class HealthTest extends CommandCase {
         environment.put("PHRASE", "open sesame");
 
         Program.run(
-                new String[] {"status", "-m", "kubeone.yaml"}, around(), (flags, purpose) -> server().inLocalMode());
+                new String[] {"status", "-m", "kubeone.yaml"},
+                around(),
+                (flags, purpose) -> server().inLocalMode(beforePrinting -> {}));
         run("status", "-m", "kubeone.yaml");
 
         assertThat(access.checked)

@@ -51,6 +51,9 @@ final class SingleNodeCommandTest extends CommandCase {
     private int inLocalMode(String... flags) {
         cluster.plans(Samples.reset());
         var words = Stream.concat(Stream.of("single-node", "-y", "--node-address", "192.0.2.5"), Stream.of(flags));
-        return Program.run(words.toArray(String[]::new), around(), (server, purpose) -> server().inLocalMode());
+        return Program.run(
+                words.toArray(String[]::new),
+                around(),
+                (server, purpose) -> server().inLocalMode(beforePrinting -> {}));
     }
 }

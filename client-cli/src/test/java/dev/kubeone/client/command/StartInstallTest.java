@@ -16,7 +16,8 @@ final class StartInstallTest extends CommandCase {
         assertThat(run("start-install")).isZero();
 
         assertThat(out()).contains("Plan for prod: install Kubernetes 1.34.4", "! kubeadm init");
-        assertThat(out()).contains("http://ui/namespaces/default/workflows/cluster%2Fprod/");
+        assertThat(out())
+                .containsPattern("http://ui/namespaces/default/workflows/cluster%2Fprod/[\\w-]+/user-metadata");
         assertThat(out().split("Plan for prod", -1)).hasSize(2);
         assertThat(err()).contains("Only 'yes' is accepted");
         assertThat(cluster.ran).containsExactly("PrepareOs", "PrepareOs", "KubeadmInit");

@@ -177,7 +177,7 @@ final class WatchTest {
             @Override
             public void end() {}
         };
-        return new Watch(source, view, new TestClock());
+        return new Watch(source, view, new TestClock(), () -> {});
     }
 
     private final class TestClock extends Clock {

@@ -19,6 +19,9 @@ public final class Names {
      */
     public static final Duration WORKFLOW_TASK_TIMEOUT = Duration.ofSeconds(5);
 
+    /** Appended to a workflow's address in the Web UI. The default tab shows only events. */
+    public static final String DETAILS_TAB = "/user-metadata";
+
     /** The prefix of the IDs of rollouts that only plan. */
     public static final String ROLLOUT_PLAN = "fleet-plan";
 

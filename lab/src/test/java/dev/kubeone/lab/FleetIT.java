@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.model.failure.FailureKind;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -177,5 +178,72 @@ class FleetIT {
         assertEnds(fleet.as("dana", "fleet", "approve", "dev-all", "-y"), REFUSED, "may not act on prod");
         fleet.client("fleet", "cancel", "dev-all").mustSucceed();
         assertEnds(fleet.client("fleet", "watch", "dev-all"), FailureKind.CANCELLED.exitCode(), "cancelled");
+    }
+
+    @Test
+    @Order(6)
+    void aCancelledRolloutNamesItsParkedRunAndThenEveryCluster() {
+        fleet.cluster("outlet", "east", "192.0.2.3", "1.36.3", "");
+        fleet.cluster("prod", "west", "192.0.2.2", "1.36.3", SECRET);
+        fleet.fleet("pair", "east", """
+                - {name: first, clusters: [{manifest: outlet.yaml}]}
+                - {name: second, clusters: [{manifest: prod.yaml}]}
+                """);
+        fleet.setFault("east", "outlet", "failing: {KubeadmUpgradeApply: {}}\n");
+        assertEnds(fleet.client("fleet", "apply", "-y"), WAITING, "outlet: parked");
+        fleet.client("fleet", "cancel", "pair").mustSucceed();
+
+        assertEnds(fleet.client("fleet", "watch", "pair"), WAITING, "kubeone-client cancel outlet");
+        assertEnds(
+                fleet.client("fleet", "retry", "pair"), FailureKind.REFUSED_BY_GUARD.exitCode(), "nothing was retried");
+        assertThat(fleet.client("history", "outlet").mustSucceed().output()).doesNotContain("decided: retry");
+
+        fleet.client("cancel", "outlet").mustSucceed();
+        var cancelled = FailureKind.CANCELLED.exitCode();
+        assertEnds(
+                fleet.client("fleet", "watch", "pair"),
+                cancelled,
+                "outlet: failed",
+                "prod: planned",
+                "kubeone-client fleet apply");
+        assertThat(fleet.client("fleet", "watch", "pair", "-o", "json")
+                        .mustExit(cancelled)
+                        .output())
+                .containsPattern("\"state\" ?: \"CANCELLED\"");
+    }
+
+    @Test
+    @Order(7)
+    void anEarlierRunIsFoundByItsPrintedId() {
+        var first = fleet.client("history", "dev-1", "-o", "json")
+                .json()
+                .at("/run/runId")
+                .asText();
+        fleet.client("apply", "-y", "-m", "dev-1.yaml").mustSucceed();
+
+        assertEnds(fleet.client("history", "dev-1", "--run", first), 0, "run " + first);
+        assertEnds(fleet.client("history", "dev-1", "--run", "0123456789ab"), 2, "kubeone-client history dev-1");
+    }
+
+    @Test
+    @Order(8)
+    void aScheduleKeepsItsTimeZone() {
+        fleet.client("schedule", "update", "-m", "prod.yaml", "--cron", "0 3 29 2 *", "--time-zone", "Asia/Tokyo")
+                .mustSucceed();
+
+        assertEnds(
+                fleet.client("schedule", "update", "-m", "prod.yaml", "--cron", "0 12 29 2 *"),
+                0,
+                "Asia/Tokyo",
+                "02-29 03:00");
+    }
+
+    @Test
+    @Order(9)
+    void whatIsNotSimulatedIsRefused() {
+        fleet.client("backup", "create", "dev-1").mustSucceed();
+        for (var command : List.of("restore latest -y", "etcd recover --dry-run", "config import")) {
+            assertEnds(fleet.client((command + " -m dev-1.yaml").split(" ")), 2, "is not simulated");
+        }
     }
 }

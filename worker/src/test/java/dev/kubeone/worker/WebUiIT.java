@@ -40,10 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.NIGHTLY)
 class WebUiIT {
     private static final Path PICTURES = Path.of("target/web-ui");
-    private static final String DETAILS = "/user-metadata";
+    private static final String DETAILS = Names.DETAILS_TAB;
     private static final String PENDING = "/pending-activities";
 
-    /** The URL that the client links to. The Web UI chooses the default view. */
+    /** The view that the Web UI opens from its list of workflows. */
     private static final String FIRST = "";
 
     @Test
@@ -92,10 +92,13 @@ class WebUiIT {
                             "rollout-details",
                             DETAILS,
                             "waiting for approval of wave rest",
+                            "1 of 2 clusters done",
+                            "tester@test",
+                            "kubeone-client fleet approve shops",
                             "Wave *canary*",
                             "demo: done",
                             "other: planned");
-            browser.open(browser.link("demo") + DETAILS, "cluster/demo", "Completed", "Apply the manifest of demo");
+            browser.open(browser.link("demo"), "cluster/demo", "Completed", "Apply the manifest of demo");
         }
     }
 

@@ -106,6 +106,14 @@ public final class RolloutDialogue {
     /** A run takes only decisions that are signed for it, so parked steps are retried from here. */
     public int retry(String cluster, String reason) {
         var status = rollout.open("retry");
+        if (status.state() == RunState.CANCELLING) {
+            throw new OperatorException(
+                    FailureKind.REFUSED_BY_GUARD,
+                    "retry",
+                    rollout.fleet(),
+                    "the rollout is being cancelled; nothing was retried",
+                    "see which runs it waits for: kubeone-client fleet watch " + rollout.fleet());
+        }
         for (var each : status.clusters()) {
             if (each.state() == ClusterProgress.State.PARKED && (cluster.isEmpty() || cluster.equals(each.cluster()))) {
                 var run = new RunReference(Names.clusterWorkflow(each.cluster()), each.runId());
@@ -154,8 +162,7 @@ public final class RolloutDialogue {
     }
 
     private int follow() {
-        var status = until(
-                now -> now.state().waitsForPerson() && now.clusters().stream().noneMatch(this::decidedSince));
+        var status = until(now -> now.needsOperator() && now.clusters().stream().noneMatch(this::decidedSince));
         screen.answer(status, RolloutText.outcome(status));
         return exitCode(status);
     }
@@ -177,7 +184,10 @@ public final class RolloutDialogue {
         var unchanged = Duration.ZERO;
         while (true) {
             var status = rollout.status();
-            status.ifPresentOrElse(this::print, () -> print("", "waiting for the Temporal server or a worker"));
+            status.ifPresentOrElse(this::print, () -> {
+                print("", "waiting for the Temporal server or a worker");
+                server.restartDeadWorker(() -> {});
+            });
             if (status.filter(now -> now.state().over() || enough.test(now)).isPresent()) {
                 return status.get();
             }
@@ -204,9 +214,13 @@ public final class RolloutDialogue {
     }
 
     private static int exitCode(RolloutStatus status) {
-        if (status.state().waitsForPerson()) {
+        if (status.needsOperator()) {
             return FailureKind.WAITING_FOR_DECISION.exitCode();
         }
-        return status.state() == RunState.DONE ? 0 : FailureKind.DONE_IN_PART.exitCode();
+        return switch (status.state()) {
+            case DONE -> 0;
+            case CANCELLED -> FailureKind.CANCELLED.exitCode();
+            default -> FailureKind.DONE_IN_PART.exitCode();
+        };
     }
 }

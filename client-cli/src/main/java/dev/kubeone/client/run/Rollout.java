@@ -8,8 +8,10 @@ import dev.kubeone.model.fleet.FleetRequest;
 import dev.kubeone.model.fleet.RolloutStatus;
 import dev.kubeone.model.messages.Answer;
 import dev.kubeone.model.plan.Count;
+import dev.kubeone.model.run.RunState;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunAttributes;
+import dev.kubeone.workflows.contract.RunEnd;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
@@ -109,7 +111,7 @@ public final class Rollout {
     /**
      * Returns empty if the server or the worker does not respond.
      *
-     * @throws OperatorException if the rollout was refused, cancelled or terminated
+     * @throws OperatorException if the rollout closed without a status, such as when it was refused or terminated
      */
     public Optional<RolloutStatus> status() {
         try {
@@ -121,6 +123,10 @@ public final class Rollout {
             }
             return Optional.of(stub.getResult(RolloutStatus.class));
         } catch (WorkflowFailedException failed) {
+            var cancelled = RunEnd.status(failed, RolloutStatus.class);
+            if (cancelled.isPresent()) {
+                return cancelled;
+            }
             throw failed.getCause() instanceof TerminatedFailure
                     ? new OperatorException(
                             new Failure(
@@ -146,7 +152,7 @@ public final class Rollout {
                 "start a worker, then try again"));
         if (status.state().over()) {
             throw new OperatorException(
-                    FailureKind.REFUSED_BY_GUARD,
+                    status.state() == RunState.CANCELLED ? FailureKind.CANCELLED : FailureKind.REFUSED_BY_GUARD,
                     verb,
                     fleet,
                     "the rollout has already finished (" + status.state() + ")",

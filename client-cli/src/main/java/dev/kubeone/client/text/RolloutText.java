@@ -5,6 +5,7 @@ import dev.kubeone.model.fleet.ClusterProgress.State;
 import dev.kubeone.model.fleet.RolloutStatus;
 import dev.kubeone.model.fleet.Wave;
 import dev.kubeone.model.plan.Count;
+import dev.kubeone.model.run.RunState;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -98,13 +99,11 @@ public final class RolloutText {
         if (!status.waitingFor().isEmpty()) {
             lines.add("It is waiting for " + status.waitingFor() + ".");
         }
-        var commands = switch (status.state()) {
-            case AWAITING_APPROVAL -> List.of("approve %s", "cancel %s");
-            case PAUSED -> List.of("resume %s");
-            case NEEDS_ATTENTION -> List.of("watch %s", "retry %s", "skip %s CLUSTER", "cancel %s");
-            default -> List.<String>of();
-        };
-        commands.forEach(command -> lines.add("  kubeone-client fleet " + command.formatted(status.fleet())));
+        if (status.state() == RunState.CANCELLED) {
+            status.clusters().forEach(cluster -> lines.add("  " + line(cluster)));
+            lines.add("To roll out the remaining clusters:");
+        }
+        status.commands().forEach(command -> lines.add("  " + command));
         return lines;
     }
 }

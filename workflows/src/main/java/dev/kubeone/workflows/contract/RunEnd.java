@@ -2,6 +2,7 @@ package dev.kubeone.workflows.contract;
 
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.fleet.RolloutStatus;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import io.temporal.common.converter.DataConverterException;
@@ -39,20 +40,37 @@ public final class RunEnd {
                 .build();
     }
 
+    /** Returns the failure with which a cancelled rollout closes. Its details have the same form. */
+    public static ApplicationFailure cancelled(RolloutStatus status) {
+        var failure = new Failure(
+                FailureKind.CANCELLED,
+                "roll out " + status.fleet(),
+                "",
+                "the rollout was cancelled",
+                "to roll out the remaining clusters, run: " + status.commands().get(0));
+        return ApplicationFailure.newNonRetryableFailure(
+                failure.sentence(), failure.kind().name(), failure, status);
+    }
+
     /** Extracts the status from such a failure. Empty if the run terminated in another way. */
     public static Optional<RunStatus> status(Throwable thrown) {
+        return status(thrown, RunStatus.class);
+    }
+
+    /** Like {@link #status(Throwable)}, for the status of a run or of a rollout. */
+    public static <S> Optional<S> status(Throwable thrown, Class<S> type) {
         for (var cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof ApplicationFailure failure
                     && failure.getDetails().getSize() > STATUS) {
-                return read(failure);
+                return read(failure, type);
             }
         }
         return Optional.empty();
     }
 
-    private static Optional<RunStatus> read(ApplicationFailure failure) {
+    private static <S> Optional<S> read(ApplicationFailure failure, Class<S> type) {
         try {
-            return Optional.ofNullable(failure.getDetails().get(STATUS, RunStatus.class));
+            return Optional.ofNullable(failure.getDetails().get(STATUS, type));
         } catch (DataConverterException another) {
             // The details have a different format, so this is not a KubeOne failure.
             return Optional.empty();

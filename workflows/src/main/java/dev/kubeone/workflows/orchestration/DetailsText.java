@@ -14,12 +14,12 @@ import java.util.stream.Stream;
  * and decisions, and the progress of each host.
  */
 final class DetailsText {
-    private static final int MOST_TEXT = 600;
+    static final int MOST_TEXT = 600;
     private static final int MOST_STOPPED = 5;
     private static final int LATEST = 3;
 
     /** A trailing blank line, because the Web UI clips the text at about its last line. */
-    private static final String END = "\u00a0";
+    static final String END = "\u00a0";
 
     private final RunRecord run;
     private final RunState state;

@@ -1,7 +1,5 @@
 package dev.kubeone.workflows.orchestration;
 
-import dev.kubeone.model.failure.Failure;
-import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.fleet.FleetRequest;
 import dev.kubeone.model.fleet.RolloutStatus;
 import dev.kubeone.model.messages.Answer;
@@ -10,6 +8,7 @@ import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.workflows.contract.FailureCodec;
 import dev.kubeone.workflows.contract.FleetWorkflow;
+import dev.kubeone.workflows.contract.RunEnd;
 import io.temporal.workflow.CancellationScope;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInit;
@@ -50,18 +49,14 @@ public final class FleetWorkflowImpl implements FleetWorkflow {
             throw FailureCodec.encodeFinal(fleet.surveys().refusal().orElseThrow());
         }
         if (fleet.phase() == RunState.CANCELLED) {
-            throw FailureCodec.encodeFinal(new Failure(
-                    FailureKind.CANCELLED,
-                    "roll out " + request.name(),
-                    "",
-                    "the rollout was cancelled",
-                    "run the same command again to change the remaining clusters"));
+            throw RunEnd.cancelled(status());
         }
         return status();
     }
 
     private void publish() {
-        Workflow.setCurrentDetails(FleetDetails.of(status(), Workflow.getInfo().getNamespace()));
+        Workflow.setCurrentDetails(FleetDetails.of(
+                status(), fleet.request().requestedBy(), Workflow.getInfo().getNamespace()));
     }
 
     private Answer published(Answer answer) {

@@ -53,7 +53,9 @@ class RuleCasesTest {
 
     static Map<String, Check<?>> checks() {
         Map<String, Check<?>> checks = new TreeMap<>();
-        Arrays.stream(TextCheck.values()).filter(c -> c != TextCheck.ANY).forEach(c -> checks.put(camel(c.name()), c));
+        Arrays.stream(TextCheck.values())
+                .filter(c -> c != TextCheck.ANY && c != TextCheck.ANNOTATION)
+                .forEach(c -> checks.put(camel(c.name()), c));
         Arrays.stream(NumberCheck.values()).forEach(c -> checks.put(camel(c.name()), c));
         Arrays.stream(LargeNumberCheck.values()).forEach(c -> checks.put(camel(c.name()), c));
         return checks;

@@ -10,6 +10,7 @@ import dev.kubeone.hosts.HostException.Kind;
 import dev.kubeone.hosts.Job;
 import dev.kubeone.hosts.JobResult;
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,7 +167,8 @@ class SimulatedJobTest {
                 .hasMessageContaining("InstalKubernetes")
                 .hasMessageContaining("InstallKubernetes");
         assertThatThrownBy(() -> session.run(new Command("obserwe", "", Map.of(), Duration.ofSeconds(5))))
-                .isInstanceOf(IllegalArgumentException.class);
+                .isInstanceOf(OperatorException.class)
+                .hasMessageContainingAll("obserwe", "is not simulated");
         assertThatThrownBy(() -> session.openTunnel("127.0.0.1", 6443))
                 .isInstanceOf(UnsupportedOperationException.class);
     }

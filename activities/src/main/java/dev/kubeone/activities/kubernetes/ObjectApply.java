@@ -35,7 +35,7 @@ final class ObjectApply {
      */
     record Result(int changed, Set<String> uids) {}
 
-    /** Waits for CRDs to be established before applying other objects. */
+    /** Waits for CRDs to be established before applying other objects, and before returning. */
     Result all(List<HasMetadata> objects) {
         var definitions = new ArrayList<HasMetadata>();
         for (var object : objects) {
@@ -47,6 +47,7 @@ final class ObjectApply {
             }
             apply(object);
         }
+        definitions.forEach(this::awaitEstablished);
         return new Result(changed, Set.copyOf(uids));
     }
 

@@ -24,6 +24,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -229,6 +232,22 @@ class Fabric8SetsIT {
         assertThat(apply("pumps", objects)).isZero();
         assertThat(differences("pumps", objects)).isEmpty();
         assertThat(remove("pumps")).isEqualTo(2);
+    }
+
+    /** The API server does not establish a definition while another one has its kind. */
+    @Test
+    void anApplyThatEndsWithADefinitionWaitsUntilItIsEstablished() {
+        var first = DEFINITION.replace("example.com", "waits.example.com");
+        apply("first", Manifests.parse(first));
+
+        var second =
+                CompletableFuture.supplyAsync(() -> apply("second", Manifests.parse(first.replace("pump", "valve"))));
+
+        assertThatThrownBy(() -> second.get(3, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+        remove("first");
+        assertThat(second.join()).isOne();
+        assertThat(client.raw("/apis/waits.example.com/v1/valves")).contains("PumpList");
+        remove("second");
     }
 
     @Test

@@ -55,6 +55,15 @@ pinned_away() {
   ' "${files[@]}"
 }
 
+# updated_since <epoch seconds>: prints the packages that were unpacked later and take effect only after a reboot
+updated_since() {
+  local file files=()
+  for file in /var/lib/dpkg/info/{libc6,systemd,dbus,dbus-broker,linux-firmware,intel-microcode,amd64-microcode}{,:*}.list; do
+    if [[ -e $file ]]; then files+=("$file"); fi
+  done
+  if ((${#files[@]})); then find "${files[@]}" -newermt "@$1" -printf '%f\n' | sed 's/[:.].*//'; fi
+}
+
 automatic_reboots() {
   grep -qsiE '^ *Unattended-Upgrade::Automatic-Reboot +"(true|1|yes)"' /etc/apt/apt.conf.d/* && echo unattended-upgrades
 }

@@ -6,20 +6,50 @@
 
 update_options=(-y --no-remove --no-install-recommends --mark-auto -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold)
 
-# refresh_updates: omits the source of Kubernetes, whose packages are never updated here and whose key expires.
-refresh_updates() {
-  local others file output code=0
-  others=$(mktemp -d)
-  for file in /etc/apt/sources.list.d/*; do
-    if [[ -e $file && $file != "$KUBERNETES_REPOSITORY_FILE" ]]; then ln -s "$file" "$others/"; fi
-  done
-  output=$(apt_get -o "Dir::Etc::sourceparts=$others" -o APT::Get::List-Cleanup=0 -o APT::Update::Error-Mode=any \
-    -o Acquire::http::Timeout=20 -o Acquire::https::Timeout=20 update 2>&1) || code=$?
-  rm -rf "$others"
-  if ((code != 0)); then
-    fail "apt-get update failed: $(sed -n '/^[EW]: /{s///p; q}' <<<"$output")" "fix or remove that package source on the host"
+# without_kubernetes <source file>: prints its other entries. Kubernetes is never updated here, and the key of its source expires.
+without_kubernetes() {
+  local entry='(/core:/(stable|prerelease):/v1|kubernetes-xenial)'
+  if [[ $1 == *.sources ]]; then
+    awk -v RS= -v ORS='\n\n' -v entry="(^|\\n)[^#\\n]*$entry" '$0 !~ entry' "$1"
+  else
+    sed -E "s,^[^#]*$entry.*,," "$1"
   fi
 }
+
+# sources_named_in <error of apt>: prints the files with a source whose URL it contains
+sources_named_in() {
+  local entry url
+  apt-get indextargets --no-release-info --format '$(SOURCESENTRY)|$(REPO_URI)' 2>/dev/null | while IFS='|' read -r entry url; do
+    if [[ $1 == *"${url%/}"[/\ ]* ]]; then echo "${entry%:*}"; fi
+  done | sort -u | paste -sd ' '
+}
+
+refresh_updates() {
+  local others file output error code=0
+  others=$(mktemp -d)
+  mkdir "$others/sources.list.d"
+  for file in /etc/apt/sources.list /etc/apt/sources.list.d/*.{list,sources}; do
+    if [[ -f $file && $file != "$KUBERNETES_REPOSITORY_FILE" ]]; then without_kubernetes "$file" >"$others/${file#/etc/apt/}" || exit 1; fi
+  done
+  output=$(apt_get -o "Dir::Etc::sourcelist=$others/sources.list" -o "Dir::Etc::sourceparts=$others/sources.list.d" -o APT::Get::List-Cleanup=0 \
+    -o APT::Update::Error-Mode=any -o Acquire::http::Timeout=20 -o Acquire::https::Timeout=20 update 2>&1) || code=$?
+  rm -rf "$others"
+  if ((code != 0)); then
+    error=$(sed -n '/^[EW]: /{s///p; q}' <<<"${output//"$others"//etc/apt}")
+    file=$(sources_named_in "$error") || true # apt names a malformed file itself
+    fail "apt-get update failed: $error" "fix or remove that package source${file:+ in $file} on the host"
+  fi
+}
+
+# save_package_lists <directory>
+save_package_lists() {
+  rm -rf "$1/lists" "$1"/*.bin
+  install -d -m 755 "$1"/{lists,archives}{,/partial}
+  find /var/lib/apt/lists/ -maxdepth 1 -xtype f ! -name lock -exec cp -pLt "$1/lists" {} +
+}
+
+# use_package_cache <directory>: makes the other functions use the saved lists, and keep their downloads there
+use_package_cache() { update_options+=(-o "Dir::State::lists=$1/lists" -o "Dir::Cache=$1"); }
 
 # simulate <arguments of apt-get…>: prints "NAME INSTALLED VERSION" for each package that it would unpack, with - for a new one
 simulate() {
@@ -58,6 +88,15 @@ list_updates() {
   unfinished_packages
 }
 
+# kept_back_updates: prints "NAME security" or "NAME other" for each update that is held, phased, or needs a removal
+kept_back_updates() {
+  local output name
+  output=$(apt-get -s --with-new-pkgs -o APT::Get::Show-Versions=0 upgrade) || return
+  while read -r name; do
+    if has_security_update "$name" "$(installed_version "$name")"; then echo "$name security"; else echo "$name other"; fi
+  done < <(awk '/^[^ ]/ {inside = /kept back:|due to phasing:/; next} inside {for (i = 1; i <= NF; i++) print $i}' <<<"$output")
+}
+
 # newer_containerd: prints "NAME VERSION" for each version that is newer than the installed package, the newest last
 newer_containerd() {
   local installed version
@@ -90,7 +129,9 @@ resolve_updates() { simulate "$(despite_hold "$@")" install "$@"; }
 
 remove_old_kernels_command() { echo "apt-get autoremove --purge"; }
 
-download_updates() { apt_get "${update_options[@]}" "$(despite_hold "$@")" --download-only install "$@"; }
+# download_updates <NAME=VERSION…>: with dpkg's lock, apt would refuse to work after an interrupted installation. Completing that
+# runs the scripts of packages, so it must wait for the drain.
+download_updates() { apt_get "${update_options[@]}" -o Debug::NoLocking=1 "$(despite_hold "$@")" --download-only install "$@"; }
 
 # install_updates [NAME=VERSION…]: also completes an installation that failed or was interrupted
 install_updates() {

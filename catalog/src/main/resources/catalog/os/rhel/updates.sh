@@ -3,6 +3,8 @@
 # Inputs:  none
 # Effect:  none by itself
 
+cache_options=()
+
 # dnf_updates <arguments…>: omits the repository of Kubernetes, whose packages are never updated here and whose key expires.
 # It uses a copy of the version locks without that of containerd, which would hide containerd's other versions.
 dnf_updates() {
@@ -13,10 +15,16 @@ dnf_updates() {
     sed -i '/containerd\.io/d' "$plugins/versionlock.list" || exit 1
     sed -i "s|/etc/dnf/plugins/|$plugins/|" "$plugins/versionlock.conf" || exit 1
   fi
-  dnf --disablerepo='kubeone-kubernetes*' --setopt='*.skip_if_unavailable=0' --setopt="pluginconfpath=$plugins" "$@" || code=$?
+  dnf --disablerepo='kubeone-kubernetes*' --setopt='*.skip_if_unavailable=0' --setopt="pluginconfpath=$plugins" "${cache_options[@]}" "$@" || code=$?
   rm -rf "$plugins"
   return "$code"
 }
+
+# save_package_lists <directory>
+save_package_lists() { if [[ -d /var/cache/dnf ]]; then cp -a /var/cache/dnf/. "$1"; fi; }
+
+# use_package_cache <directory>: makes the other functions use the saved lists, and keep their downloads there
+use_package_cache() { cache_options=(--setopt={"cachedir=$1",keepcache=1,check_config_file_age=0,'*.metadata_expire=-1'}); }
 
 dnf_upgrade() { dnf_updates --setopt=install_weak_deps=0 --setopt=obsoletes=0 upgrade "$@"; }
 
@@ -49,6 +57,18 @@ list_updates() {
   if [[ $1 == true ]]; then options+=(--security); fi
   for name in "${@:2}"; do options+=("--exclude=$name"); done
   simulate "${options[@]}"
+  if [[ $1 == true ]]; then require_advisories; fi
+}
+
+# require_advisories: without them, dnf reports that no security update is needed.
+require_advisories() {
+  local advisories
+  advisories=$(dnf_updates -q updateinfo list --all) ||
+    fail "dnf cannot list the advisories" "run dnf updateinfo list --all on the host and fix what it reports"
+  if [[ -z $advisories ]]; then
+    fail "no enabled repository has advisories for the installed packages, so it is unknown which updates are security fixes" \
+      "install all updates instead of only security updates, or use repositories that publish updateinfo"
+  fi
 }
 
 # newer_containerd: prints "NAME VERSION" for each version that is newer than the installed package, the newest last

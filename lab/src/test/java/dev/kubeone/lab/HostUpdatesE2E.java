@@ -9,6 +9,8 @@ import dev.kubeone.steps.updates.InstallUpdates;
 import dev.kubeone.steps.updates.RebootHost;
 import dev.kubeone.steps.updates.UpdatesReader;
 import dev.kubeone.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +56,8 @@ class HostUpdatesE2E {
 
         assertThat(list(host, true)).containsExactly("update lab-ssl 1 3");
         assertThat(list(host, false))
-                .containsExactly("update lab-new - 1", "update lab-ssl 1 3", "update lab-tool 1 2");
+                .containsExactly(
+                        "update lab-new - 1", "update lab-ssl 1 3", "update lab-tool 1 2", "kept-back lab-held other");
         assertThat(install(host, "lab-tool=2").output()).contains("also need lab-new 1, which is not in the plan");
 
         var planned = "lab-new=1 lab-ssl=3 lab-tool=2";
@@ -80,7 +83,7 @@ class HostUpdatesE2E {
     }
 
     @Test
-    void dnf(@TempDir Path directory) {
+    void dnf(@TempDir Path directory) throws IOException {
         var host = start("dnf");
         Stream.of("lab-ssl", "lab-tool", "lab-late", "kubelet")
                 .forEach(name -> rpm(directory, "base", name, 1, "", ""));
@@ -92,7 +95,9 @@ class HostUpdatesE2E {
         hosts.onHost(host, """
                 rpm -i --nodeps /srv/base/noarch/*.rpm
                 rm /etc/yum.repos.d/*
-                printf '[updates]\\nname=updates\\nbaseurl=file:///srv/updates\\ngpgcheck=0\\n' >/etc/yum.repos.d/updates.repo
+                printf '[updates]\\nname=updates\\nbaseurl=http://127.0.0.1:8000\\ngpgcheck=0\\nmetadata_expire=1\\n' >/etc/yum.repos.d/updates.repo
+                systemd-run python3 -m http.server --bind 127.0.0.1 --directory /srv/updates
+                curl -fsS --retry 5 --retry-connrefused http://127.0.0.1:8000
                 """);
 
         assertThat(list(host, true)).containsExactly("update lab-ssl.noarch 1-1 2-1");
@@ -108,8 +113,9 @@ class HostUpdatesE2E {
         run(host, new FetchUpdates().script(""), "UPDATES='" + planned + "'").mustSucceed();
         rpm(directory, "updates", "lab-late", 2, "", "");
         rpm(directory, "updates", "lab-ssl", 3, "", "");
+        Files.delete(directory.resolve("updates/noarch/lab-ssl-2-1.noarch.rpm"));
         publish(directory, host);
-        hosts.onHost(host, "dnf -q makecache --refresh");
+        hosts.onHost(host, "rm /srv/updates/noarch/*; dnf -q clean all; dnf -q makecache");
         assertThat(failure(install(host, planned))).contains("the database is locked", "lab-tool");
 
         hosts.onHost(host, "touch /var/tmp/fixed");
@@ -117,6 +123,12 @@ class HostUpdatesE2E {
         assertThat(hosts.onHost(host, "rpm -q --qf '%{VERSION}' lab-ssl lab-tool lab-late kubelet"))
                 .isEqualTo("2211");
         assertThat(install(host, planned).mustSucceed().output()).doesNotContain("kubeone: changed");
+
+        hosts.onHost(
+                host,
+                "sed -i '/<data type=.updateinfo/,/<.data>/d' /srv/updates/repodata/repomd.xml; dnf -q clean all");
+        assertThat(failure(run(host, UpdatesReader.SCRIPT, "CONTAINERD_LINE= SECURITY_ONLY=true")))
+                .contains("no enabled repository has advisories");
 
         hosts.onHost(
                 host,
@@ -237,7 +249,11 @@ class HostUpdatesE2E {
     }
 
     private static List<String> containerdUpdates(String host, String line) {
-        return run(host, UpdatesReader.SCRIPT, "SECURITY_ONLY=true CONTAINERD_LINE=" + line)
+        // The lab's rpm repositories have no advisories.
+        return run(
+                        host,
+                        UpdatesReader.SCRIPT,
+                        "SECURITY_ONLY=$(test -e /usr/bin/dnf && echo false || echo true) CONTAINERD_LINE=" + line)
                 .mustSucceed()
                 .output()
                 .lines()

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Purpose: downloads the planned updates, and checks that a new kernel fits into /boot.
 # Inputs:  UPDATES   NAME=VERSION words
-# Family:  download_updates, remove_old_kernels_command
-# Effect:  the packages are in the package manager's cache
+# Family:  save_package_lists, use_package_cache, download_updates, remove_old_kernels_command
+# Effect:  the packages, and the lists that name them, are in /var/cache/kubeone-updates
 
 # A kernel and its initramfs are about as large as the largest two files that are there.
 check_boot_space() {
@@ -14,6 +14,12 @@ check_boot_space() {
       "remove old kernels on the host ($(remove_old_kernels_command)), then retry"
   fi
 }
+
+if ! has_downloads; then rm -rf "$downloads"; fi
+install -d -m 755 "$downloads"
+save_package_lists "$downloads"
+echo "$UPDATES" >"$downloads/plan"
+use_package_cache "$downloads"
 
 pending=()
 select_pending

@@ -10,22 +10,30 @@ import dev.kubeone.steps.runtime.ContainerdVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The package updates that are available on hosts, by display name.
  *
  * @param omitted the versions of containerd that are newer than the one that a host will have, the newest last
+ * @param keptBack the other packages whose updates the package manager does not install
  * @param unknown why those of a host could not be listed
  */
 public record HostUpdates(
-        Map<String, List<Update>> available, Map<String, List<String>> omitted, Map<String, Problem> unknown) {
-    public static final HostUpdates NONE = new HostUpdates(Map.of(), Map.of(), Map.of());
+        Map<String, List<Update>> available,
+        Map<String, List<String>> omitted,
+        Map<String, List<KeptBack>> keptBack,
+        Map<String, Problem> unknown) {
+    public static final HostUpdates NONE = new HostUpdates(Map.of(), Map.of(), Map.of(), Map.of());
 
     public HostUpdates {
         available = Map.copyOf(available);
         omitted = Map.copyOf(omitted);
+        keptBack = Map.copyOf(keptBack);
         unknown = Map.copyOf(unknown);
     }
+
+    public record KeptBack(String name, boolean security) {}
 
     /** @param installed the current version, "-" for a new package, or "unfinished" */
     public record Update(String name, String installed, String version) {
@@ -42,8 +50,19 @@ public record HostUpdates(
         return available.getOrDefault(host.name(), List.of());
     }
 
+    /** Describes the updates that a host does not get. */
+    public Stream<String> omissions(ClusterView view, HostView host) {
+        var names = keptBack.getOrDefault(host.name(), List.of()).stream()
+                .map(update -> update.name() + (update.security() ? " (security fix)" : ""))
+                .reduce((one, other) -> one + ", " + other)
+                .map(all ->
+                        "apt keeps back the updates of " + all + ", because they are held, phased or need a removal;"
+                                + " apt-get -s dist-upgrade on the host shows what they need");
+        return Stream.concat(omittedContainerd(view, host).stream(), names.stream());
+    }
+
     /** Names the newest omitted containerd, except of a line that is newer than both the host's and the catalog's. */
-    public Optional<String> omittedContainerd(ClusterView view, HostView host) {
+    private Optional<String> omittedContainerd(ClusterView view, HostView host) {
         var installed = host.facts().software().containerd();
         return omitted.getOrDefault(host.name(), List.of()).stream()
                 .map(version -> version.replaceFirst("-.*", ""))

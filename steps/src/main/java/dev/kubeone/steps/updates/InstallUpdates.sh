@@ -1,13 +1,16 @@
 #!/usr/bin/env bash
 # Purpose: installs the planned updates, and no others.
 # Inputs:  UPDATES   NAME=VERSION words
-# Family:  install_updates, hold_containerd, boot_files_command
+# Family:  use_package_cache, install_updates, hold_containerd, boot_files_command
 # Effect:  the packages have these or later versions; changed configuration files are kept. containerd runs its installed version.
 
+# An open run of an earlier release has downloaded into the package manager's own cache.
+if has_downloads; then use_package_cache "$downloads"; fi
 pending=()
 select_pending
 package_manager "could not install the updates" "fix the cause on the host, then retry" install_updates "${pending[@]}"
 for update in "${pending[@]}"; do changed "${update/=/ }"; done
+rm -rf "$downloads"
 
 if [[ " $UPDATES" == *' containerd.io'[.=]* ]]; then
   package_manager "could not hold containerd.io at its new version" "fix the cause on the host, then retry" hold_containerd

@@ -33,10 +33,16 @@ public record UpdatesReader(Hosts hosts) {
 
     private static final Pattern OMITTED = Pattern.compile("omitted (\\d[\\w.+:~^-]*)");
 
+    private static final Pattern KEPT_BACK = Pattern.compile("(?m)^kept-back (\\S+) (security|other)$");
+
     private static final String WHAT = "list the updates";
 
     private record Listing(
-            String host, List<HostUpdates.Update> updates, List<String> omitted, Optional<Problem> problem) {}
+            String host,
+            List<HostUpdates.Update> updates,
+            List<String> omitted,
+            List<HostUpdates.KeptBack> keptBack,
+            Optional<Problem> problem) {}
 
     /** Omits hosts that guards report, and those without a package manager. */
     public HostUpdates read(ClusterView view, List<HostView> selected, boolean securityOnly) {
@@ -47,18 +53,20 @@ public record UpdatesReader(Hosts hosts) {
                 .toList();
         var available = new HashMap<String, List<HostUpdates.Update>>();
         var omitted = new HashMap<String, List<String>>();
+        var keptBack = new HashMap<String, List<HostUpdates.KeptBack>>();
         var unknown = new HashMap<String, Problem>();
         try {
             for (var listing : Parallel.map(MOST_AT_ONCE, asked, host -> list(view, host, securityOnly))) {
                 available.put(listing.host(), listing.updates());
                 omitted.put(listing.host(), listing.omitted());
+                keptBack.put(listing.host(), listing.keptBack());
                 listing.problem().ifPresent(problem -> unknown.put(listing.host(), problem));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new HostException(HostException.Kind.UNREACHABLE, "", "listing updates was interrupted", "retry", e);
         }
-        return new HostUpdates(available, omitted, unknown);
+        return new HostUpdates(available, omitted, keptBack, unknown);
     }
 
     private Listing list(ClusterView view, HostView host, boolean securityOnly) {
@@ -95,10 +103,16 @@ public record UpdatesReader(Hosts hosts) {
                 .filter(Matcher::matches)
                 .map(parts -> parts.group(1))
                 .toList();
-        return new Listing(host, List.copyOf(updates), omitted, Optional.empty());
+        var keptBack = KEPT_BACK
+                .matcher(output)
+                .results()
+                .map(parts ->
+                        new HostUpdates.KeptBack(parts.group(1), parts.group(2).equals("security")))
+                .toList();
+        return new Listing(host, List.copyOf(updates), omitted, keptBack, Optional.empty());
     }
 
     private static Listing unknown(String host, String why, String next) {
-        return new Listing(host, List.of(), List.of(), Problem.of("could not " + WHAT + ": " + why, next));
+        return new Listing(host, List.of(), List.of(), List.of(), Problem.of("could not " + WHAT + ": " + why, next));
     }
 }

@@ -2,9 +2,9 @@
 # Purpose: lists the updates of the operating system's packages and of containerd.
 # Inputs:  SECURITY_ONLY     true or false
 #          CONTAINERD_LINE   such as "2.3"; "" if containerd keeps its version
-# Family:  list_updates, newer_containerd, resolve_updates
+# Family:  list_updates, newer_containerd, resolve_updates; optional: kept_back_updates
 # Effect:  the package lists are refreshed; prints "update NAME INSTALLED VERSION" lines, and "omitted VERSION" for each
-#          version of containerd that is newer than the one that the host will have, the newest last
+#          version of containerd that is newer than the one that the host will have, the newest last; and "kept-back NAME security|other"
 
 # These are omitted even if their hold was removed.
 kept=(kubelet kubeadm kubectl kubernetes-cni cri-tools containerd.io containerd)
@@ -32,3 +32,11 @@ while read -r name installed version; do
   if [[ -n $name ]]; then echo "update $name $installed $version"; fi
 done < <(sort -u -k1,1 <<<"$updates")
 for version in "${omitted[@]}"; do echo "omitted $version"; done
+
+if declare -F kept_back_updates >/dev/null; then
+  back=$(kept_back_updates) || fail "could not list the updates that are kept back" "fix what the package manager reports on the host"
+  while read -r name kind; do
+    if [[ -z $name || " ${kept[*]} " == *" ${name%:*} "* || $'\n'$updates == *$'\n'"$name "* ]]; then continue; fi
+    if [[ $SECURITY_ONLY != true || $kind == security ]]; then echo "kept-back $name $kind"; fi
+  done <<<"$back"
+fi

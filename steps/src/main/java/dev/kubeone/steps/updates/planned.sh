@@ -4,6 +4,11 @@
 # Family:  pending_updates, resolve_updates, update_errors
 # Effect:  none by itself
 
+# The package lists and downloads of one plan. The host's own lists can change before the installation, and its cache can be cleaned.
+downloads=/var/cache/kubeone-updates
+
+has_downloads() { [[ -e $downloads/plan && $(<"$downloads/plan") == "$UPDATES" ]]; }
+
 # select_pending: sets "pending" to the updates that are still missing, and fails if they would bring other packages along.
 select_pending() {
   local planned resolved name version

@@ -4,7 +4,8 @@
 # Family:  updated_since   optional: prints the packages that were installed after a time and need a reboot
 # Effect:  none by itself
 
-boot_time() { sed -n 's/^btime //p' /proc/stat; }
+# boot_time: prints when process 1 started. A host that is a container is younger than its kernel. A tick is 10 ms.
+boot_time() { awk '$1 == "btime" {kernel = $2} NR != FNR {sub(/.*\) /, ""); printf "%.0f\n", kernel + int($20 / 100)}' /proc/stat /proc/1/stat; }
 
 # new_kernels: prints the versions of the kernels that were installed after the boot. A package keeps its files' modification times.
 new_kernels() {

@@ -154,7 +154,7 @@ public record Maintenance(ClusterView view, RunKind kind, String request, boolea
         stage.end();
     }
 
-    /** Names what else updates or reboots the selected hosts, and the updates of containerd that they do not get. */
+    /** Names what else updates or reboots the selected hosts, and the updates that they do not get. */
     public List<String> notes() {
         var hostsBy = new TreeMap<String, Set<String>>();
         open().forEach(host -> UpdatesCheck.UPDATES
@@ -170,8 +170,8 @@ public record Maintenance(ClusterView view, RunKind kind, String request, boolea
         }
         var omitted = new TreeMap<String, Set<String>>();
         open().forEach(host -> HostUpdates.of(view)
-                .omittedContainerd(view, host)
-                .ifPresent(why ->
+                .omissions(view, host)
+                .forEach(why ->
                         omitted.computeIfAbsent(why, any -> new TreeSet<>()).add(host.name())));
         omitted.forEach((why, hosts) -> notes.add("on " + named(hosts) + ", " + why));
         return notes;

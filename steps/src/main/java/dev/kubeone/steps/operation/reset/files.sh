@@ -135,7 +135,7 @@ while read -r path; do
     changed "$path restored"
   fi
 done < <(remembered file)
-rm -rf "$KUBEONE_STATE/put-back" "$KUBEONE_STATE/aside"
+rm -rf "$KUBEONE_STATE/put-back" "$KUBEONE_STATE/aside" /var/cache/kubeone-updates
 
 rmdir /etc/systemd/system/kubelet.service.d /etc/systemd/system/containerd.service.d 2>/dev/null || true
 systemctl daemon-reload

@@ -8,6 +8,7 @@ import dev.kubeone.client.server.ServerFlags;
 import dev.kubeone.client.text.CommandHints;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -157,8 +158,17 @@ public final class RootCommand implements Runnable {
         return Colors.of(around, noColor);
     }
 
-    /** Returns hints that repeat how the parsed command selected its manifest. */
+    /** Returns hints that repeat how the parsed command selected its manifest and its server. */
     CommandHints hints() {
+        // The fields are null if the command line could not be parsed.
+        return manifestHints()
+                .onServer(List.of(
+                        Map.entry("--profile", Objects.toString(profile, "")),
+                        Map.entry("--address", Objects.toString(address, "")),
+                        Map.entry("--namespace", Objects.toString(namespace, ""))));
+    }
+
+    private CommandHints manifestHints() {
         var parsed = spec.commandLine().getParseResult();
         var commands = parsed == null ? List.<CommandLine>of() : parsed.asCommandLineList();
         var command =

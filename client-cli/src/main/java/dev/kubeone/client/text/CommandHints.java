@@ -2,6 +2,7 @@ package dev.kubeone.client.text;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -9,9 +10,13 @@ import java.util.stream.Collectors;
  * Completes the commands that messages suggest, so that they can be pasted. Workers do not know the name of the manifest's file.
  *
  * @param flags the flags with which the current command selected its manifest, or "" if it has none
+ * @param server the flags with which it selected the Temporal server, or ""
  */
-public record CommandHints(String flags) {
-    public static final CommandHints NONE = new CommandHints("");
+public record CommandHints(String flags, String server) {
+    public static final CommandHints NONE = new CommandHints("", "");
+
+    /** The program's name before a command, except one that manages local mode. */
+    private static final Pattern PROGRAM = Pattern.compile("(?<![\\w/])kubeone-client (?!local\\b)(?=[a-z])");
 
     /** The commands that messages suggest and that read a manifest. */
     public static final List<String> COMMANDS = List.of(
@@ -35,13 +40,28 @@ public record CommandHints(String flags) {
 
     /** @param options pairs of a flag and its value; those with an empty value are omitted */
     public static CommandHints of(List<Map.Entry<String, String>> options) {
-        return new CommandHints(options.stream()
+        return new CommandHints(joined(options), "");
+    }
+
+    public CommandHints onServer(List<Map.Entry<String, String>> options) {
+        return new CommandHints(flags, joined(options));
+    }
+
+    private static String joined(List<Map.Entry<String, String>> options) {
+        return options.stream()
                 .filter(option -> !option.getValue().isEmpty())
                 .map(option -> option.getKey() + " " + quoted(option.getValue()))
-                .collect(Collectors.joining(" ")));
+                .collect(Collectors.joining(" "));
     }
 
     public String complete(String line) {
+        var completed = withManifest(line);
+        return server.isEmpty()
+                ? completed
+                : PROGRAM.matcher(completed).replaceAll("$0" + Matcher.quoteReplacement(server) + " ");
+    }
+
+    private String withManifest(String line) {
         if (flags.isEmpty() || !line.contains("kubeone-client ")) {
             return line;
         }

@@ -34,4 +34,14 @@ class CommandHintsTest {
                         .complete("kubeone-client apply, kubeone-client plan -m FILE"))
                 .isEqualTo("kubeone-client apply, kubeone-client plan -m kubeone.yaml");
     }
+
+    @Test
+    void commandsKeepTheServerExceptThoseOfLocalMode() {
+        var hints =
+                CommandHints.of(List.of(Map.entry("-m", "a.yaml"))).onServer(List.of(Map.entry("--profile", "eu $1")));
+
+        assertThat(hints.complete("kubeone-client apply, kubeone-client retry demo, kubeone-client local start"))
+                .isEqualTo(
+                        "kubeone-client --profile 'eu $1' apply -m a.yaml, kubeone-client --profile 'eu $1' retry demo, kubeone-client local start");
+    }
 }

@@ -1,0 +1,91 @@
+package dev.kubeone.client.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.client.compat.Dialect;
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.text.CommandHints;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** Checks the commands and flags in every message of the product, after the client has completed them. */
+final class HintsInSourcesTest {
+    /** Two sentences speak of the program itself. */
+    private static final Pattern HINT = Pattern.compile("kubeone-client (?!applies |with )([a-z][\\w ./=-]*)");
+
+    private static final CommandHints FLAGS =
+            CommandHints.of(List.of(Map.entry("-m", "a.yaml"), Map.entry("-t", "tf.json")));
+
+    /** The client registers its unlisted commands only if the arguments name them. */
+    private final CommandLine program = Program.line(
+            Dialect.CLIENT,
+            ConsoleContext.ofProcess(),
+            (flags, purpose) -> {
+                throw new AssertionError("parsing must not contact a server");
+            },
+            "document",
+            "migrate");
+
+    @Test
+    void everyHintNamesACommandAndItsFlags() throws IOException {
+        var hints = new ArrayList<String>();
+        for (var module :
+                List.of("activities", "catalog", "client-cli", "manifests", "model", "steps", "worker", "workflows")) {
+            try (var files = Files.walk(Path.of("..", module, "src", "main"))) {
+                for (var file : files.filter(each -> each.toString().matches(".*[.](java|sh)"))
+                        .toList()) {
+                    var text = Files.readString(file)
+                            .replaceAll("(?m)^ *(/?\\*|//).*", "")
+                            .replaceAll("\"\\s*\\+\\s*\"", "");
+                    HINT.matcher(FLAGS.complete(text)).results().forEach(hint -> hints.add(hint.group(1)));
+                }
+            }
+        }
+
+        assertThat(hints).hasSizeGreaterThan(200);
+        assertThat(hints.stream().filter(hint -> unknownWord(hint).isPresent())).isEmpty();
+    }
+
+    @Test
+    void detectsAnUnknownCommandAndFlag() {
+        assertThat(unknownWord("uncordon w-1")).hasValue("uncordon");
+        assertThat(unknownWord("etcd recover --from cp-1 --to cp-2")).hasValue("--to");
+    }
+
+    @Test
+    void theServerMayPrecedeTheCommand() {
+        program.parseArgs("--profile", "eu", "retry", "demo");
+
+        assertThat(program.<RootCommand>getCommand().hints().complete("kubeone-client watch demo"))
+                .isEqualTo("kubeone-client --profile eu watch demo");
+    }
+
+    /** The sentence around a hint continues at the second word in a row that is not a flag. */
+    private Optional<String> unknownWord(String hint) {
+        var words = new ArrayDeque<>(List.of(hint.replaceAll("\\.( .*)?$", "").split(" +")));
+        var command = program;
+        while (!words.isEmpty() && command.getSubcommands().containsKey(words.peek())) {
+            command = command.getSubcommands().get(words.pop());
+        }
+        if (command.equals(program)) {
+            return Optional.of(words.pop());
+        }
+        for (var plain = 0; plain < 2 && !words.isEmpty(); ) {
+            var word = words.pop().replaceFirst("=.*", "");
+            plain = word.matches("--?[a-z].*") ? 0 : plain + 1;
+            if (plain == 0 && !command.getCommandSpec().optionsMap().containsKey(word)) {
+                return Optional.of(word);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -169,7 +169,9 @@ final class StepHarness {
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         var services = SimulatedServices.of(world, new SnapshotDirectory(folder.resolve("snapshots")));
-        return Operations.step(step.name()).run(new StepContext(input, services, new Skipping(time)));
+        var observer = new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time));
+        return Operations.step(step.name())
+                .run(new StepContext(input, services, new Skipping(time), () -> observer.diagnose(input.target())));
     }
 
     private static HostConfig target(KubeOneCluster manifest, PlannedStep step) {

@@ -4,6 +4,7 @@ import dev.kubeone.model.messages.StepHeartbeat;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -24,10 +25,16 @@ final class ActivityProgress implements Progress {
 
     private final RunLogs.Log log;
     private final StepTime time;
+    private final StepDiagnosis diagnosis;
     private volatile String last = "";
     private volatile String waitsFor = "";
 
     ActivityProgress(RunLogs.Log log, StepTime time) {
+        this(log, time, new StepDiagnosis(List::of, false, time));
+    }
+
+    ActivityProgress(RunLogs.Log log, StepTime time, StepDiagnosis diagnosis) {
+        this.diagnosis = diagnosis;
         this.log = log;
         this.time = time;
     }
@@ -56,8 +63,15 @@ final class ActivityProgress implements Progress {
     public void await(String what, Duration limit, Supplier<Optional<String>> obstacle) {
         var around = waitsFor;
         waitsFor = what;
+        var began = time.now();
         try {
-            Progress.super.await(what, limit, obstacle);
+            Progress.super.await(what, limit, () -> {
+                // The diagnosis takes time, so it precedes the probe that decides about the deadline.
+                var faults = diagnosis.duringWait(began);
+                var why = Progress.probe(obstacle);
+                why.ifPresent(text -> diagnosis.requirePossible(what, text, faults));
+                return why.map(text -> StepDiagnosis.appended(text, faults));
+            });
         } finally {
             waitsFor = around;
         }

@@ -1,13 +1,20 @@
 package dev.kubeone.activities.run;
 
+import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepInput;
 import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.hosts.HostFailures;
+import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.plan.Fault;
+import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
+import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepServices;
 import dev.kubeone.steps.step.StepTime;
@@ -15,7 +22,10 @@ import dev.kubeone.workflows.contract.FailureCodec;
 import io.temporal.activity.Activity;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.common.converter.EncodedValues;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Runs the step that the activity type identifies. */
 @SuppressWarnings("try") // heartbeats are held, not used
@@ -24,6 +34,8 @@ public final class StepActivity implements DynamicActivity {
     private final RunLogs logs;
     private final StepTime time;
     private final HostOutages absences = new HostOutages();
+    private final Set<String> needingNode =
+            Operations.steps().filter(Step::needsNode).map(Step::name).collect(Collectors.toSet());
 
     /** @param time the clock that steps use to wait */
     public StepActivity(StepServices services, RunLogs logs, StepTime time) {
@@ -38,14 +50,31 @@ public final class StepActivity implements DynamicActivity {
         var execution = Activity.getExecutionContext();
         var type = execution.getInfo().getActivityType();
         try (var log = logs.open(input)) {
-            var progress = new ActivityProgress(log, time);
+            var diagnosis = new StepDiagnosis(() -> faults(input, log), needingNode.contains(type), time);
+            var progress = new ActivityProgress(log, time, diagnosis);
             log.line("attempt " + execution.getInfo().getAttempt() + " of "
                     + input.step().title());
             try (var alive =
                     Heartbeats.of(execution, () -> progress.sign(input.step().id()), () -> mayStop(type, progress))) {
-                return run(type, new StepContext(input, services, progress), log);
+                return run(type, new StepContext(input, services, progress, diagnosis::current), diagnosis, log);
             }
         }
+    }
+
+    /** A fault can quote a log of the host, so its text is redacted. */
+    private List<Fault> faults(StepInput input, RunLogs.Log log) {
+        if (input.step().host().equals(PlannedStep.CLUSTER)) {
+            return List.of();
+        }
+        return new HostObserver(services.hosts(), OsCatalog.shipped(), new StepClock(time))
+                .diagnose(input.target()).stream()
+                        .map(fault -> new Fault(
+                                fault.id(),
+                                fault.kind(),
+                                new Problem(
+                                        log.line(fault.problem().why()),
+                                        fault.problem().next())))
+                        .toList();
     }
 
     /**
@@ -55,7 +84,7 @@ public final class StepActivity implements DynamicActivity {
         return !(Operations.step(type) instanceof ScriptStep script) || script.readOnly() || progress.scriptWaits();
     }
 
-    private StepResult run(String type, StepContext context, RunLogs.Log log) {
+    private StepResult run(String type, StepContext context, StepDiagnosis diagnosis, RunLogs.Log log) {
         try {
             var started = System.nanoTime();
             var result = timed(
@@ -71,7 +100,7 @@ public final class StepActivity implements DynamicActivity {
                     ? FailureCodec.encodeFinal(failure)
                     : FailureCodec.encode(failure, null);
         } catch (OperatorException e) {
-            var failure = placed(e.failure(), context.input());
+            var failure = placed(diagnosis.explained(e.failure()), context.input());
             logFailed(failure, e, log);
             throw FailureCodec.encode(failure, null);
         }

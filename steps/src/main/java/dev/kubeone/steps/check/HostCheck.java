@@ -5,6 +5,7 @@ import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
@@ -65,6 +66,11 @@ public abstract class HostCheck<F extends Record> {
 
     /** Reports the problems that no step repairs, each with an ID that is stable and unique on the host. */
     public void findings(ClusterView view, HostView host, BiConsumer<String, Problem> report) {}
+
+    /** Returns what keeps the host from working as a node, judged without the manifest and the API. */
+    public Stream<Fault> faults(HostFacts host) {
+        return Stream.of();
+    }
 
     /** The kind of drift of its findings. */
     public DriftKind drift() {

@@ -41,6 +41,11 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
     }
 
     @Override
+    public boolean needsNode() {
+        return true;
+    }
+
+    @Override
     public String title() {
         return "check the control plane";
     }

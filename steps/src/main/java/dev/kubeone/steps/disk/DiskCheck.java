@@ -1,9 +1,11 @@
 package dev.kubeone.steps.disk;
 
+import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.BareHostGuard;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
@@ -102,13 +104,19 @@ public final class DiskCheck extends HostCheck<DiskCheck.Facts> {
 
     @Override
     public void findings(ClusterView view, HostView host, BiConsumer<String, Problem> report) {
-        of(host).full()
-                .forEach(disk -> report.accept(
-                        "room/" + disk.mount(),
-                        new Problem(
-                                disk.mount() + " is full (" + disk.free() + " free), so containers cannot start",
-                                "free up space; to find the largest directories, run du -xh " + disk.mount()
-                                        + " | sort -h | tail")));
-        of(host).readOnly().forEach(mount -> report.accept("read-only" + mount, readOnly(mount)));
+        faults(host.facts()).forEach(fault -> report.accept(fault.id(), fault.problem()));
+    }
+
+    @Override
+    public Stream<Fault> faults(HostFacts host) {
+        return Stream.concat(
+                of(host).full().stream().map(disk -> Fault.of("room/" + disk.mount(), full(disk))),
+                of(host).readOnly().stream().map(mount -> Fault.of("read-only" + mount, readOnly(mount))));
+    }
+
+    private static Problem full(Space disk) {
+        return new Problem(
+                disk.mount() + " is full (" + disk.free() + " free), so containers cannot start",
+                "free up space; to find the largest directories, run du -xh " + disk.mount() + " | sort -h | tail");
     }
 }

@@ -1,9 +1,11 @@
 package dev.kubeone.steps.dns;
 
+import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.BareHostGuard;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import java.util.List;
@@ -38,11 +40,16 @@ public final class DnsCheck extends HostCheck<DnsCheck.Facts> {
         super("dns", "name resolution", Facts.class, 30);
         guard(
                 Scope.JOIN,
-                new BareHostGuard("NameServersReachable", this::servers),
+                new BareHostGuard("NameServersReachable", (view, host) -> servers(host.facts())),
                 new BareHostGuard("LocalhostNamed", this::localhost));
     }
 
-    private Stream<Problem> servers(ClusterView view, HostView host) {
+    @Override
+    public Stream<Fault> faults(HostFacts host) {
+        return servers(host).limit(1).map(problem -> Fault.of("resolver", problem));
+    }
+
+    private Stream<Problem> servers(HostFacts host) {
         return of(host).unusableServers().stream()
                 .map(
                         server -> new Problem(

@@ -1,10 +1,12 @@
 package dev.kubeone.steps.kubelet;
 
+import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.check.Collected;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
@@ -78,16 +80,53 @@ public final class KubeletCheck extends HostCheck<KubeletCheck.Facts> {
 
     @Override
     public void findings(ClusterView view, HostView host, BiConsumer<String, Problem> report) {
-        of(host).stoppedPods()
-                .forEach(
-                        pod -> report.accept(
-                                "stopped/" + pod.name(),
-                                new Problem(
-                                        pod.name() + " is not running"
-                                                + (pod.lastError().isEmpty()
-                                                        ? ""
-                                                        : "; its log ends with: " + pod.lastError()),
-                                        "fix the error on the host; check its log under /var/log/pods and journalctl -u kubelet")));
+        stoppedPods(host.facts()).forEach(fault -> report.accept(fault.id(), fault.problem()));
+    }
+
+    @Override
+    public Stream<Fault> faults(HostFacts host) {
+        if (!host.cluster().kubeletConf()) {
+            return Stream.of();
+        }
+        // The kubelet exits without containerd, and static pods need both.
+        return stoppedUnit(host, "containerd", Optional.empty())
+                .or(() -> stoppedUnit(host, "kubelet", of(host).failure()))
+                .map(Stream::of)
+                .orElseGet(() -> stoppedPods(host));
+    }
+
+    /** @param lastError present if the unit is known to fail; one that keeps exiting is active in between */
+    private static Optional<Fault> stoppedUnit(HostFacts host, String unit, Optional<String> lastError) {
+        var active = host.software().activeUnits().contains(unit);
+        if (active && lastError.isEmpty()) {
+            return Optional.empty();
+        }
+        var id = "unit/" + unit;
+        if (!active && !host.software().enabledUnits().contains(unit)) {
+            var problem = new Problem(unit + " is not running, and its unit is disabled or masked", enable(unit));
+            return Optional.of(new Fault(id, Fault.Kind.FATAL, problem));
+        }
+        return Optional.of(Fault.of(
+                id,
+                new Problem(
+                        notRunning(unit, lastError.orElse("")),
+                        "on the host, fix the error in journalctl -u " + unit + " and run systemctl restart " + unit)));
+    }
+
+    /** Returns the advice for a unit that does not start at boot. */
+    public static String enable(String unit) {
+        return "on the host, run systemctl unmask " + unit + " && systemctl enable --now " + unit;
+    }
+
+    private Stream<Fault> stoppedPods(HostFacts host) {
+        var next = "fix the error on the host; check its log under /var/log/pods and journalctl -u kubelet";
+        return of(host).stoppedPods().stream()
+                .map(pod ->
+                        Fault.of("stopped/" + pod.name(), new Problem(notRunning(pod.name(), pod.lastError()), next)));
+    }
+
+    private static String notRunning(String name, String lastError) {
+        return name + " is not running" + (lastError.isEmpty() ? "" : "; its log ends with: " + lastError);
     }
 
     @Override

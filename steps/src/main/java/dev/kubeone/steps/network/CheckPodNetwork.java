@@ -39,6 +39,11 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
     }
 
     @Override
+    public boolean needsNode() {
+        return true;
+    }
+
+    @Override
     public String title() {
         return "check the pod network";
     }

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.network;
 
+import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.ClusterSubnet;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -9,6 +10,7 @@ import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.BareHostGuard;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.scripts.Script;
@@ -66,7 +68,13 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
     /** The address of the pod bridge, which is outside the node's pod CIDR. */
     public record Range(String bridge, String podCidr) {}
 
-    public record Unreachable(String url, String reason) {}
+    public record Unreachable(String url, String reason) {
+        public Problem problem() {
+            return new Problem(
+                    "its kubelet cannot reach the API at " + url + ": " + reason,
+                    "check the host's name servers and /etc/hosts, firewalls, and the API load balancer");
+        }
+    }
 
     private NetworkCheck() {
         super("network", "the pod network", Facts.class, 30);
@@ -151,21 +159,31 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
                             "kubectl -n " + pod.namespacedName().replace("/", " delete pod ")
                                     + ", then recreate it unless a Deployment or other controller does"));
         }
-        facts.missingPlugin()
-                .filter(plugin -> !plugin.ofFlannel())
-                .ifPresent(
-                        plugin -> report.accept(
-                                "plugin",
-                                new Problem(
-                                        plugin.path() + " is missing but required by " + plugin.config()
-                                                + ", so pods get no network",
-                                        "reinstall the package kubernetes-cni or recreate the CNI pod on this node, whichever installed the plugin")));
+        missingPlugin(facts).ifPresent(fault -> report.accept(fault.id(), fault.problem()));
         // If the node is not Ready, the finding for that already reports this cause.
         facts.apiUnreachable()
                 .filter(api -> host.ready() || host.node() == null)
                 .ifPresent(api -> report.accept(
                         "unchecked/the-node-s-pod-range",
                         Problem.unknown("the node's pod range", api.url() + ": " + api.reason())));
+    }
+
+    @Override
+    public Stream<Fault> faults(HostFacts host) {
+        var facts = of(host);
+        return Stream.concat(
+                missingPlugin(facts).stream(),
+                facts.apiUnreachable().map(api -> Fault.of("api", api.problem())).stream());
+    }
+
+    private static Optional<Fault> missingPlugin(Facts facts) {
+        var next =
+                "reinstall the package kubernetes-cni or recreate the CNI pod on this node, whichever installed the plugin";
+        return facts.missingPlugin()
+                .filter(plugin -> !plugin.ofFlannel())
+                .map(plugin ->
+                        plugin.path() + " is missing but required by " + plugin.config() + ", so pods get no network")
+                .map(why -> Fault.of("plugin", new Problem(why, next)));
     }
 
     @Override

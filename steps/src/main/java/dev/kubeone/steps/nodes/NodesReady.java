@@ -33,14 +33,13 @@ public final class NodesReady implements Guard {
 
     /** Explains why a node is not Ready. Host observations take precedence over node conditions. */
     public static Problem why(HostView host) {
-        var api = NETWORK.of(host).apiUnreachable();
-        var cause = api.map(found -> "its kubelet cannot reach the API at " + found.url() + ": " + found.reason())
-                .orElse(host.node() == null ? "" : host.node().problem());
-        return new Problem(
-                "the node is not Ready" + (cause.isEmpty() ? "" : ": " + cause),
-                api.isEmpty()
-                        ? "run kubectl describe node " + host.nodeName() + ", and journalctl -u kubelet on the host"
-                        : "check the host's name servers and /etc/hosts, firewalls, and the API load balancer");
+        var cause = NETWORK.of(host)
+                .apiUnreachable()
+                .map(api -> api.problem())
+                .orElseGet(() -> new Problem(
+                        host.node() == null ? "" : host.node().problem(),
+                        "run kubectl describe node " + host.nodeName() + ", and journalctl -u kubelet on the host"));
+        return new Problem("the node is not Ready" + (cause.why().isEmpty() ? "" : ": " + cause.why()), cause.next());
     }
 
     private static String problem(String sentence) {

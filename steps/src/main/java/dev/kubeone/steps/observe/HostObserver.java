@@ -13,19 +13,23 @@ import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.check.Collected;
 import dev.kubeone.steps.check.HostCheck;
+import dev.kubeone.steps.drain.NodeFaults;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.firewall.ConnectionObserver;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.index.HostChecks;
+import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.network.PodObserver;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.os.HostFiles;
 import dev.kubeone.steps.pki.TrustedCertificates;
+import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.scripts.Script;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -47,6 +51,12 @@ public final class HostObserver {
 
     private static final String SCRIPT =
             script(Stream.concat(Stream.of(BASE), HostChecks.ALL.stream().map(HostCheck::invocation)));
+
+    private static final String DIAGNOSIS =
+            script(Stream.concat(Stream.of(BASE), NodeFaults.CHECKS.stream().map(HostCheck::invocation)));
+
+    /** A diagnosis delays the step that it is for. */
+    private static final Duration DIAGNOSIS_LIMIT = Duration.ofSeconds(50);
 
     private final Hosts hosts;
     private final OsCatalog catalog;
@@ -71,11 +81,45 @@ public final class HostObserver {
 
     /** Reports an unreachable host as a result and does not throw. */
     public HostFacts observe(KubeOneCluster manifest, HostConfig host) {
+        var command = new Command("observe", SCRIPT, environment(manifest, host), LIMIT);
+        return observe(host, command, session -> tunnel(manifest, host, session), flagsOf(manifest));
+    }
+
+    /** Runs only the checks that find faults of a node. They need no manifest, which a running step does not have. */
+    public List<Fault> diagnose(HostConfig host) {
+        var command = new Command("observe", DIAGNOSIS, diagnosisEnvironment(host), DIAGNOSIS_LIMIT);
+        return NodeFaults.of(observe(host, command, session -> "", component -> List.of()));
+    }
+
+    /** The empty lists skip the probes that compare the host with a manifest. */
+    public static Map<String, String> diagnosisEnvironment(HostConfig host) {
+        return Map.of(
+                "ADDRESS",
+                host.privateAddress(),
+                "FILES",
+                "",
+                "MODULES",
+                "",
+                "NETWORKS",
+                "",
+                "PROGRAMS",
+                "",
+                "SOURCES",
+                "",
+                "SYSCTLS",
+                "");
+    }
+
+    private HostFacts observe(
+            HostConfig host,
+            Command command,
+            Function<HostSession, String> moreLines,
+            Function<String, List<String>> flags) {
         var name = host.displayName();
         try {
             var asked = clock.millis();
             var session = hosts.session(HostAddresses.of(host));
-            var result = session.run(new Command("observe", SCRIPT, environment(manifest, host), LIMIT));
+            var result = session.run(command);
             var answered = clock.millis();
             if (!result.succeeded()) {
                 return failed(
@@ -83,7 +127,7 @@ public final class HostObserver {
                         "the script exited with code " + result.exitCode() + ": "
                                 + result.stderr().strip().replaceFirst("(?s)^.*\n", ""));
             }
-            var facts = facts(manifest, name, result.stdout() + tunnel(manifest, host, session), asked, answered);
+            var facts = facts(flags, name, result.stdout() + moreLines.apply(session), asked, answered);
             return facts.checks().stream()
                     .filter(fact -> fact.key().equals("host." + CheckFact.INCOMPLETE))
                     .findFirst()
@@ -96,9 +140,18 @@ public final class HostObserver {
 
     /** Parses the script's output; see {@link HostFactsParser} for the times. */
     public static HostFacts facts(KubeOneCluster manifest, String host, String output, long askedMs, long answeredMs) {
+        return facts(flagsOf(manifest), host, output, askedMs, answeredMs);
+    }
+
+    private static HostFacts facts(
+            Function<String, List<String>> flags, String host, String output, long askedMs, long answeredMs) {
         var collected = new Collected(output);
-        new NodeFiles(collected).read(manifest);
+        new NodeFiles(collected).read(flags);
         return HostFactsParser.parse(host, collected, askedMs, answeredMs);
+    }
+
+    private static Function<String, List<String>> flagsOf(KubeOneCluster manifest) {
+        return component -> ComponentFlags.observed(manifest, component);
     }
 
     /**

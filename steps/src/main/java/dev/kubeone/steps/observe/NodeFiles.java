@@ -1,7 +1,6 @@
 package dev.kubeone.steps.observe;
 
 import dev.kubeone.model.digest.Sha256;
-import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.check.Collected;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.kubeadm.PodPatches;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +33,8 @@ record NodeFiles(Collected host) {
             "upgrade.done", STATE + "upgraded",
             "record.version", STATE + "record/version");
 
-    void read(KubeOneCluster manifest) {
+    /** @param flags returns patterns for the names of the flags to record, by component */
+    void read(Function<String, List<String>> flags) {
         WHOLE.forEach((key, path) -> host.raw(path).ifPresent(text -> host.put(key, text.replace('\n', ' '))));
         machine();
         units();
@@ -44,7 +45,7 @@ record NodeFiles(Collected host) {
                 ComponentFlags.CONTROLLER_MANAGER,
                 ComponentFlags.SCHEDULER)) {
             if (host.raw(manifestOf(part)).isPresent()) {
-                staticPod(part, ComponentFlags.observed(manifest, part));
+                staticPod(part, flags.apply(part));
             }
         }
     }

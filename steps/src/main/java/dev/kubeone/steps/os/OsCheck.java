@@ -1,5 +1,6 @@
 package dev.kubeone.steps.os;
 
+import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.HostPolicy;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -7,6 +8,7 @@ import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.BareHostGuard;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
@@ -56,7 +58,11 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
                 Scope.CONFIGURE,
                 HostGuard.of("NoOtherRun", this::otherRun),
                 HostGuard.of("SupportedOs", this::unsupported));
-        guard(Scope.INSTALL, HostGuard.of("ClockSkew", this::skew), new CgroupVersion(), new NamedOperatingSystem());
+        guard(
+                Scope.INSTALL,
+                HostGuard.of("ClockSkew", (view, host) -> skew(host.facts())),
+                new CgroupVersion(),
+                new NamedOperatingSystem());
         guard(
                 Scope.JOIN,
                 new EnoughResources(),
@@ -110,9 +116,14 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
                         "use one of: " + view.catalog().supported());
     }
 
+    @Override
+    public Stream<Fault> faults(HostFacts host) {
+        return skew(host).map(problem -> Fault.of("clock", problem)).stream();
+    }
+
     /** Certificates and leases depend on the clock. */
-    private Optional<Problem> skew(ClusterView view, HostView host) {
-        var skew = host.facts().machine().clockSkewMs();
+    private static Optional<Problem> skew(HostFacts host) {
+        var skew = host.machine().clockSkewMs();
         return Math.abs(skew) <= MAX_SKEW_MS
                 ? Optional.empty()
                 : Problem.of(

@@ -53,7 +53,8 @@ public interface Progress {
         }
     }
 
-    private static Optional<String> probe(Supplier<Optional<String>> obstacle) {
+    /** Returns the obstacle, or the cause of a retryable failure to check for it. */
+    static Optional<String> probe(Supplier<Optional<String>> obstacle) {
         try {
             return obstacle.get();
         } catch (OperatorException e) {

@@ -34,6 +34,11 @@ public interface Step<I extends Record> {
         return StepKind.WORK;
     }
 
+    /** Whether the step can succeed only while its host runs pods. It then stops waiting once that is impossible. */
+    default boolean needsNode() {
+        return false;
+    }
+
     /**
      * Runs the step.
      *

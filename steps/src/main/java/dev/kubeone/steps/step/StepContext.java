@@ -10,6 +10,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.kubernetes.ClusterApi;
+import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.snapshots.BackupStore;
@@ -24,8 +25,15 @@ public final class StepContext {
     private final StepInput input;
     private final StepServices services;
     private final Progress progress;
+    private final Supplier<List<Fault>> faults;
 
+    /** For a step outside a run, whose host is not diagnosed. */
     public StepContext(StepInput input, StepServices services, Progress progress) {
+        this(input, services, progress, List::of);
+    }
+
+    public StepContext(StepInput input, StepServices services, Progress progress, Supplier<List<Fault>> faults) {
+        this.faults = faults;
         this.input = input;
         this.services = services;
         this.progress = progress;
@@ -55,6 +63,11 @@ public final class StepContext {
 
     public Progress progress() {
         return progress;
+    }
+
+    /** Observes the step's host, and returns what keeps it from working as a node. */
+    public List<Fault> faults() {
+        return faults.get();
     }
 
     public SnapshotStore snapshots() {

@@ -10,6 +10,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.check.HostCheck;
+import dev.kubeone.steps.drain.NodeFaults;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
@@ -77,6 +78,21 @@ class HostChecksTest {
                 .environment(Example.manifest(), Example.manifest().leader());
 
         assertThat(StepContract.required(check.collector())).isSubsetOf(given.keySet());
+    }
+
+    @ParameterizedTest
+    @MethodSource("checks")
+    void aDiagnosisRunsEveryCheckWithFaultsAndGivesItsVariables(HostCheck<?> check) {
+        var hasFaults = Stream.of(check.getClass().getDeclaredMethods())
+                .anyMatch(method -> method.getName().equals("faults"));
+
+        assertThat(NodeFaults.CHECKS.contains(check)).isEqualTo(hasFaults);
+        if (hasFaults) {
+            assertThat(StepContract.required(check.collector()))
+                    .isSubsetOf(
+                            HostObserver.diagnosisEnvironment(Example.manifest().leader())
+                                    .keySet());
+        }
     }
 
     @Test

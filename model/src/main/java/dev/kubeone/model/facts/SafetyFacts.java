@@ -94,8 +94,18 @@ public record SafetyFacts(
      * @param healthy the number of healthy pods
      * @param wanted the minimum number of healthy pods
      * @param expected the number of pods that the budget covers
+     * @param onlyNode the node that runs all of them, or ""; absent from older histories
      */
-    public record BudgetFacts(String name, String rule, int allowed, int healthy, int wanted, int expected) {}
+    public record BudgetFacts(
+            String name, String rule, int allowed, int healthy, int wanted, int expected, String onlyNode) {
+        public BudgetFacts {
+            onlyNode = onlyNode == null ? "" : onlyNode;
+        }
+
+        public BudgetFacts(String name, String rule, int allowed, int healthy, int wanted, int expected) {
+            this(name, rule, allowed, healthy, wanted, expected, "");
+        }
+    }
 
     /**
      * @param api group and version, such as "flowcontrol.apiserver.k8s.io/v1beta3"

@@ -55,7 +55,7 @@ public final class SafetyObserver {
         var pods = api.drains().podsOn(nodes.stream().map(NodeFacts::name).toList());
         var budgets = api.drains().budgets();
         return new SafetyFacts(
-                budgets(budgets),
+                budgets(budgets, pods),
                 unavailable(api),
                 deprecated,
                 etcd,
@@ -140,7 +140,7 @@ public final class SafetyObserver {
         }
     }
 
-    private static List<BudgetFacts> budgets(List<Budget> budgets) {
+    private static List<BudgetFacts> budgets(List<Budget> budgets, Map<String, List<NodePod>> pods) {
         return budgets.stream()
                 .filter(budget -> budget.expected() > 0)
                 .sorted(Comparator.comparing(Budget::key))
@@ -151,8 +151,17 @@ public final class SafetyObserver {
                         budget.allowed(),
                         budget.healthy(),
                         budget.wanted(),
-                        budget.expected()))
+                        budget.expected(),
+                        onlyNode(budget, pods)))
                 .toList();
+    }
+
+    private static String onlyNode(Budget budget, Map<String, List<NodePod>> pods) {
+        var nodes = pods.entrySet().stream()
+                .filter(node -> node.getValue().stream().anyMatch(budget::covers))
+                .limit(2)
+                .toList();
+        return nodes.size() == 1 ? nodes.get(0).getKey() : "";
     }
 
     private static List<String> unavailable(ClusterApi api) {

@@ -7,15 +7,21 @@ import dev.kubeone.steps.scripts.Script;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether a host needs a reboot, and what else reboots it. */
+/** Whether a host needs a reboot, what else reboots it, and what a reboot would break. */
 public final class UpdatesCheck extends HostCheck<UpdatesCheck.Facts> {
     public static final UpdatesCheck UPDATES = new UpdatesCheck();
 
     /**
      * @param rebootRequired the reasons
      * @param rebootedBy the programs that reboot the host when it needs that
+     * @param swapAtBoot the swap devices in /etc/fstab, if the kubelet does not start with swap
+     * @param hostsTemplate cloud-init's template of /etc/hosts, if it lacks the only entry that resolves the endpoint
      */
-    public record Facts(List<String> rebootRequired, List<String> rebootedBy) {}
+    public record Facts(
+            List<String> rebootRequired,
+            List<String> rebootedBy,
+            List<String> swapAtBoot,
+            Optional<String> hostsTemplate) {}
 
     private UpdatesCheck() {
         super("updates", "whether a reboot is required", Facts.class, 30);

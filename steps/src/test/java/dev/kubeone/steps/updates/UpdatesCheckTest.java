@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.steps.check.ScratchHost;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +20,8 @@ class UpdatesCheckTest {
                         "/etc/apt/apt.conf.d/50unattended-upgrades",
                         "//Unattended-Upgrade::Automatic-Reboot \"true\";\n");
 
-        assertThat(host.observe(UpdatesCheck.UPDATES)).isEqualTo(new UpdatesCheck.Facts(List.of(), List.of()));
+        assertThat(host.observe(UpdatesCheck.UPDATES))
+                .isEqualTo(new UpdatesCheck.Facts(List.of(), List.of(), List.of(), Optional.empty()));
     }
 
     @Test
@@ -45,5 +47,43 @@ class UpdatesCheckTest {
                 .observe(UpdatesCheck.UPDATES);
 
         assertThat(facts.rebootRequired()).containsExactly("kernel 5.14.0-570 was installed", "glibc was updated");
+    }
+
+    @Test
+    void aDebianPackageCountsOnlyIfItWasUnpackedAfterTheBoot() {
+        var host = new ScratchHost(directory)
+                .file("/var/lib/dpkg/info/libc6:amd64.list", "")
+                .file("/var/lib/dpkg/info/systemd.list", "");
+        host.commands(host.relocated("touch -d @1 /var/lib/dpkg/info/systemd.list"));
+
+        assertThat(host.observe(UpdatesCheck.UPDATES).rebootRequired()).containsExactly("libc6 was updated");
+    }
+
+    @Test
+    void reportsSwapThatTheKubeletWouldRefuse() {
+        var host = new ScratchHost(directory)
+                .file("/etc/fstab", "#/old none swap sw\n/spare none swap noauto\n/swap.img\tnone swap sw 0 0");
+        assertThat(host.observe(UpdatesCheck.UPDATES).swapAtBoot()).containsExactly("/swap.img");
+
+        host.file("/var/lib/kubelet/config.yaml", "failSwapOn: false\n");
+        assertThat(host.observe(UpdatesCheck.UPDATES).swapAtBoot()).isEmpty();
+    }
+
+    @Test
+    void reportsAnEndpointThatCloudInitWouldForgetUnlessItsTemplateOrDnsHasIt() {
+        var template = "/etc/cloud/templates/hosts.debian.tmpl";
+        var entry = "192.0.2.10 api.example.test\n";
+        var host = new ScratchHost(directory)
+                .input("ENDPOINT", "api.example.test")
+                .file("/etc/hosts", "# manage_etc_hosts is set\n# edit " + template + "\n" + entry);
+
+        assertThat(host.file(template, entry).observe(UpdatesCheck.UPDATES).hostsTemplate())
+                .isEmpty();
+        assertThat(host.file(template, "").observe(UpdatesCheck.UPDATES).hostsTemplate())
+                .hasValue(template);
+        assertThat(host.command("getent", "return 0")
+                        .observe(UpdatesCheck.UPDATES)
+                        .hostsTemplate())
+                .isEmpty();
     }
 }

@@ -6,6 +6,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.drain.BudgetsCanBeMet;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.drain.PodsMayLeave;
+import dev.kubeone.steps.drain.RoomToDrain;
 import dev.kubeone.steps.drain.WebhooksAnswer;
 import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.etcd.EtcdHealthy;
@@ -25,6 +26,7 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.updates.HostUpdates;
+import dev.kubeone.steps.updates.ReturnsAfterReboot;
 import dev.kubeone.steps.versions.UpgradeFinished;
 import dev.kubeone.steps.workloads.BatchGates;
 import dev.kubeone.steps.workloads.UnhealthyWorkloads;
@@ -51,6 +53,8 @@ public abstract class MaintenanceOperation implements Operation, Sequence {
                 new ForeignCordons(true),
                 new BudgetsCanBeMet(),
                 new PodsMayLeave((seen, host) -> work.disturbs(host)),
+                new RoomToDrain((seen, host) -> work.disturbs(host)),
+                new ReturnsAfterReboot(work::disturbs),
                 new UnhealthyWorkloads(),
                 new WebhooksAnswer());
         var concerned = view.hosts().stream().anyMatch(work::concerns);

@@ -6,6 +6,7 @@ import dev.kubeone.steps.dns.DnsMigration;
 import dev.kubeone.steps.drain.BudgetsCanBeMet;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.drain.PodsMayLeave;
+import dev.kubeone.steps.drain.RoomToDrain;
 import dev.kubeone.steps.drain.WebhooksAnswer;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdHealthy;
@@ -33,6 +34,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.updates.HostUpdates;
+import dev.kubeone.steps.updates.ReturnsAfterReboot;
 import dev.kubeone.steps.versions.NoDowngrade;
 import dev.kubeone.steps.versions.RemovedApisInUse;
 import dev.kubeone.steps.versions.SkewPolicy;
@@ -44,7 +46,8 @@ import java.util.stream.Stream;
 public final class UpgradeOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
-        return Stream.concat(Stream.of(new SelectedHosts(true), HostUpdates.known()), guards(false).stream())
+        var returns = new ReturnsAfterReboot(Maintenance.toPatchIfRequested(view)::disturbs);
+        return Stream.concat(Stream.of(new SelectedHosts(true), HostUpdates.known(), returns), guards(false).stream())
                 .toList();
     }
 
@@ -89,6 +92,7 @@ public final class UpgradeOperation implements Operation {
                 new ZombieMembers(),
                 new BudgetsCanBeMet(),
                 new PodsMayLeave(UpgradeOperation::drains),
+                new RoomToDrain(UpgradeOperation::drains),
                 new RemovedApisInUse(),
                 new DnsMigration(),
                 new UnhealthyWorkloads(),

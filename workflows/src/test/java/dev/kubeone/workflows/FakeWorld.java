@@ -84,6 +84,9 @@ public final class FakeWorld implements ObservationActivities {
 
     public volatile boolean briefFails;
 
+    /** The steps that are still needed after they have succeeded. */
+    public final Set<String> withoutEffect = ConcurrentHashMap.newKeySet();
+
     /** The cluster's record of its manifest; if null, plans have no digests. That of every request is "wanted". */
     public volatile String appliedManifest;
 
@@ -315,7 +318,9 @@ public final class FakeWorld implements ObservationActivities {
         } finally {
             running.decrementAndGet();
         }
-        done.add(input.step().id());
+        if (!withoutEffect.contains(input.step().id())) {
+            done.add(input.step().id());
+        }
         log.add("end " + input.step().id());
         return new StepResult(
                 true, "did " + Activity.getExecutionContext().getInfo().getActivityType(), 7);

@@ -23,6 +23,10 @@ public final class NextActions {
         }
         lines.addAll(change(status, ink));
         parked(status).forEach(step -> lines.addAll(step(status.cluster(), step, ink)));
+        for (var left : status.leftBehind()) {
+            lines.add(ink.attention("Left behind on " + HostNames.text(left.hosts()) + ": ") + left.what());
+            lines.add("  to resolve it:   " + left.next());
+        }
         lines.addAll(owedHooks(status, ink));
         if (status.state() == RunState.NEEDS_ATTENTION) {
             lines.add("  cancel the run:  " + PROGRAM + "cancel " + status.cluster());

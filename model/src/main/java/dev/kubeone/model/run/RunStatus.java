@@ -83,4 +83,11 @@ public record RunStatus(
     public List<String> owedHooks() {
         return HookSteps.owed(steps).stream().map(StepStatus::id).toList();
     }
+
+    /** What the run began and did not conclude. Empty while it is open. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public List<LeftBehind> leftBehind() {
+        return state.over() ? LeftBehind.of(kind, steps) : List.of();
+    }
 }

@@ -7,7 +7,9 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.run.LeftBehind;
 import dev.kubeone.steps.adoption.Ownership;
+import dev.kubeone.steps.drain.UncordonNode;
 import dev.kubeone.steps.etcd.EtcdCluster;
 import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.etcd.EtcdQuorum;
@@ -20,6 +22,7 @@ import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.repair.Repair;
 import dev.kubeone.steps.services.ServicesCheck;
+import dev.kubeone.steps.versions.PendingUpgrade;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -57,6 +60,7 @@ public final class ClusterFindings {
         view.hosts().forEach(cluster::host);
         if (view.facts().api().reachable()) {
             view.hosts().stream().filter(HostView::member).forEach(cluster::node);
+            view.hosts().stream().filter(HostView::member).forEach(cluster::cordon);
             view.controlPlanes().stream().filter(HostView::member).forEach(cluster::etcd);
             view.unlisted().nodes().forEach(cluster::unknown);
             view.facts().api().symptoms().forEach(cluster::symptom);
@@ -152,6 +156,18 @@ public final class ClusterFindings {
                             "the node is under " + lacks.group(1)
                                     + " pressure, so its kubelet evicts pods and rejects new ones",
                             "free resources on the host; for details run: kubectl describe node " + host.nodeName()));
+        }
+    }
+
+    /** An unfinished upgrade has its own finding, and its completion uncordons the node. */
+    private void cordon(HostView host) {
+        if (UncordonNode.cordonedByUs(host) && PendingUpgrade.of(view, host).isEmpty()) {
+            found(
+                    "cordoned",
+                    DriftKind.nodes,
+                    host.name(),
+                    "a run has cordoned the node and has not uncordoned it",
+                    "run " + LeftBehind.returnToService(List.of(host.name())));
         }
     }
 

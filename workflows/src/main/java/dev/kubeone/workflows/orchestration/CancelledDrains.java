@@ -3,19 +3,26 @@ package dev.kubeone.workflows.orchestration;
 import dev.kubeone.model.manifest.Hooks;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.model.run.HookSteps;
 import dev.kubeone.model.run.StepState;
 import io.temporal.workflow.Promise;
+import io.temporal.workflow.Workflow;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Uncordons the nodes that a cancelled run has fully or partly drained, using the plan's uncordon steps. A node with a
- * failed step, or with a hook that must precede the uncordon, remains cordoned to keep pods off it.
+ * failed step, or with a hook that must precede the uncordon, remains cordoned to keep pods off it. A failed
+ * drain does not count, because it has changed nothing on the host.
  */
 final class CancelledDrains {
     /** The name of the step that uncordons a node drained by the same plan. */
     private static final String UNCORDON = "UncordonNode";
+
+    private static final String DRAIN = "DrainNode";
 
     private final RunRecord run;
     private final Function<PlannedStep, Promise<StepResult>> start;
@@ -53,16 +60,40 @@ final class CancelledDrains {
 
     /** Considers only interruptible drains. Plans in histories of older versions have none. */
     private boolean drained(String host) {
-        var steps = run.steps().all().stream()
-                .filter(step -> step.step().host().equals(host))
+        return stepsOf(host).anyMatch(step -> step.step().policy().interruptible() && step.started())
+                && (parked(host).isEmpty() || onlyTheDrainFailed(host));
+    }
+
+    private boolean onlyTheDrainFailed(String host) {
+        return parked(host).equals(List.of(DRAIN))
+                && Workflow.getVersion("cancel-uncordons-after-a-failed-drain", Workflow.DEFAULT_VERSION, 1) == 1;
+    }
+
+    private List<String> parked(String host) {
+        return stepsOf(host)
+                .filter(step -> step.state() == StepState.PARKED)
+                .map(step -> step.step().name())
                 .toList();
-        return steps.stream().anyMatch(step -> step.step().policy().interruptible() && step.started())
-                && steps.stream().noneMatch(step -> step.state() == StepState.PARKED);
+    }
+
+    private Stream<StepRecord> stepsOf(String host) {
+        return run.steps().all().stream().filter(step -> step.step().host().equals(host));
     }
 
     private Opening begin(StepRecord step) {
         step.start(RunRecord.now());
-        return new Opening(step, start.apply(step.step()));
+        var planned = step.step();
+        return new Opening(step, start.apply(parked(planned.host()).isEmpty() ? planned : brief(planned)));
+    }
+
+    /** A drain can fail because its node is dead, and the cancellation must not wait for that node. */
+    private static PlannedStep brief(PlannedStep uncordon) {
+        var inputs = new TreeMap<>(uncordon.inputs());
+        inputs.put("WAIT_SECONDS", "10");
+        return uncordon.toBuilder()
+                .inputs(inputs)
+                .policy(new StepPolicy(120, 2, true, false))
+                .build();
     }
 
     private void end(Opening opening) {

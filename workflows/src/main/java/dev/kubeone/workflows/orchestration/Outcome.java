@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /** Builds the failure that a run finishes with. */
 final class Outcome {
     private static final int NAMED = 5;
+    private static final String VERIFY = "verify the cluster after the last step";
 
     private Outcome() {}
 
@@ -54,7 +55,18 @@ final class Outcome {
     /** @param quarantined the quarantined workers and their failures */
     static Failure left(Plan left, FailureKind kind, Map<String, Failure> quarantined) {
         var named = Stream.concat(quarantined(quarantined), stillDiffers(left)).collect(Collectors.joining("; "));
-        return new Failure(kind, "verify the cluster after the last step", "", named, "run the same command again");
+        return new Failure(kind, VERIFY, "", named, "run the same command again");
+    }
+
+    /** For a run whose remaining steps have all just succeeded. Repeating it would not help. */
+    static Failure withoutEffect(Plan left) {
+        return new Failure(
+                FailureKind.RUNTIME,
+                VERIFY,
+                "",
+                stillDiffers(left).collect(Collectors.joining()),
+                "these steps succeeded without that effect, so check what overrides or reverts their changes;"
+                        + " to collect the logs, run: kubeone-client support-bundle -m FILE");
     }
 
     private static Stream<String> quarantined(Map<String, Failure> quarantined) {

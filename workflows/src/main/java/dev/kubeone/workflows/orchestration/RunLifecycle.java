@@ -1,15 +1,18 @@
 package dev.kubeone.workflows.orchestration;
 
+import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Workflow;
+import java.util.stream.Collectors;
 
 /** The sequence of a run: observe, plan, approve, execute, observe again. */
 final class RunLifecycle {
@@ -141,13 +144,23 @@ final class RunLifecycle {
         } else {
             var skipped = !run.steps().inState(StepState.SKIPPED).isEmpty()
                     || !run.plan().quarantined().isEmpty();
-            run.end(
-                    skipped ? RunState.DONE_IN_PART : RunState.FAILED,
-                    Outcome.left(
-                            left,
-                            skipped ? FailureKind.DONE_IN_PART : FailureKind.RUNTIME,
-                            run.steps().quarantined()));
+            if (skipped) {
+                run.end(
+                        RunState.DONE_IN_PART,
+                        Outcome.left(left, FailureKind.DONE_IN_PART, run.steps().quarantined()));
+            } else {
+                run.end(RunState.FAILED, notConverged(left));
+            }
         }
+    }
+
+    private Failure notConverged(Plan left) {
+        var ran = run.plan().steps().map(PlannedStep::id).collect(Collectors.toSet());
+        var work =
+                left.steps().filter(step -> !step.gate()).map(PlannedStep::id).toList();
+        return !work.isEmpty() && ran.containsAll(work)
+                ? Outcome.withoutEffect(left)
+                : Outcome.left(left, FailureKind.RUNTIME, run.steps().quarantined());
     }
 
     /** Drops new system findings, because workloads may still be starting after a repair. Earlier findings are kept. */

@@ -197,6 +197,42 @@ class RolloutRunTest {
     }
 
     @Test
+    void aCancelUncordonsAfterAFailedDrainAndNamesTheNodeThatStaysCordoned() {
+        var world = new FakeWorld();
+        var waits = new StepPolicy(60, 1, true, true);
+        world.wants(new Stage(
+                "Reboot workers",
+                List.of(
+                        lane(step("w-1", "DrainNode", waits), step("w-1", "Reboot"), step("w-1", "UncordonNode")),
+                        lane(step("w-2", "DrainNode", waits), step("w-2", "Reboot"), step("w-2", "UncordonNode"))),
+                Part.NONE));
+        world.fails("w-1/DrainNode", FailureKind.WAITING_FOR_DECISION);
+        world.fails("w-2/Reboot", FailureKind.WAITING_FOR_DECISION);
+        var run = new Run(world);
+        run.await(now -> now.steps().stream()
+                        .filter(step -> step.state() == StepState.PARKED)
+                        .count()
+                == 2);
+
+        run.stub.cancel(new DecisionRequest("", "bob@desk", ""));
+
+        assertThat(run.end().leftBehind())
+                .singleElement()
+                .matches(left -> left.hosts().equals(List.of("w-2")));
+        assertThat(world.log).contains("end w-1/UncordonNode").doesNotContain("start w-2/UncordonNode");
+    }
+
+    @Test
+    void aStepWithoutEffectIsNamedAndNoRepetitionIsAdvised() {
+        var world = new FakeWorld().wants("Prepare", lane(step("w-1", "A"), step("w-2", "A")));
+        world.withoutEffect.add("w-2/A");
+
+        assertThat(new Run(world).end().failure().sentence())
+                .contains("w-2", "succeeded without that effect")
+                .doesNotContain("w-1", "again");
+    }
+
+    @Test
     void tooManyFailuresKeepTheNextBatchFromStarting() {
         var world = workers(6, "2", 1);
         world.fails("w-2/A", FailureKind.NO_SUDO);

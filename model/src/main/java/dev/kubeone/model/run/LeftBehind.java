@@ -1,0 +1,106 @@
+package dev.kubeone.model.run;
+
+import dev.kubeone.model.plan.RunKind;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Something that a finished run began and did not conclude, according to the states of its steps.
+ *
+ * @param next the command that resolves it
+ */
+public record LeftBehind(Kind kind, List<String> hosts, String what, String next) {
+    private static final Set<String> UPGRADES = Set.of("KubeadmUpgradeApply", "KubeadmUpgradeNode", "UpgradeKubelet");
+    private static final String UPGRADE = "kubeone-client start-upgrade -m FILE";
+
+    public enum Kind {
+        STOPPED_CONTROL_PLANE,
+        MIXED_VERSIONS,
+        CORDONED
+    }
+
+    public LeftBehind {
+        hosts = List.copyOf(hosts);
+    }
+
+    /** Returns the command that checks the hosts, runs their remaining hooks and uncordons their nodes. */
+    public static String returnToService(List<String> hosts) {
+        return "kubeone-client reboot --if-required --hosts " + String.join(",", hosts) + " -m FILE";
+    }
+
+    /** @param steps in the order of the plan */
+    static List<LeftBehind> of(RunKind run, List<StepStatus> steps) {
+        return Stream.of(stopped(run, steps), mixedVersions(steps), cordoned(steps))
+                .filter(left -> !left.hosts().isEmpty())
+                .toList();
+    }
+
+    private static LeftBehind stopped(RunKind run, List<StepStatus> steps) {
+        var next = run.needs(RunKind.Facts.BACKUP)
+                ? "kubeone-client backup list -m FILE   # then restore the same backup again"
+                : "kubeone-client etcd recover -m FILE";
+        return new LeftBehind(
+                Kind.STOPPED_CONTROL_PLANE,
+                between("StopControlPlane", "StartControlPlane", steps),
+                "the control plane was stopped and has not started again",
+                next);
+    }
+
+    private static LeftBehind mixedVersions(List<StepStatus> steps) {
+        var begun = steps.stream().anyMatch(step -> UPGRADES.contains(step.name()) && step.startedAtMs() > 0);
+        return new LeftBehind(
+                Kind.MIXED_VERSIONS,
+                begun ? unfinished(UPGRADES, steps) : List.of(),
+                "the upgrade has not finished, so the cluster may have mixed versions",
+                UPGRADE);
+    }
+
+    private static LeftBehind cordoned(List<StepStatus> steps) {
+        var hosts = between("DrainNode", "UncordonNode", steps);
+        // A drain that has not finished may not have cordoned its node yet, or may have given it up.
+        var certain = Collections.disjoint(hosts, unfinished(Set.of("DrainNode"), steps));
+        return new LeftBehind(
+                Kind.CORDONED,
+                hosts,
+                certain ? "the node is still cordoned" : "the node may still be cordoned",
+                toUncordon(hosts, steps));
+    }
+
+    private static String toUncordon(List<String> hosts, List<StepStatus> steps) {
+        if (steps.stream().anyMatch(step -> UPGRADES.contains(step.name()))) {
+            return UPGRADE;
+        }
+        return Collections.disjoint(hosts, unfinished(Set.of("InstallUpdates"), steps))
+                ? returnToService(hosts)
+                : "kubeone-client patch --hosts " + String.join(",", hosts) + " -m FILE";
+    }
+
+    /** Returns the hosts on which the first step has started, and the next planned second step has not succeeded. */
+    private static List<String> between(String first, String second, List<StepStatus> steps) {
+        var begun = new HashSet<String>();
+        var left = new LinkedHashSet<String>();
+        for (var step : steps) {
+            if (step.name().equals(first) && step.startedAtMs() > 0) {
+                begun.add(step.host());
+            } else if (step.name().equals(second) && step.state() == StepState.DONE) {
+                begun.remove(step.host());
+                left.remove(step.host());
+            } else if (step.name().equals(second) && begun.contains(step.host())) {
+                left.add(step.host());
+            }
+        }
+        return List.copyOf(left);
+    }
+
+    private static List<String> unfinished(Set<String> names, List<StepStatus> steps) {
+        return steps.stream()
+                .filter(step -> names.contains(step.name()) && step.state() != StepState.DONE)
+                .map(StepStatus::host)
+                .distinct()
+                .toList();
+    }
+}

@@ -21,6 +21,8 @@ class AdoptedChainE2E extends Chain {
                 new Adopt(),
                 new EncryptSecretsAndBackUp(),
                 new UpgradeAdopted(),
+                new StopReboots(),
+                new PatchNeglectedHost(),
                 new RotateServiceAccountKey(),
                 new AddControlPlane(),
                 new RotateEncryptionKey(),

@@ -61,8 +61,11 @@ public record LeftBehind(Kind kind, List<String> hosts, String what, String next
 
     private static LeftBehind cordoned(List<StepStatus> steps) {
         var hosts = between("DrainNode", "UncordonNode", steps);
-        // A drain that has not finished may not have cordoned its node yet, or may have given it up.
-        var certain = Collections.disjoint(hosts, unfinished(Set.of("DrainNode"), steps));
+        // A drain that has not finished may not have cordoned its node yet, or may have given it up. An operator
+        // may have uncordoned a node before skipping that step.
+        var certain = Collections.disjoint(hosts, unfinished(Set.of("DrainNode"), steps))
+                && steps.stream()
+                        .noneMatch(step -> step.name().equals("UncordonNode") && step.state() == StepState.SKIPPED);
         return new LeftBehind(
                 Kind.CORDONED,
                 hosts,

@@ -3,6 +3,7 @@ package dev.kubeone.model.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.RunKind;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,5 +43,15 @@ class LeftBehindTest {
                 .state(text.endsWith("+") ? StepState.DONE : StepState.CANCELLED)
                 .startedAtMs(parts.length > 2 ? 1 : 0)
                 .build();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"+, CANCELLED, is still", "!, CANCELLED, may still", "+, SKIPPED, may still"})
+    void aCordonIsCertainOnlyAfterAFinishedDrainAndWithoutASkip(String drain, StepState uncordon, String words) {
+        var steps = List.of(
+                step("a/DrainNode" + drain),
+                step("a/UncordonNode").toBuilder().state(uncordon).build());
+
+        assertThat(LeftBehind.of(RunKind.REBOOT, steps).get(0).what()).contains(words);
     }
 }

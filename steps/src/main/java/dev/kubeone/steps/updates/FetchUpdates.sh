@@ -15,6 +15,7 @@ check_boot_space() {
   fi
 }
 
+# shellcheck disable=SC2154 # of updates/planned.sh
 if ! has_downloads; then rm -rf "$downloads"; fi
 install -d -m 755 "$downloads"
 save_package_lists "$downloads"

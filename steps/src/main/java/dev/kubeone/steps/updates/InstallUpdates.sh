@@ -5,6 +5,7 @@
 # Effect:  the packages have these or later versions; changed configuration files are kept. containerd runs its installed version.
 
 # An open run of an earlier release has downloaded into the package manager's own cache.
+# shellcheck disable=SC2154 # of updates/planned.sh
 if has_downloads; then use_package_cache "$downloads"; fi
 pending=()
 select_pending

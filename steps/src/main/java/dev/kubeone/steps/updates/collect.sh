@@ -26,6 +26,7 @@ swap_is_harmless() {
 
 names_endpoint() { grep -qsiE "^[^#]*\s${ENDPOINT//./\\.}(\s|#|$)" "$1"; }
 
+# shellcheck disable=SC2154 # load sets "content"
 if load /etc/fstab; then
   while read -r device _ type options _; do
     if [[ $type == swap && $device != '#'* && ,$options, != *,noauto,* ]] && ! swap_is_harmless; then fact swapAtBoot "$device"; fi

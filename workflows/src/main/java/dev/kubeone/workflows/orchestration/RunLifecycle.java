@@ -12,7 +12,6 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Workflow;
-import java.util.stream.Collectors;
 
 /** The sequence of a run: observe, plan, approve, execute, observe again. */
 final class RunLifecycle {
@@ -155,7 +154,7 @@ final class RunLifecycle {
     }
 
     private Failure notConverged(Plan left) {
-        var ran = run.plan().steps().map(PlannedStep::id).collect(Collectors.toSet());
+        var ran = run.plan().steps().map(PlannedStep::id).toList();
         var work =
                 left.steps().filter(step -> !step.gate()).map(PlannedStep::id).toList();
         return !work.isEmpty() && ran.containsAll(work)

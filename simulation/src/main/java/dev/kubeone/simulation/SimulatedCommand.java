@@ -95,12 +95,13 @@ final class SimulatedCommand {
         return success("");
     }
 
-    /** Every simulated host has one update. The newest containerd of each release line has the patch version 1. */
+    /** Every simulated host has one update, whose version the fact "update" overrides. The newest containerd of each release line has the patch version 1. */
     private CommandResult updates() {
         var installed = host.jobs().stream()
                 .anyMatch(job -> job.name().equals("InstallUpdates")
                         && job.succeeded(world.clock().nowMs()));
-        return success((installed ? "" : "update openssl 3.0.17-1 3.0.18-1\n") + containerdUpdates());
+        var version = host.faults().facts().getOrDefault("update", "3.0.18-1");
+        return success((installed ? "" : "update openssl 3.0.17-1 " + version + "\n") + containerdUpdates());
     }
 
     private String containerdUpdates() {

@@ -23,6 +23,12 @@ record SimulatedWorkloads(ClusterStore store) implements Workloads {
     }
 
     @Override
+    public Outage outage(Workload workload) {
+        var fault = store.world().clusterFaults().failing().get(workload.key().replace("Deployment ", "deployment "));
+        return new Outage("", fault == null ? List.of() : List.of(fault.text()));
+    }
+
+    @Override
     public List<Workload> ofSystem() {
         return all().stream()
                 .filter(workload -> workload.key().startsWith("Deployment kube-"))

@@ -83,6 +83,17 @@ class ReturnToServiceTest {
         assertThat(drift()).isEmpty();
     }
 
+    @Test
+    void aFailingWorkloadGateDiagnosesTheNodeOfTheWorkloadEvenIfTheRunHasNotChangedIt() {
+        var plan = reboot(false);
+        harness.fault("cluster", "failing: {deployment kube-system/metrics-server: {text: w-2}}");
+        harness.fault("w-2", "facts: {" + RESOLVER + "}");
+
+        assertThatThrownBy(() -> harness.runNow(cluster, plan))
+                .hasMessageContainingAll(
+                        "metrics-server has 0 of 1 replicas available; found on w-2: ", "/etc/resolv.conf", "→ w-2: ");
+    }
+
     private void observed(String fact) {
         harness.fault("w-1", "facts: {" + fact + "}");
     }

@@ -94,6 +94,12 @@ final class StepHarness {
         runAll(manifest, plan.steps().toList());
     }
 
+    /** Like a real run, uses the time as the fence. Workload gates ignore what was created after it. */
+    void runNow(KubeOneCluster manifest, Plan plan) {
+        var fence = time.now().toEpochMilli();
+        plan.steps().forEach(step -> run(manifest, step, FIRST + fence, fence));
+    }
+
     void runAll(KubeOneCluster manifest, List<PlannedStep> steps) {
         var fence = ++runs;
         steps.forEach(step -> run(manifest, step, FIRST + fence, fence));
@@ -158,7 +164,7 @@ final class StepHarness {
                 new PlanRequest(kind, manifest, ExampleCluster.addons(), new ClusterFacts(hosts, api), options));
     }
 
-    private StepResult run(KubeOneCluster manifest, PlannedStep step, String run, int fence) {
+    private StepResult run(KubeOneCluster manifest, PlannedStep step, String run, long fence) {
         var input = StepInputBuilder.builder()
                 .cluster(manifest.name())
                 .runId(run)
@@ -166,12 +172,13 @@ final class StepHarness {
                 .step(step)
                 .target(target(manifest, step))
                 .controlPlanes(manifest.controlPlane().hosts())
+                .workers(manifest.staticWorkers().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         var services = SimulatedServices.of(world, new SnapshotDirectory(folder.resolve("snapshots")));
         var observer = new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time));
         return Operations.step(step.name())
-                .run(new StepContext(input, services, new Skipping(time), () -> observer.diagnose(input.target())));
+                .run(new StepContext(input, services, new Skipping(time), observer::diagnose));
     }
 
     private static HostConfig target(KubeOneCluster manifest, PlannedStep step) {

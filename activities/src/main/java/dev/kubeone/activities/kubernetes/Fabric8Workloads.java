@@ -20,6 +20,11 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
     }
 
     @Override
+    public Outage outage(Workload workload) {
+        return api.call("check " + workload.key(), client -> new WorkloadReading(client).outage(workload.key()));
+    }
+
+    @Override
     public List<Workload> ofSystem() {
         return api.call(
                 "list system workloads",

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -40,6 +41,7 @@ final class PodDiagnosis {
 
     private final KubernetesClient client;
     private final Duration starts;
+    private final boolean quotesLogs;
 
     PodDiagnosis(KubernetesClient client) {
         this(client, STARTS);
@@ -47,8 +49,18 @@ final class PodDiagnosis {
 
     /** @param starts how long a pod can be unready before it is diagnosed */
     PodDiagnosis(KubernetesClient client, Duration starts) {
+        this(client, starts, true);
+    }
+
+    private PodDiagnosis(KubernetesClient client, Duration starts, boolean quotesLogs) {
+        this.quotesLogs = quotesLogs;
         this.client = client;
         this.starts = starts;
+    }
+
+    /** For users' applications, whose logs must stay out of workflow histories. */
+    static PodDiagnosis withoutLogs(KubernetesClient client) {
+        return new PodDiagnosis(client, STARTS, false);
     }
 
     /** Returns the first diagnosis among the selected pods, or empty if they are all still starting. */
@@ -98,11 +110,15 @@ final class PodDiagnosis {
     }
 
     /** Lists the taints that stand for node conditions, such as disk pressure. */
+    static Stream<String> conditionTaints(Node node) {
+        return node.getSpec().getTaints().stream()
+                .map(Taint::getKey)
+                .filter(key -> key.startsWith("node.kubernetes.io/"));
+    }
+
     private String taints() {
         var keys = Pages.of(client.nodes())
-                .flatMap(node -> node.getSpec().getTaints().stream())
-                .map(Taint::getKey)
-                .filter(key -> key.startsWith("node.kubernetes.io/"))
+                .flatMap(PodDiagnosis::conditionTaints)
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));
@@ -144,7 +160,7 @@ final class PodDiagnosis {
         var metadata = pod.getMetadata();
         var where = "; see kubectl -n " + metadata.getNamespace() + " logs " + metadata.getName() + " -c " + container
                 + " --previous";
-        if (knowsSecrets(pod, container)) {
+        if (!quotesLogs || knowsSecrets(pod, container)) {
             return where;
         }
         try {

@@ -2,9 +2,11 @@ package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.steps.kubernetes.pods.Workload;
+import dev.kubeone.steps.kubernetes.pods.Workloads.Outage;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
@@ -108,6 +110,29 @@ final class WorkloadReading {
                                 .of(namespace, available.pods())
                                 .map(trouble -> why + ": " + trouble)
                                 .orElse(why));
+    }
+
+    /** @param key of a Deployment or StatefulSet; see {@link Workload#key} */
+    Outage outage(String key) {
+        var words = key.split("[ /]", -1);
+        var namespace = words[1];
+        var available = words[0].equals("StatefulSet") ? inOrder(namespace, words[2]) : replicas(namespace, words[2]);
+        if (available == null) {
+            return new Outage("", List.of());
+        }
+        var pods = Pages.of(client.pods().inNamespace(namespace).withLabelSelector(available.pods()))
+                .filter(pod -> !PodDiagnosis.ready(pod) && !ProbePods.ended(pod))
+                .toList();
+        var placed =
+                pods.stream().flatMap(pod -> PodDiagnosis.nodeOf(pod).stream()).toList();
+        var nodes = Pages.of(client.nodes())
+                .filter(node -> placed.contains(node.getMetadata().getName())
+                        || (placed.size() < pods.size()
+                                && PodDiagnosis.conditionTaints(node).findAny().isPresent()))
+                .flatMap(node -> Stream.concat(
+                        Stream.of(node.getMetadata().getName()),
+                        node.getStatus().getAddresses().stream().map(NodeAddress::getAddress)));
+        return new Outage(PodDiagnosis.withoutLogs(client).first(pods.stream()).orElse(""), nodes.toList());
     }
 
     private @Nullable Available replicas(String namespace, String name) {

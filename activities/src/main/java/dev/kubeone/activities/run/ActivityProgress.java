@@ -23,11 +23,15 @@ final class ActivityProgress implements Progress {
      */
     private static final Pattern WARNING = Pattern.compile("\\s*\\[WARNING .*");
 
+    /** Printed by {@code wait_until}. Unlike {@link #SCRIPT_WAITS}, it does not mean that the script may be abandoned. */
+    private static final Pattern LONG_WAIT = Pattern.compile("kubeone: (still|finished) waiting for (.*)");
+
     private final RunLogs.Log log;
     private final StepTime time;
     private final StepDiagnosis diagnosis;
     private volatile String last = "";
     private volatile String waitsFor = "";
+    private volatile String longWait = "";
 
     ActivityProgress(RunLogs.Log log, StepTime time) {
         this(log, time, new StepDiagnosis(List::of, false, time));
@@ -41,11 +45,19 @@ final class ActivityProgress implements Progress {
 
     @Override
     public void line(@Nullable String line) {
-        if (line != null) {
-            var redacted = log.line(line.length() > SHOWN ? line.substring(0, SHOWN) : line);
-            if (!WARNING.matcher(redacted).matches()) {
-                last = redacted;
+        if (line == null) {
+            if (!longWait.isEmpty()) {
+                diagnosis.refreshInBackground();
             }
+            return;
+        }
+        var redacted = log.line(line.length() > SHOWN ? line.substring(0, SHOWN) : line);
+        var wait = LONG_WAIT.matcher(redacted);
+        if (wait.matches()) {
+            longWait = wait.group(1).equals("still") ? wait.group(2) : "";
+        } else if (!WARNING.matcher(redacted).matches()) {
+            longWait = "";
+            last = redacted;
         }
     }
 
@@ -85,6 +97,11 @@ final class ActivityProgress implements Progress {
     /** Returns the heartbeat details for the step. */
     StepHeartbeat sign(String step) {
         var script = SCRIPT_WAITS.matcher(last);
+        var awaited = longWait;
+        if (!awaited.isEmpty()) {
+            var text = script.matches() ? script.group(1) : "waiting for " + awaited;
+            return new StepHeartbeat(step, StepDiagnosis.appended(text, diagnosis.latest()), awaited);
+        }
         return waitsFor.isEmpty() && script.matches()
                 ? new StepHeartbeat(step, script.group(1), script.group(2))
                 : new StepHeartbeat(step, last, waitsFor);

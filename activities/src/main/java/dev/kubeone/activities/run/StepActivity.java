@@ -4,6 +4,7 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.StepInput;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
@@ -50,24 +51,28 @@ public final class StepActivity implements DynamicActivity {
         var execution = Activity.getExecutionContext();
         var type = execution.getInfo().getActivityType();
         try (var log = logs.open(input)) {
-            var diagnosis = new StepDiagnosis(() -> faults(input, log), needingNode.contains(type), time);
+            var onHost = !input.step().host().equals(PlannedStep.CLUSTER);
+            var diagnosis = new StepDiagnosis(
+                    () -> onHost ? faults(input.target(), log) : List.of(), needingNode.contains(type), time);
             var progress = new ActivityProgress(log, time, diagnosis);
             log.line("attempt " + execution.getInfo().getAttempt() + " of "
                     + input.step().title());
             try (var alive =
                     Heartbeats.of(execution, () -> progress.sign(input.step().id()), () -> mayStop(type, progress))) {
-                return run(type, new StepContext(input, services, progress, diagnosis::current), diagnosis, log);
+                var context = new StepContext(
+                        input,
+                        services,
+                        progress,
+                        host -> onHost && host.equals(input.target()) ? diagnosis.current() : faults(host, log));
+                return run(type, context, diagnosis, log);
             }
         }
     }
 
     /** A fault can quote a log of the host, so its text is redacted. */
-    private List<Fault> faults(StepInput input, RunLogs.Log log) {
-        if (input.step().host().equals(PlannedStep.CLUSTER)) {
-            return List.of();
-        }
+    private List<Fault> faults(HostConfig host, RunLogs.Log log) {
         return new HostObserver(services.hosts(), OsCatalog.shipped(), new StepClock(time))
-                .diagnose(input.target()).stream()
+                .diagnose(host).stream()
                         .map(fault -> new Fault(
                                 fault.id(),
                                 fault.kind(),
@@ -93,6 +98,9 @@ public final class StepActivity implements DynamicActivity {
             return result;
         } catch (HostException e) {
             var failure = HostFailures.of(context.input().step().title(), e);
+            if (e.kind() == HostException.Kind.TIMED_OUT) {
+                failure = diagnosis.explained(failure);
+            }
             logFailed(failure, e, log);
             // The step has already waited for the host, unless the worker is shutting down.
             throw e.kind() == HostException.Kind.UNREACHABLE

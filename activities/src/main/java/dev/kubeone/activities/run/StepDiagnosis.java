@@ -8,6 +8,7 @@ import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +28,9 @@ final class StepDiagnosis {
     private final Supplier<List<Fault>> observer;
     private final boolean needsNode;
     private final StepTime time;
-    private Instant observedAt = Instant.MIN;
-    private List<Fault> faults = List.of();
+    private volatile Instant observedAt = Instant.MIN;
+    private volatile List<Fault> faults = List.of();
+    private CompletableFuture<?> background = CompletableFuture.completedFuture(null);
 
     /** @param needsNode see {@link dev.kubeone.steps.step.Step#needsNode} */
     StepDiagnosis(Supplier<List<Fault>> observer, boolean needsNode, StepTime time) {
@@ -46,7 +48,27 @@ final class StepDiagnosis {
         if (time.now().isBefore(began.plus(FIRST_AFTER))) {
             return List.of();
         }
-        return notOlderThan(!faults.isEmpty() && certain(faults).isEmpty() ? INTERVAL_IF_UNKNOWN : INTERVAL);
+        return notOlderThan(interval());
+    }
+
+    /** For a thread that follows a job, which must keep sending heartbeats to the host. */
+    void refreshInBackground() {
+        if (background.isDone() && isOlderThan(interval())) {
+            background.join();
+            background = CompletableFuture.runAsync(() -> notOlderThan(interval()), task -> {
+                var thread = new Thread(task, "diagnosis");
+                thread.setDaemon(true);
+                thread.start();
+            });
+        }
+    }
+
+    List<Fault> latest() {
+        return faults;
+    }
+
+    private Duration interval() {
+        return !faults.isEmpty() && certain(faults).isEmpty() ? INTERVAL_IF_UNKNOWN : INTERVAL;
     }
 
     /** @throws OperatorException if the wait cannot succeed with these faults */
@@ -87,8 +109,12 @@ final class StepDiagnosis {
                 .toList();
     }
 
-    private List<Fault> notOlderThan(Duration age) {
-        if (observedAt.plus(age).isBefore(time.now())) {
+    private boolean isOlderThan(Duration age) {
+        return observedAt.plus(age).isBefore(time.now());
+    }
+
+    private synchronized List<Fault> notOlderThan(Duration age) {
+        if (isOlderThan(age)) {
             faults = observer.get();
             observedAt = time.now();
         }

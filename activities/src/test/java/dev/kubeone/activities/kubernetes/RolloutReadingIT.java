@@ -3,6 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.kubernetes.pods.Readiness;
+import dev.kubeone.steps.kubernetes.pods.Workloads.Outage;
 import dev.kubeone.testing.NeedsLab;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -67,6 +68,8 @@ class RolloutReadingIT {
         assertThat(read("Deployment/web").problem())
                 .isEqualTo("0 of 1 pods of Deployment web are updated and available"
                         + " (pod web-no-network: ImagePullBackOff: no such image)");
+        assertThat(new WorkloadReading(client).outage("Deployment default/web"))
+                .isEqualTo(new Outage("web-no-network: ImagePullBackOff: no such image", List.of("no-network")));
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,30 @@ class StepDiagnosisTest {
                 .isEqualTo("start: exit code 1; found on the host: /var is full → free space; retry");
         assertThat(diagnosis(DISABLED, false).explained(FAILED).sentence())
                 .isEqualTo("start: exit code 1; found on the host: kubelet is disabled → retry");
+    }
+
+    @Test
+    void aLongWaitInAScriptShowsTheFaultsUntilItEnds() {
+        try (var log = new RunLogs(directory).open("demo", "run", "w-1/Work")) {
+            var progress = new ActivityProgress(log, time, diagnosis(FULL, false));
+            progress.line("restarting");
+            progress.line("kubeone: still waiting for the kubelet");
+            progress.line(null);
+
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(progress.sign("").says())
+                            .isEqualTo("waiting for the kubelet; found on the host: /var is full"));
+            assertThat(progress.scriptWaits())
+                    .as("a cancellation may abandon it")
+                    .isFalse();
+
+            progress.line("kubeone: finished waiting for the kubelet");
+            assertThat(progress.sign("").says()).isEqualTo("restarting");
+
+            progress.line("kubeone: waiting for the endpoint");
+            progress.line("kubeone: still waiting for the endpoint");
+            assertThat(progress.scriptWaits()).isTrue();
+        }
     }
 
     private StepDiagnosis diagnosis(Fault fault, boolean needsNode) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param files the contents that the step's inputs reference; absent from older histories
  * @param source the inputs for rendering objects that the step identifies by digest; null for other steps and in older
  *     histories
+ * @param workers the worker nodes that a workload gate may diagnose; empty for other steps and in older histories
  */
 @RecordBuilder
 public record StepInput(
@@ -29,9 +30,10 @@ public record StepInput(
         List<HostConfig> controlPlanes,
         List<String> leftOut,
         NamedFiles files,
-        @Nullable ObjectSource source) {
-
+        @Nullable ObjectSource source,
+        List<HostConfig> workers) {
     public StepInput {
+        workers = workers == null ? List.of() : List.copyOf(workers);
         files = files == null ? NamedFiles.NONE : files;
         leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
     }

@@ -93,7 +93,7 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
         var deadline = time.now().plus(limit);
         var known = inputs.knownFaults().orElse(List.of());
         context.progress().await("the host to be healthy", limit.plus(LIMIT), () -> {
-            var faults = context.faults().stream()
+            var faults = context.faults(context.input().target()).stream()
                     .filter(fault -> !known.contains(fault.id()))
                     .toList();
             if (faults.isEmpty()) {

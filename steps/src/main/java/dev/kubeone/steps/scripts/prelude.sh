@@ -94,17 +94,22 @@ remove_file() {
   changed "$1 removed"
 }
 
-# wait_until <seconds> <description> <command…>: retries the command until it succeeds.
+# wait_until <seconds> <description> <command…>: retries the command until it succeeds. The worker diagnoses the host during a long wait.
 wait_until() {
-  local deadline=$((SECONDS + $1)) what=$2
+  local deadline=$((SECONDS + $1)) long=$((SECONDS + 15)) what=$2 reported=
   shift 2
   until "$@" >/dev/null 2>&1; do
     if ((SECONDS >= deadline)); then
       echo "kubeone: timed out waiting for $what" >&2
       return 1
     fi
+    if [[ -z $reported ]] && ((SECONDS >= long)); then
+      reported=1
+      echo "kubeone: still waiting for $what" >&2
+    fi
     sleep 0.3
   done
+  if [[ -n $reported ]]; then echo "kubeone: finished waiting for $what" >&2; fi
 }
 
 # only_waits: marks this job as idle until works_again. A host observation ignores an idle job, so another run can start.

@@ -20,9 +20,10 @@ public final class ScriptReport {
     /** Separates the cause from the next action in the one-line format of older jobs, which may still be running. */
     private static final String OLDER = " → ";
 
-    /** Generic final lines from package managers. The cause precedes them. */
+    /** Reports of waits, and generic final lines from package managers. The cause precedes them. */
     private static final Pattern WITHOUT_CAUSE =
-            Pattern.compile("Errors were encountered while processing:|E: Sub-process .* returned an error code .*");
+            Pattern.compile("Errors were encountered while processing:|E: Sub-process .* returned an error code .*"
+                    + "|kubeone: (still|finished) waiting for .*");
 
     private static final int SHOWN = 3;
     private static final int TAIL = 5;

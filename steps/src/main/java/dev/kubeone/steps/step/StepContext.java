@@ -18,6 +18,7 @@ import dev.kubeone.steps.snapshots.SnapshotStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The inputs and services available to a running step. */
@@ -25,14 +26,15 @@ public final class StepContext {
     private final StepInput input;
     private final StepServices services;
     private final Progress progress;
-    private final Supplier<List<Fault>> faults;
+    private final Function<HostConfig, List<Fault>> faults;
 
     /** For a step outside a run, whose host is not diagnosed. */
     public StepContext(StepInput input, StepServices services, Progress progress) {
-        this(input, services, progress, List::of);
+        this(input, services, progress, host -> List.of());
     }
 
-    public StepContext(StepInput input, StepServices services, Progress progress, Supplier<List<Fault>> faults) {
+    public StepContext(
+            StepInput input, StepServices services, Progress progress, Function<HostConfig, List<Fault>> faults) {
         this.faults = faults;
         this.input = input;
         this.services = services;
@@ -65,9 +67,9 @@ public final class StepContext {
         return progress;
     }
 
-    /** Observes the step's host, and returns what keeps it from working as a node. */
-    public List<Fault> faults() {
-        return faults.get();
+    /** Observes a host, and returns what keeps it from working as a node. */
+    public List<Fault> faults(HostConfig host) {
+        return faults.apply(host);
     }
 
     public SnapshotStore snapshots() {

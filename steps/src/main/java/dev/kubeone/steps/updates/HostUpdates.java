@@ -55,9 +55,9 @@ public record HostUpdates(
         var names = keptBack.getOrDefault(host.name(), List.of()).stream()
                 .map(update -> update.name() + (update.security() ? " (security fix)" : ""))
                 .reduce((one, other) -> one + ", " + other)
-                .map(all ->
-                        "apt keeps back the updates of " + all + ", because they are held, phased or need a removal;"
-                                + " apt-get -s dist-upgrade on the host shows what they need");
+                .map(all -> "apt keeps back the updates of " + all
+                        + ", because they are held or phased, lack a dependency or need a removal;"
+                        + " apt-get -s dist-upgrade on the host shows what they need");
         return Stream.concat(omittedContainerd(view, host).stream(), names.stream());
     }
 

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.workloads;
 
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.StepKind;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -66,14 +68,21 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
         var began = Instant.ofEpochMilli(context.input().fence());
         var passes = new Passes(inputs.passes(), context.progress().time());
         var limit = Duration.ofSeconds(inputs.limitSeconds());
-        context.progress().await("workloads to be available", limit, () -> {
-            if (passes.resting()) {
-                return Optional.of(passes.last);
-            }
-            try (var api = context.api()) {
-                return passes.next(watched(api.workloads().all(), except, began));
-            }
-        });
+        var diagnosis = new OutageDiagnosis(context, limit);
+        try {
+            context.progress().await("workloads to be available", limit, () -> {
+                if (passes.resting()) {
+                    return Optional.of(passes.last);
+                }
+                try (var api = context.api()) {
+                    return passes.next(
+                            watched(api.workloads().all(), except, began),
+                            broken -> diagnosis.of(broken, api.workloads()));
+                }
+            });
+        } catch (OperatorException e) {
+            throw new OperatorException(diagnosis.advised(e.failure()), e);
+        }
         return new StepResult(
                 false,
                 passes.seen + " workloads available, " + passes.wanted + " times in a row"
@@ -110,12 +119,14 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
             return lookedAt != 0 && time.nanos() - lookedAt < PAUSE.toNanos();
         }
 
-        Optional<String> next(List<Workload> watched) {
+        Optional<String> next(List<Workload> watched, Function<List<Workload>, String> cause) {
             lookedAt = time.nanos();
             seen = watched.size();
             var broken = watched.stream().filter(workload -> !workload.whole()).toList();
             passed = broken.isEmpty() ? passed + 1 : 0;
-            last = broken.isEmpty() ? "passed " + passed + " of " + wanted + " checks in a row" : text(broken);
+            last = broken.isEmpty()
+                    ? "passed " + passed + " of " + wanted + " checks in a row"
+                    : text(broken) + cause.apply(broken);
             return passed >= wanted ? Optional.empty() : Optional.of(last);
         }
 

@@ -31,6 +31,8 @@ final class PlanRunner {
     /** The maximum number of steps that run in parallel. */
     static final int MOST_AT_ONCE = 50;
 
+    private static final String WORKLOAD_GATE = "CheckWorkloads";
+
     private final RunRecord run;
     private final Targets targets;
     private final Runnable publish;
@@ -124,6 +126,10 @@ final class PlanRunner {
                 .step(step)
                 .target(targets.of(step))
                 .controlPlanes(targets.controlPlanes())
+                .workers(
+                        step.name().equals(WORKLOAD_GATE)
+                                ? targets.suspects(run.steps().inState(StepState.DONE))
+                                : List.of())
                 .leftOut(List.copyOf(run.steps().quarantined().keySet()))
                 .files(files(step))
                 .source(ObjectSource.of(

@@ -7,14 +7,19 @@ import dev.kubeone.model.messages.HostRequest;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Resolves the host that a step runs on. */
 final class Targets {
+    /** A gate follows every batch, so passing it all n workers would write n² hosts to the history. */
+    private static final int MOST_SUSPECTS = 20;
+
     private final KubeOneCluster manifest;
     private final Map<String, HostConfig> byName = new LinkedHashMap<>();
     private final List<HostConfig> controlPlanes = new ArrayList<>();
@@ -37,6 +42,16 @@ final class Targets {
     /** Returns the manifest's control planes, leader first. */
     List<HostConfig> controlPlanes() {
         return controlPlanes;
+    }
+
+    /** Returns the workers that a failing gate may diagnose, starting with the one that was changed last. */
+    List<HostConfig> suspects(List<StepRecord> done) {
+        var changedAtMs = new TreeMap<String, Long>();
+        done.forEach(step -> changedAtMs.merge(step.step().host(), step.sinceMs(), Math::max));
+        return manifest.staticWorkers().hosts().stream()
+                .sorted(Comparator.comparingLong(host -> -changedAtMs.getOrDefault(host.displayName(), 0L)))
+                .limit(MOST_SUSPECTS)
+                .toList();
     }
 
     /** Returns the step's host. The plan must not have a {@link #problem}. */

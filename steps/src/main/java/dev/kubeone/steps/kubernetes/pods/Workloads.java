@@ -10,6 +10,15 @@ public interface Workloads {
     /** All Deployments and StatefulSets. */
     List<Workload> all();
 
+    /** Explains why one of {@link #all} lacks replicas. */
+    Outage outage(Workload workload);
+
+    /**
+     * @param why what Kubernetes reports about a pod, or ""
+     * @param nodes the names and addresses of the nodes with its unready pods and, if a pod is not scheduled, of the unhealthy nodes
+     */
+    record Outage(String why, List<String> nodes) {}
+
     /** The Deployments and DaemonSets in kube-system and in the namespace of the pod network. */
     List<Workload> ofSystem();
 

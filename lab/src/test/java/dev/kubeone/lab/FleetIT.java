@@ -246,4 +246,49 @@ class FleetIT {
             assertEnds(fleet.client((command + " -m dev-1.yaml").split(" ")), 2, "is not simulated");
         }
     }
+
+    @Test
+    @Order(10)
+    void anUpdateThatIsNewerThanThePlansNeedsOneApproval() {
+        var clusters = fleet.clusters(3, 1, "1.35.4");
+        fleet.fleet("three", "east", "- {name: all, concurrency: 3, clusters: " + clusters + "}\n");
+        fleet.client("fleet", "apply", "-y").mustSucceed();
+        fleet.fleet(
+                "three",
+                "east",
+                "- {name: canary, clusters: %s}\n- {name: rest, approval: true, clusters: %s}\n"
+                        .formatted(clusters.subList(0, 1), clusters.subList(1, 3)));
+        assertEnds(fleet.client("fleet", "patch", "-y"), WAITING, "c-0: done");
+        List.of("c-1", "c-2").forEach(host -> fleet.setFault("east", host, "facts: {update: 3.0.19-1}"));
+        fleet.client("fleet", "approve", "three", "-y").mustSucceed();
+
+        assertEnds(
+                fleet.client("fleet", "watch", "three"),
+                WAITING,
+                "newer than the rollout's plans: openssl=3.0.19-1",
+                "kubeone-client approve c-1");
+
+        fleet.client("approve", "c-1", "-y").mustSucceed();
+        assertEnds(fleet.client("fleet", "watch", "three"), 0, "done (3 done)");
+    }
+
+    @Test
+    @Order(11)
+    void aFleetThatCouldExceedTemporalsLimitsIsRefused() {
+        var invalid = FailureKind.MANIFEST.exitCode();
+        fleet.fleet("large", "east", "- {name: all, clusters: " + fleet.clusters(200, 30, "1.35.4") + "}\n");
+        assertEnds(fleet.client("fleet", "apply", "-y"), invalid, "but the limit is 40 MB", "several fleets");
+
+        fleet.fleet("large", "east", "- {name: all, soak: 1h, clusters: " + fleet.clusters(32, 1, "1.35.4") + "}\n");
+        for (var n = 0; n < 32; n++) {
+            fleet.cluster(
+                    "c-" + n,
+                    "east",
+                    "10.0." + n + ".1",
+                    "1.35.4",
+                    "files: [{path: /etc/a, content: %s}, {path: /etc/b, content: %<s}]\n"
+                            .formatted("x".repeat(50_000)));
+        }
+        assertEnds(fleet.client("fleet", "apply", "-y"), invalid, "but the limit is 3 MB", "several waves");
+    }
 }

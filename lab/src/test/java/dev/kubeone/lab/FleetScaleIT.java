@@ -2,11 +2,14 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.client.run.RolloutSize;
 import dev.kubeone.model.fleet.ClusterProgress.State;
+import dev.kubeone.model.fleet.FleetRequest;
 import dev.kubeone.model.fleet.RolloutStatus;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.testing.Tier;
+import dev.kubeone.workflows.connection.WorkflowJson;
 import dev.kubeone.workflows.contract.Names;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -67,8 +71,38 @@ class FleetScaleIT {
                         .as("its install and its upgrade")
                         .hasSize(2);
             }
+            assertWithinEstimate(fleet);
             assertThat(peaks).allMatch(peak -> peak < 1024);
         }
+    }
+
+    @Test
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
+    void theLongestUpgradeOfLargeClustersStaysWithinTheEstimate(@TempDir Path folder) {
+        try (var fleet = new SimulatedFleet(folder)) {
+            fleet.startWorker("east");
+            for (var version : List.of("1.33.13", "1.37.2")) {
+                fleet.fleet(
+                        "many",
+                        "east",
+                        "- {name: all, concurrency: 2, soak: 2s, clusters: " + fleet.clusters(2, 30, version) + "}\n");
+                rollOut(fleet, () -> {});
+                assertWithinEstimate(fleet);
+            }
+        }
+    }
+
+    private static void assertWithinEstimate(SimulatedFleet fleet) {
+        var history = fleet.temporal().fetchHistory("fleet/many").getHistory();
+        var input = history.getEvents(0)
+                .getWorkflowExecutionStartedEventAttributes()
+                .getInput()
+                .getPayloads(0);
+        var estimate = RolloutSize.historyBytes(
+                WorkflowJson.dataConverter().fromPayload(input, FleetRequest.class, FleetRequest.class));
+        System.out.printf(
+                "history of %d KiB, estimated at %d KiB%n", history.getSerializedSize() / 1024, estimate / 1024);
+        assertThat((long) history.getSerializedSize()).isLessThan(estimate);
     }
 
     private static Duration rollOut(SimulatedFleet fleet, Runnable meanwhile) {

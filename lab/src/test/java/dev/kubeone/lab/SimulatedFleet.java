@@ -10,6 +10,7 @@ import dev.kubeone.workflows.contract.Names;
 import io.temporal.client.WorkflowClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +77,22 @@ final class SimulatedFleet implements AutoCloseable {
                 controlPlane:
                   hosts: [{publicAddress: %s, hostname: %1$s, sshUsername: op, sshPrivateKeyFile: /key}]
                 """.formatted(name, site, version, address) + more);
+    }
+
+    /** Writes manifests for the site east, and returns them as the clusters of a wave. */
+    List<String> clusters(int count, int hosts, String version) {
+        var members = new ArrayList<String>();
+        for (var n = 0; n < count; n++) {
+            var workers = new ArrayList<String>();
+            for (var host = 2; host <= hosts; host++) {
+                workers.add(
+                        "{publicAddress: 10.0.%d.%d, hostname: c-%1$d-w-%2$d, sshUsername: op, sshPrivateKeyFile: /key}"
+                                .formatted(n, host));
+            }
+            cluster("c-" + n, "east", "10.0." + n + ".1", version, "staticWorkers: {hosts: " + workers + "}\n");
+            members.add("{manifest: c-" + n + ".yaml}");
+        }
+        return members;
     }
 
     /** Writes fleet.yaml. */

@@ -37,8 +37,9 @@ final class FleetCommand extends GroupCommand {
 
         int with(RootCommand root, ToIntFunction<RolloutDialogue> action) {
             try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
+                var rollout = Rollout.latest(server, name);
                 return action.applyAsInt(
-                        new RolloutDialogue(output.screen(root), server, Rollout.latest(server, name)));
+                        new RolloutDialogue(output.screen(root).about(rollout.command()), server, rollout));
             }
         }
     }

@@ -7,6 +7,8 @@ import dev.kubeone.client.manifest.ManifestRefusedException;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.fields.FleetFields;
 import dev.kubeone.manifests.reading.FleetReader;
+import dev.kubeone.model.beside.FileRefusedException;
+import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
@@ -14,9 +16,6 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.fleet.FleetRequest;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -103,12 +102,9 @@ final class FleetOption {
         try {
             var bytes = BoundedFile.read(around.directory().resolve(file), LARGEST)
                     .orElseThrow(() -> unreadable(what, file, "the file is larger than 1 MB", null));
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw unreadable(what, file, "the file is not valid UTF-8", e);
+            return FileText.of(bytes);
+        } catch (FileRefusedException e) {
+            throw unreadable(what, file, "the file " + e.getMessage(), e);
         } catch (IOException e) {
             throw unreadable(what, file, FileFault.why(e), e);
         }

@@ -56,7 +56,10 @@ final class RolloutOptions {
                     approval != null && approval.approved,
                     around.who(),
                     waves);
-            return new RolloutDialogue(output.screen(root), server, Rollout.start(server, request))
+            return new RolloutDialogue(
+                            output.screen(root),
+                            server,
+                            Rollout.start(server, request, root.hints().command()))
                     .started(request, approval != null && approval.detach);
         }
     }

@@ -6,11 +6,10 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.ServerAccess;
 import dev.kubeone.client.server.ServerFlags;
 import dev.kubeone.client.text.CommandHints;
+import dev.kubeone.workflows.contract.StartCommand;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -158,30 +157,21 @@ public final class RootCommand implements Runnable {
         return Colors.of(around, noColor);
     }
 
-    /** Returns hints that repeat how the parsed command selected its manifest and its server. */
+    /** Returns hints that repeat the parsed command's arguments and its server. */
     CommandHints hints() {
-        // The fields are null if the command line could not be parsed.
-        return manifestHints()
-                .onServer(List.of(
-                        Map.entry("--profile", Objects.toString(profile, "")),
-                        Map.entry("--address", Objects.toString(address, "")),
-                        Map.entry("--namespace", Objects.toString(namespace, ""))));
-    }
-
-    private CommandHints manifestHints() {
         var parsed = spec.commandLine().getParseResult();
-        var commands = parsed == null ? List.<CommandLine>of() : parsed.asCommandLineList();
-        var command =
-                commands.isEmpty() ? spec : commands.get(commands.size() - 1).getCommandSpec();
-        var options = Stream.of("-m", "-t", "-c")
-                .filter(flag -> command.findOption(flag) != null)
-                .map(flag -> Map.entry(flag, command.findOption(flag).getValue() instanceof String value ? value : ""))
+        // The fields are null if the command line could not be parsed.
+        var server = Stream.of(
+                        List.of("--profile", Objects.toString(profile, "")),
+                        List.of("--address", Objects.toString(address, "")),
+                        List.of("--namespace", Objects.toString(namespace, "")))
+                .filter(flag -> !flag.get(1).isEmpty())
+                .flatMap(List::stream)
                 .toList();
-        return options.isEmpty()
-                        || !options.get(0).getKey().equals("-m")
-                        || options.get(0).getValue().isEmpty()
-                ? CommandHints.NONE
-                : CommandHints.of(options);
+        return new CommandHints(
+                parsed == null ? StartCommand.UNKNOWN : ParsedCommand.of(parsed, dialect, around.directory()),
+                server,
+                around.directory());
     }
 
     boolean debug() {

@@ -48,7 +48,7 @@ public final class HistoryDialogue {
         var snapshot = run.awaitSnapshot();
         var others = server.complete() ? new RunCatalogue(server).runsOf(cluster) : List.of(description);
         var document = new HistoryDocument(cluster, others, snapshot.silence(), snapshot.answer(), run.retries());
-        screen.answer(document, lines(document));
+        screen.about(run.command()).answer(document, lines(document));
         return snapshot.status().isPresent() || snapshot.endedWithoutStatus()
                 ? 0
                 : FailureKind.HOST_UNREACHABLE.exitCode();

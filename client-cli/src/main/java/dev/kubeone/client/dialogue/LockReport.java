@@ -25,9 +25,10 @@ final class LockReport {
         var snapshot = new RunSnapshot(run.snapshot().answer(), "", description);
         var link = server.link(description.workflowId(), description.runId()).orElse("");
         if (screen.document()) {
-            screen.answer(RunDocument.of(cluster, snapshot, link), List.of());
+            screen.about(run.command()).answer(RunDocument.of(cluster, snapshot, link), List.of());
         }
-        lines(cluster, description, snapshot.answer(), link, screen.nowMs())
+        screen.hints()
+                .complete(lines(cluster, description, snapshot.answer(), link, screen.nowMs()))
                 .forEach(screen.around().err()::println);
         return FailureKind.HELD_BY_ANOTHER_RUN.exitCode();
     }

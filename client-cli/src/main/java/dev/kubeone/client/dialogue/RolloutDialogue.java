@@ -57,27 +57,32 @@ public final class RolloutDialogue {
             screen.answer(status, RolloutText.plans(status.waves()));
             return exitCode(status);
         }
-        return Detach.possibleDuring(comeBack(), screen.around().err(), () -> {
-            var status = until(now -> !now.planHash().isEmpty() || now.state().waitsForPerson());
-            screen.say(RolloutText.plans(status.waves()));
-            if (status.state() == RunState.AWAITING_APPROVAL
-                    && status.awaitedWave().isEmpty()
-                    && screen.around().inputIsTerminal()) {
-                var confirmed = confirmed(status);
-                screen.say((confirmed ? approved(status) : rollout.send("cancel", decision("", "not approved"), status))
-                        .message());
-                if (confirmed && detach) {
-                    return detached(status);
-                }
-            } else if (detach && status.state() == RunState.RUNNING) {
-                return detached(status);
-            }
-            return follow();
-        });
+        return Detach.possibleDuring(
+                screen.hints().complete(comeBack()), screen.around().err(), () -> {
+                    var status = until(
+                            now -> !now.planHash().isEmpty() || now.state().waitsForPerson());
+                    screen.say(RolloutText.plans(status.waves()));
+                    if (status.state() == RunState.AWAITING_APPROVAL
+                            && status.awaitedWave().isEmpty()
+                            && screen.around().inputIsTerminal()) {
+                        var confirmed = confirmed(status);
+                        screen.say((confirmed
+                                        ? approved(status)
+                                        : rollout.send("cancel", decision("", "not approved"), status))
+                                .message());
+                        if (confirmed && detach) {
+                            return detached(status);
+                        }
+                    } else if (detach && status.state() == RunState.RUNNING) {
+                        return detached(status);
+                    }
+                    return follow();
+                });
     }
 
     public int watch() {
-        return Detach.possibleDuring(comeBack(), screen.around().err(), this::follow);
+        return Detach.possibleDuring(
+                screen.hints().complete(comeBack()), screen.around().err(), this::follow);
     }
 
     public int approve(boolean approved) {

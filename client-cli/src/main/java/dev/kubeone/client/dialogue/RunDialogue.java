@@ -59,7 +59,7 @@ public final class RunDialogue {
     }
 
     private int execute(ManifestFile file, Server server) {
-        var runs = new Runs(server);
+        var runs = new Runs(server, screen.hints().command());
         var cluster = file.manifest().name();
         try {
             return follow(server, runs, started(server, runs, request(file, false)), cluster);
@@ -124,7 +124,8 @@ public final class RunDialogue {
         var follow = new RunFollower(screen, server, run).suggestingNext(leavesCluster);
         server.link(reference.workflowId(), reference.runId()).ifPresent(link -> screen.say("Web UI: " + link));
         var snapshot = Detach.possibleDuring(
-                approved ? NextActions.comeBack(cluster) : NextActions.comeBackAndApprove(cluster),
+                screen.hints()
+                        .complete(approved ? NextActions.comeBack(cluster) : NextActions.comeBackAndApprove(cluster)),
                 screen.around().err(),
                 () -> approval(runs, reference, run, follow));
         if (snapshot.status().filter(status -> status.state().over()).isPresent()
@@ -134,7 +135,7 @@ public final class RunDialogue {
         return detach
                 ? leave(server, reference, cluster, snapshot)
                 : Detach.possibleDuring(
-                        NextActions.comeBack(cluster),
+                        screen.hints().complete(NextActions.comeBack(cluster)),
                         screen.around().err(),
                         () -> report(server, follow, reference, cluster, toTheEnd(follow, runs, reference, run)));
     }

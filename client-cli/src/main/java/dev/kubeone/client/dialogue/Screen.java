@@ -9,6 +9,7 @@ import dev.kubeone.client.text.CommandHints;
 import dev.kubeone.client.watch.LiveView;
 import dev.kubeone.client.watch.PlainView;
 import dev.kubeone.client.watch.WatchView;
+import dev.kubeone.workflows.contract.StartCommand;
 import java.io.PrintStream;
 import java.util.List;
 
@@ -39,6 +40,11 @@ public record Screen(
         return new Screen(around, ink, format, all, timings, others);
     }
 
+    /** Returns a copy whose hints repeat the command that started a run. */
+    public Screen about(StartCommand command) {
+        return with(hints.about(command));
+    }
+
     public boolean document() {
         return format != OutputFormat.text;
     }
@@ -59,7 +65,7 @@ public record Screen(
     /** Prints the result: {@code data} as JSON or YAML, or {@code lines} as text. */
     public void answer(Object data, List<String> lines) {
         if (document()) {
-            around.out().println(DataWriter.write(data, format));
+            around.out().println(DataWriter.write(data, format, hints::complete));
         } else {
             say(lines);
         }

@@ -33,7 +33,7 @@ public final class StatusDialogue {
         var document = document(server, description, snapshot).leaving(left);
         var lines = new ArrayList<>(lines(document, description));
         left.ifPresent(millis -> lines.add("  " + Forecast.leftText(millis)));
-        screen.answer(document, lines);
+        screen.about(run.command()).answer(document, lines);
         return snapshot.status().isPresent() || snapshot.endedWithoutStatus()
                 ? 0
                 : FailureKind.HOST_UNREACHABLE.exitCode();

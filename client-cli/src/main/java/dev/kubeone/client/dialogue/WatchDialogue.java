@@ -16,10 +16,11 @@ public final class WatchDialogue {
     public int run(String cluster, Server server) {
         var runs = new Runs(server);
         var reference = runs.find(cluster, "");
-        var follow = new RunFollower(screen, server, runs.run(reference));
+        var run = runs.run(reference);
+        var follow = new RunFollower(screen.about(run.command()), server, run);
         server.link(reference.workflowId(), reference.runId()).ifPresent(link -> screen.say("Web UI: " + link));
         return Detach.possibleDuring(
-                NextActions.comeBack(cluster),
+                screen.hints().complete(NextActions.comeBack(cluster)),
                 screen.around().err(),
                 () -> follow.report(reference, cluster, follow.toTheEnd(status -> false)));
     }

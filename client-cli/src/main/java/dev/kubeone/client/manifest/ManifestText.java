@@ -1,12 +1,11 @@
 package dev.kubeone.client.manifest;
 
+import dev.kubeone.model.beside.FileRefusedException;
+import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,11 +22,14 @@ public final class ManifestText {
      */
     public static String read(String file, Path directory) {
         try {
-            ByteBuffer content = ByteBuffer.wrap(ManifestSource.content(file, directory));
-            return StandardCharsets.UTF_8.newDecoder().decode(content).toString();
-        } catch (CharacterCodingException notUtf8) {
+            return FileText.of(ManifestSource.content(file, directory));
+        } catch (FileRefusedException invalid) {
             throw new OperatorException(
-                    FailureKind.MANIFEST, "read the manifest", file, "the file is not valid UTF-8", "save it as UTF-8");
+                    FailureKind.MANIFEST,
+                    "read the manifest",
+                    file,
+                    "the file " + invalid.getMessage(),
+                    "save it as UTF-8");
         }
     }
 

@@ -12,6 +12,7 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunAttributes;
 import dev.kubeone.workflows.contract.RunEnd;
+import dev.kubeone.workflows.contract.StartCommand;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
@@ -24,6 +25,7 @@ import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
 import io.temporal.failure.TerminatedFailure;
+import java.util.Map;
 import java.util.Optional;
 
 /** A fleet's rollout on a Temporal server. */
@@ -40,7 +42,7 @@ public final class Rollout {
     }
 
     /** @throws OperatorException if the fleet has an open rollout, or the server cannot run one */
-    public static Rollout start(Server server, FleetRequest request) {
+    public static Rollout start(Server server, FleetRequest request, StartCommand command) {
         var type = WorkflowTypes.FLEET;
         var what = "start a rollout of " + request.name();
         var queue = server.at(request.site()).taskQueue();
@@ -52,9 +54,11 @@ public final class Rollout {
                     "the in-process test server does not list workers",
                     "use a real Temporal server");
         }
+        RolloutSize.requireFits(request, what);
         var plain = WorkflowOptions.newBuilder()
                 .setWorkflowId(type.newId(request.name(), request))
                 .setTaskQueue(queue)
+                .setMemo(Map.of(StartCommand.MEMO, command))
                 .setStaticSummary((request.planOnly() ? "Plan to " : "Rollout: ")
                         + request.kind().verb() + " fleet " + request.name() + " with "
                         + Count.of(request.clusters().size(), "cluster"))
@@ -98,6 +102,10 @@ public final class Rollout {
                             "check the name in the fleet file, or start one: kubeone-client fleet apply -f FILE"),
                     none);
         }
+    }
+
+    public StartCommand command() {
+        return StartCommand.of(stub.describe());
     }
 
     public String fleet() {

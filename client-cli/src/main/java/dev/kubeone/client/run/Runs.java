@@ -12,6 +12,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunAttributes;
 import dev.kubeone.workflows.contract.RunSummary;
+import dev.kubeone.workflows.contract.StartCommand;
 import dev.kubeone.workflows.lock.RunExclusion;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
@@ -30,9 +31,16 @@ import java.util.stream.Stream;
 /** Starts and looks up runs. */
 public final class Runs {
     private final Server server;
+    private final StartCommand command;
 
     public Runs(Server server) {
+        this(server, StartCommand.UNKNOWN);
+    }
+
+    /** @param command is recorded with the runs that it starts */
+    public Runs(Server server, StartCommand command) {
         this.server = server;
+        this.command = command;
     }
 
     /**
@@ -201,9 +209,10 @@ public final class Runs {
                 .build();
     }
 
-    private static Map<String, Object> memo(RunKind kind, RunRequest request, String summary) {
+    private Map<String, Object> memo(RunKind kind, RunRequest request, String summary) {
         var memo = new TreeMap<>(RunAttributes.memo(kind, request.manifest(), request.requestedBy()));
         memo.put(RunDescription.SUMMARY, summary);
+        memo.put(StartCommand.MEMO, command);
         return memo;
     }
 }

@@ -14,6 +14,7 @@ import dev.kubeone.workflows.connection.Pollers;
 import dev.kubeone.workflows.connection.ServerFailures;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunEnd;
+import dev.kubeone.workflows.contract.StartCommand;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.HistoryEventFilterType;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
@@ -221,6 +222,10 @@ public final class TemporalRun implements RunSource {
             // The steps can still be shown without their retries.
             return List.of();
         }
+    }
+
+    public StartCommand command() {
+        return StartCommand.of(stub.describe());
     }
 
     /** Returns the server's description. Throws if the server does not respond or the run does not exist. */

@@ -1,19 +1,27 @@
 package dev.kubeone.client.text;
 
+import dev.kubeone.model.run.LeftBehind;
+import dev.kubeone.workflows.contract.StartCommand;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Completes the commands that messages suggest, so that they can be pasted. Workers do not know the name of the manifest's file.
  *
- * @param flags the flags with which the current command selected its manifest, or "" if it has none
- * @param server the flags with which it selected the Temporal server, or ""
+ * @param command the command that the messages are about
+ * @param server the flags with which the current command selected the Temporal server
+ * @param directory paths below it are shown as relative ones
  */
-public record CommandHints(String flags, String server) {
-    public static final CommandHints NONE = new CommandHints("", "");
+public record CommandHints(StartCommand command, List<String> server, Path directory) {
+    public static final CommandHints NONE = new CommandHints(StartCommand.UNKNOWN, List.of(), Path.of(""));
+
+    private static final Pattern SAME_RUN =
+            Pattern.compile("the same command again|kubeone-client [\\w -]+" + Pattern.quote(LeftBehind.AS_STARTED));
+    private static final Pattern SAME_ROLLOUT = Pattern.compile("kubeone-client fleet \\w+ -f FILE");
 
     /** The program's name before a command, except one that manages local mode. */
     private static final Pattern PROGRAM = Pattern.compile("(?<![\\w/])kubeone-client (?!local\\b)(?=[a-z])");
@@ -38,30 +46,49 @@ public record CommandHints(String flags, String server) {
     private static final Pattern WITHOUT_MANIFEST = Pattern.compile("kubeone-client (" + String.join("|", COMMANDS)
             + ")(?![\\w-])( --(accept-loss|fix|from) [\\w,-]+| --[a-z-]+| -y)*+(?! -m )");
 
-    /** @param options pairs of a flag and its value; those with an empty value are omitted */
-    public static CommandHints of(List<Map.Entry<String, String>> options) {
-        return new CommandHints(joined(options), "");
-    }
-
-    public CommandHints onServer(List<Map.Entry<String, String>> options) {
-        return new CommandHints(flags, joined(options));
-    }
-
-    private static String joined(List<Map.Entry<String, String>> options) {
-        return options.stream()
-                .filter(option -> !option.getValue().isEmpty())
-                .map(option -> option.getKey() + " " + quoted(option.getValue()))
-                .collect(Collectors.joining(" "));
+    /** For messages about a run that another command has started. */
+    public CommandHints about(StartCommand other) {
+        return new CommandHints(other, server, directory);
     }
 
     public String complete(String line) {
-        var completed = withManifest(line);
+        var rollout = command.arguments().contains("-f");
+        if (!rollout && command.manifest().isEmpty()) {
+            return onServer(line);
+        }
+        return Stream.of((rollout ? SAME_ROLLOUT : SAME_RUN).split(line, -1))
+                .map(part -> onServer(withManifest(part)))
+                .collect(Collectors.joining(again()));
+    }
+
+    public List<String> complete(List<String> lines) {
+        return lines.stream().map(this::complete).toList();
+    }
+
+    private String again() {
+        return (command.launcher() ? "kubeone " : "kubeone-client ")
+                + joined(Stream.of(server, command.arguments(), command.manifest())
+                        .flatMap(List::stream)
+                        .toList());
+    }
+
+    private String onServer(String line) {
         return server.isEmpty()
-                ? completed
-                : PROGRAM.matcher(completed).replaceAll("$0" + Matcher.quoteReplacement(server) + " ");
+                ? line
+                : PROGRAM.matcher(line).replaceAll("$0" + Matcher.quoteReplacement(joined(server)) + " ");
+    }
+
+    /** A memo is not signed, so its words must not be able to control the shell or the terminal. */
+    private String joined(List<String> words) {
+        var here = directory.toAbsolutePath() + "/";
+        return words.stream()
+                .map(word -> word.startsWith(here) ? word.substring(here.length()) : word)
+                .map(word -> quoted(word.replaceAll("\\p{Cc}", "?")))
+                .collect(Collectors.joining(" "));
     }
 
     private String withManifest(String line) {
+        var flags = joined(command.manifest());
         if (flags.isEmpty() || !line.contains("kubeone-client ")) {
             return line;
         }

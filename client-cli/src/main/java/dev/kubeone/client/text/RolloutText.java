@@ -100,6 +100,9 @@ public final class RolloutText {
             lines.add("It is waiting for " + status.waitingFor() + ".");
         }
         if (status.state() == RunState.CANCELLED) {
+            status.decisions().stream()
+                    .filter(decision -> decision.what().equals("cancel"))
+                    .forEach(cancel -> lines.add(("Cancelled by " + cancel.who() + " " + cancel.about()).strip()));
             status.clusters().forEach(cluster -> lines.add("  " + line(cluster)));
             lines.add("To roll out the remaining clusters:");
         }

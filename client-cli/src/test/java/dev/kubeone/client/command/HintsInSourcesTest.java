@@ -5,16 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.text.CommandHints;
+import dev.kubeone.workflows.contract.StartCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Checks the commands and flags in every message of the product, after the client has completed them. */
@@ -22,8 +24,8 @@ final class HintsInSourcesTest {
     /** Two sentences speak of the program itself. */
     private static final Pattern HINT = Pattern.compile("kubeone-client (?!applies |with )([a-z][\\w ./=-]*)");
 
-    private static final CommandHints FLAGS =
-            CommandHints.of(List.of(Map.entry("-m", "a.yaml"), Map.entry("-t", "tf.json")));
+    private static final CommandHints FLAGS = CommandHints.NONE.about(
+            new StartCommand(false, List.of("apply"), List.of("-m", "a.yaml", "-t", "tf.json")));
 
     /** The client registers its unlisted commands only if the arguments name them. */
     private final CommandLine program = Program.line(
@@ -67,6 +69,22 @@ final class HintsInSourcesTest {
 
         assertThat(program.<RootCommand>getCommand().hints().complete("kubeone-client watch demo"))
                 .isEqualTo("kubeone-client --profile eu watch demo");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            patch -y --security-only --hosts a,b -o json     | patch --security-only --hosts a,b -m kubeone.yaml
+            restore latest --detach -m /a.yaml --profile eu  | --profile eu restore latest -m /a.yaml
+            restore --file a.age --key a.key -t -            | restore --file a.age --key a.key -m kubeone.yaml -t -
+            etcd recover --from cp-2 -v -c c.yaml            | etcd recover --from cp-2 -m kubeone.yaml -c c.yaml
+            apply --remove-hosts=false                       | apply --remove-hosts=false -m kubeone.yaml
+            """)
+    void theSameCommandKeepsItsArgumentsButNotItsApproval(String typed, String suggested) {
+        for (var line : List.of(typed, suggested)) {
+            program.parseArgs(line.split(" "));
+            assertThat(program.<RootCommand>getCommand().hints().complete("run the same command again"))
+                    .isEqualTo("run kubeone-client " + suggested);
+        }
     }
 
     /** The sentence around a hint continues at the second word in a row that is not a flag. */

@@ -3,13 +3,15 @@ package dev.kubeone.lab.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.UpgradedCluster;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** A reboot of the only worker node names what stops it, and its advice returns the node to service. */
 final class StopReboots extends Scenario {
     private static final String WORKLOAD = """
             {apiVersion: apps/v1, kind: Deployment, metadata: {name: pair}, spec: {replicas: 2, selector: {matchLabels: {app: pair}},
-              template: {metadata: {labels: {app: pair}}, spec: {terminationGracePeriodSeconds: 1, containers: [{name: pause, image: "registry.k8s.io/pause:3.10.1"}]}}}}
+              template: {metadata: {labels: {app: pair}}, spec: {terminationGracePeriodSeconds: 1, initContainers: [{name: slow, image: "busybox:1.35", command: [sleep, "5"]}],
+                containers: [{name: pause, image: "registry.k8s.io/pause:3.10.1"}]}}}}
             ---
             {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: pair}, spec: {minAvailable: 1, selector: {matchLabels: {app: pair}}}}
             """;
@@ -27,6 +29,7 @@ final class StopReboots extends Scenario {
         hosts.onHost(host, advice(refusal, "on the host, run "));
 
         availability.expectFailureOf(host);
+        failTheWorkloadGate();
         cluster.change("hooks: {afterDrain: [{name: disable, script: systemctl disable kubelet}]}");
         var parked = reboot(PARKED);
         assertThat(parked).contains("found on the host: kubelet is not running, and its unit is disabled");
@@ -46,8 +49,23 @@ final class StopReboots extends Scenario {
         cancel();
 
         assertThat(kubectl("get nodes")).doesNotContain("SchedulingDisabled");
-        kubectl("delete deployment/pair poddisruptionbudget/pair");
+        kubectl("delete poddisruptionbudget/pair");
         cluster.change("drain: null");
+    }
+
+    private void failTheWorkloadGate() {
+        kubectl("rollout status deployment/pair --timeout=90s");
+        cluster.change("hooks: {afterUncordon: [{name: stop, script: systemctl stop kubelet}]}");
+        try (var client = start("reboot", "-y", "--hosts", host)) {
+            UpgradedCluster.await(
+                    client,
+                    "the diagnosis",
+                    () -> client.text().contains("found on " + host + ": kubelet is not running"));
+            hosts.onHost(host, "systemctl start kubelet");
+            assertThat(finish(client).mustSucceed().output()).contains("Deployment default/pair has 0 of 2 replicas");
+        }
+        cluster.change("hooks: null");
+        kubectl("delete deployment/pair");
     }
 
     private void returnWithALoopbackResolver() {
@@ -56,8 +74,8 @@ final class StopReboots extends Scenario {
         kubectl("wait node " + host + " --for=condition=Ready --timeout=60s");
         hosts.onHost(host, "cp /etc/resolv.conf /etc/resolv.good; echo 'nameserver 127.0.0.1' >/etc/resolv.conf");
 
-        var command = advice(summary, "to resolve it: +kubeone-client ").replace("-m FILE", "-y");
-        try (var client = start(command.split(" "))) {
+        var command = advice(summary, "to resolve it: +kubeone-client ") + " -y";
+        try (var client = lab.startClient(List.of(command.split(" ")))) {
             UpgradedCluster.await(
                     client, "the diagnosis", () -> client.text().contains("/etc/resolv.conf lists the host itself"));
             assertThat(kubectl("get node " + host)).contains("SchedulingDisabled");

@@ -15,11 +15,10 @@ import dev.kubeone.manifests.schema.Findings;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.manifests.terraform.TerraformFile;
+import dev.kubeone.model.beside.FileRefusedException;
+import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.beside.RelativeFiles;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,14 +50,11 @@ public final class ManifestReader {
         return of(Optional.of(text));
     }
 
-    /** Like {@link #of(String)}, for UTF-8 bytes. */
+    /** Like {@link #of(String)}, for bytes in an encoding of {@link FileText}. */
     public static ManifestReader of(byte[] content) {
         try {
-            return of(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString());
-        } catch (CharacterCodingException notUtf8) {
+            return of(FileText.of(content));
+        } catch (FileRefusedException otherEncoding) {
             return of(Optional.empty());
         }
     }

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Decodes the text files that a manifest references. */
+/** Decodes the text files that users write. */
 public final class FileText {
     private FileText() {}
 

@@ -23,6 +23,9 @@ public record FleetRequest(
         boolean autoApprove,
         String requestedBy,
         List<Wave<Cluster>> waves) {
+    /** The most that the steps of one host add to the result of a run, which is in an upgrade over four minor releases. */
+    public static final long RESULT_BYTES_PER_HOST = 8_000;
+
     public FleetRequest {
         waves = List.copyOf(waves);
     }

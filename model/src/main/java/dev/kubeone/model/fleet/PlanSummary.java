@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param interruptions the IDs of the steps that can interrupt a service
  * @param work the number of steps with each title, in plan order and without gates
  * @param appliedManifest the {@link ManifestDigests#applied} that the plan replaces; null if it applies no manifest
+ * @param updates see {@link Plan#updates}; empty in the status of a rollout, whose size is limited
  */
 public record PlanSummary(
         String hash,
@@ -26,8 +27,10 @@ public record PlanSummary(
         List<String> interruptions,
         Map<String, Integer> work,
         List<String> warnings,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String appliedManifest) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String appliedManifest,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> updates) {
     public PlanSummary {
+        updates = updates == null ? List.of() : List.copyOf(updates);
         interruptions = List.copyOf(interruptions);
         work = Collections.unmodifiableMap(new LinkedHashMap<>(work));
         warnings = List.copyOf(warnings);
@@ -44,7 +47,12 @@ public record PlanSummary(
                 plan.interruptions().map(PlannedStep::id).toList(),
                 work,
                 warnings.toList(),
-                plan.manifests() == null ? null : plan.manifests().applied());
+                plan.manifests() == null ? null : plan.manifests().applied(),
+                plan.updates().toList());
+    }
+
+    public PlanSummary withoutUpdates() {
+        return new PlanSummary(hash, action, interruptions, work, warnings, appliedManifest, List.of());
     }
 
     /** @param workflowId of a run that has only planned */

@@ -43,6 +43,8 @@ public record RunOptions(
     private static final String APPROVED = "approvedInterruptions";
     private static final String REPLACED = "approvedToReplace";
 
+    private static final String UPDATES = "approvedUpdates";
+    private static final String NEW_UPDATE = "an update is newer than the rollout's plans: ";
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -92,10 +94,12 @@ public record RunOptions(
      *
      * @param interruptions the IDs of the interrupting steps that a plan may have
      * @param appliedManifest the {@link ManifestDigests#applied} that a plan may replace, or null for any
+     * @param updates the {@link Plan#updates} that a plan may have; if empty, only the interruptions limit them
      */
-    public RunOptions approving(List<String> interruptions, @Nullable String appliedManifest) {
+    public RunOptions approving(List<String> interruptions, @Nullable String appliedManifest, List<String> updates) {
         var more = new TreeMap<>(own);
         more.put(APPROVED, interruptions);
+        more.compute(UPDATES, (key, any) -> updates.isEmpty() ? null : updates);
         more.compute(REPLACED, (key, any) -> appliedManifest);
         return RunOptionsBuilder.builder(this).own(more).build();
     }
@@ -111,6 +115,19 @@ public record RunOptions(
                     .filter(step -> !approved.contains(step.id()))
                     .forEach(step -> lines.add("now needed: " + step.host() + ": " + step.title()));
         }
+        if (own.get(UPDATES) instanceof List<?> approved) {
+            plan.updates()
+                    .filter(update -> !approved.contains(update))
+                    .forEach(update -> lines.add(NEW_UPDATE + update));
+        }
         return lines;
+    }
+
+    /** Returns the updates that these lines of {@link #unapproved} name. */
+    public static List<String> updatesIn(List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith(NEW_UPDATE))
+                .map(line -> line.substring(NEW_UPDATE.length()))
+                .toList();
     }
 }

@@ -98,4 +98,12 @@ public record Plan(
 
     /** An item on a host that already matches the manifest. */
     public record Kept(String host, String title) {}
+
+    /** Returns the operating system updates that it installs on any host, as NAME=VERSION. */
+    public Stream<String> updates() {
+        return steps().filter(step -> step.name().equals("FetchUpdates"))
+                .flatMap(step -> step.differences().stream())
+                .map(update -> update.path() + "=" + update.should())
+                .distinct();
+    }
 }

@@ -14,13 +14,18 @@ import java.util.stream.Stream;
  * @param next the command that resolves it
  */
 public record LeftBehind(Kind kind, List<String> hosts, String what, String next) {
+    /** Ends a hint that stands for the command that started the run. A client that knows that command shows it instead. */
+    public static final String AS_STARTED = " -m FILE   # with the arguments of this run";
+
+    private static final Set<String> REMOVALS = Set.of("ResetHost", "RemoveNode");
     private static final Set<String> UPGRADES = Set.of("KubeadmUpgradeApply", "KubeadmUpgradeNode", "UpgradeKubelet");
-    private static final String UPGRADE = "kubeone-client start-upgrade -m FILE";
+    private static final String UPGRADE = again("start-upgrade");
 
     public enum Kind {
         STOPPED_CONTROL_PLANE,
         MIXED_VERSIONS,
-        CORDONED
+        CORDONED,
+        UNFINISHED_REMOVAL
     }
 
     public LeftBehind {
@@ -34,15 +39,13 @@ public record LeftBehind(Kind kind, List<String> hosts, String what, String next
 
     /** @param steps in the order of the plan */
     static List<LeftBehind> of(RunKind run, List<StepStatus> steps) {
-        return Stream.of(stopped(run, steps), mixedVersions(steps), cordoned(steps))
+        return Stream.of(stopped(run, steps), mixedVersions(steps), cordoned(steps), removal(run, steps))
                 .filter(left -> !left.hosts().isEmpty())
                 .toList();
     }
 
     private static LeftBehind stopped(RunKind run, List<StepStatus> steps) {
-        var next = run.needs(RunKind.Facts.BACKUP)
-                ? "kubeone-client backup list -m FILE   # then restore the same backup again"
-                : "kubeone-client etcd recover -m FILE";
+        var next = again(run.needs(RunKind.Facts.BACKUP) ? "restore BACKUP" : "etcd recover");
         return new LeftBehind(
                 Kind.STOPPED_CONTROL_PLANE,
                 between("StopControlPlane", "StartControlPlane", steps),
@@ -79,7 +82,25 @@ public record LeftBehind(Kind kind, List<String> hosts, String what, String next
         }
         return Collections.disjoint(hosts, unfinished(Set.of("InstallUpdates"), steps))
                 ? returnToService(hosts)
-                : "kubeone-client patch --hosts " + String.join(",", hosts) + " -m FILE";
+                : again("patch");
+    }
+
+    private static LeftBehind removal(RunKind run, List<StepStatus> steps) {
+        var hosts = unfinished(REMOVALS, steps);
+        var begun = steps.stream()
+                .filter(step -> step.startedAtMs() > 0)
+                .anyMatch(step -> run.removesCluster()
+                        || REMOVALS.contains(step.name())
+                        || (step.name().equals("DrainNode") && hosts.contains(step.host())));
+        return new LeftBehind(
+                Kind.UNFINISHED_REMOVAL,
+                begun ? hosts : List.of(),
+                "the removal has not finished, so the node may be cordoned or partly reset",
+                again(run.removesCluster() ? "start-reset" : "apply"));
+    }
+
+    private static String again(String command) {
+        return "kubeone-client " + command + AS_STARTED;
     }
 
     /** Returns the hosts on which the first step has started, and the next planned second step has not succeeded. */

@@ -16,12 +16,16 @@ class LeftBehindTest {
             REBOOT  | a/DrainNode+ a/RebootHost+ a/UncordonNode+ b/DrainNode b/UncordonNode | ''
             REBOOT  | a/DrainNode! a/RebootHost a/UncordonNode+                   | ''
             REBOOT  | a/DrainNode+ a/RebootHost+ a/UncordonNode!                  | CORDONED [a] reboot --if-required --hosts a
-            PATCH   | a/DrainNode+ a/InstallUpdates! a/UncordonNode               | CORDONED [a] patch --hosts a
+            PATCH   | a/DrainNode+ a/InstallUpdates! a/UncordonNode               | CORDONED [a] patch
             UPGRADE | a/PrefetchUpgrade+ a/KubeadmUpgradeApply b/UpgradeKubelet   | ''
             UPGRADE | a/KubeadmUpgradeApply+ b/UpgradeKubelet c/UpgradeKubelet    | MIXED_VERSIONS [b, c] start-upgrade
             APPLY   | a/DrainNode+ a/UpgradeKubelet! a/UncordonNode               | MIXED_VERSIONS [a] start-upgrade; CORDONED [a] start-upgrade
             RECOVER | a/StopControlPlane+ a/StartControlPlane                     | STOPPED_CONTROL_PLANE [a] etcd recover
-            RESTORE | a/StopControlPlane+ b/StopControlPlane+ a/StartControlPlane+ b/StartControlPlane | STOPPED_CONTROL_PLANE [b] backup list
+            RESTORE | a/StopControlPlane+ b/StopControlPlane+ a/StartControlPlane+ b/StartControlPlane | STOPPED_CONTROL_PLANE [b] restore BACKUP
+            RESET   | a/DrainNode+ a/ResetHost+ b/ResetHost                       | UNFINISHED_REMOVAL [b] start-reset
+            RESET   | a/DrainNode a/ResetHost                                     | ''
+            APPLY   | a/DrainNode! a/ResetHost a/RemoveNode                       | UNFINISHED_REMOVAL [a] apply
+            APPLY   | b/PrepareOs! a/DrainNode a/ResetHost a/RemoveNode           | ''
             RESET   | a/DrainNode+ a/ResetHost+                                   | ''
             """)
     void namesWhatWasBegunAndNotConcluded(RunKind kind, String steps, String expected) {

@@ -104,6 +104,6 @@ final class ClusterSoak {
                 List.of(LEAST_OFTEN, Collections.max(List.of(MOST_OFTEN, time.dividedBy(CHECKS_PER_SOAK)))));
         var queue = Names.atSite(Workflow.getInfo().getTaskQueue(), manifest.site());
         return Workflow.newActivityStub(
-                FleetActivities.class, StepOptions.polling(manifest.name() + ": " + what, queue, interval));
+                FleetActivities.class, StepOptions.polling(manifest.name() + ": " + what, queue, interval, interval));
     }
 }

@@ -2,6 +2,7 @@ package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunAttributes;
+import dev.kubeone.workflows.contract.StartCommand;
 import io.temporal.workflow.ContinueAsNewOptions;
 import io.temporal.workflow.Workflow;
 
@@ -50,6 +51,10 @@ final class Continuation {
         var summary = Workflow.getMemo(RunAttributes.SUMMARY, String.class);
         if (summary != null) {
             memo.put(RunAttributes.SUMMARY, summary);
+        }
+        var command = Workflow.getMemo(StartCommand.MEMO, StartCommand.class);
+        if (command != null) {
+            memo.put(StartCommand.MEMO, command);
         }
         memo.put(RunAttributes.STARTED, run.startedAtMs());
         return ContinueAsNewOptions.newBuilder()

@@ -8,6 +8,7 @@ import dev.kubeone.model.fleet.SoakCheck;
 import dev.kubeone.model.fleet.Survey;
 import dev.kubeone.model.health.Health;
 import dev.kubeone.model.manifest.MaintenanceWindow;
+import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
@@ -23,10 +24,13 @@ import io.temporal.workflow.ChildWorkflowOptions;
 import io.temporal.workflow.ChildWorkflowStub;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster's way through a rollout: its plan, its run, and the checks of its health afterwards. */
@@ -37,6 +41,7 @@ final class FleetMember {
     private final FleetRequest rollout;
     private final FleetRequest.Cluster cluster;
     private final ClusterSoak soak;
+    private final Set<String> approvedUpdates;
     private State state = State.PENDING;
     private String detail = "";
     private String runId = "";
@@ -45,7 +50,9 @@ final class FleetMember {
     private long opensAtMs;
     private boolean watching;
 
-    FleetMember(FleetRequest rollout, FleetRequest.Cluster cluster, Duration soak) {
+    /** @param approvedUpdates shared by all clusters: the unplanned updates that a run has installed after an approval */
+    FleetMember(FleetRequest rollout, FleetRequest.Cluster cluster, Duration soak, Set<String> approvedUpdates) {
+        this.approvedUpdates = approvedUpdates;
         this.rollout = rollout;
         this.cluster = cluster;
         this.soak = new ClusterSoak(cluster.manifest(), soak);
@@ -57,6 +64,10 @@ final class FleetMember {
 
     String site() {
         return cluster.manifest().site();
+    }
+
+    int hosts() {
+        return cluster.manifest().hosts().size();
     }
 
     FleetTask task() {
@@ -160,7 +171,7 @@ final class FleetMember {
         enter(State.RUNNING, "");
         var request = rollout.run(cluster, false)
                 .with(rollout.options()
-                        .approving(planned().interruptions(), planned().appliedManifest()));
+                        .approving(planned().interruptions(), planned().appliedManifest(), updates()));
         var run = stub(child(Names.clusterWorkflow(name()), request).build());
         var result = run.executeAsync(RunStatus.class, request);
         task.start(
@@ -181,7 +192,18 @@ final class FleetMember {
                 });
     }
 
+    /** The summary of an older worker has no updates, and such a worker would refuse a run that lists any. */
+    private List<String> updates() {
+        var planned = planned().updates();
+        return planned.isEmpty()
+                ? planned
+                : Stream.concat(planned.stream(), approvedUpdates.stream()).toList();
+    }
+
     private void finished(RunStatus status) {
+        if (status.state() == RunState.DONE) {
+            approvedUpdates.addAll(RunOptions.updatesIn(status.planChange()));
+        }
         var why = status.failure() == null ? "" : status.failure().sentence();
         if (status.state() == RunState.DONE_IN_PART) {
             fail(why);
@@ -275,7 +297,7 @@ final class FleetMember {
                 state(),
                 awaited.map(text -> "waiting for " + text).orElse(detail),
                 runId,
-                plan,
+                plan == null ? null : plan.withoutUpdates(),
                 runAwaitsOperator());
     }
 

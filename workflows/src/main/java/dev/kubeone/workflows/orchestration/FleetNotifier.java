@@ -38,6 +38,11 @@ final class FleetNotifier {
         notified = moment;
     }
 
+    /** Call when the rollout has cancelled itself. */
+    void stopped(String why) {
+        send(RunNotice.ENDED, "no more clusters will start, because " + why, "watch");
+    }
+
     /** Call once, after the rollout has finished. */
     void end() {
         if (fleet.phase() == RunState.DONE_IN_PART) {

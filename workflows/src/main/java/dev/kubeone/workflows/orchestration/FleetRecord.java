@@ -8,6 +8,7 @@ import dev.kubeone.model.fleet.Wave;
 import dev.kubeone.model.run.RunState;
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -27,9 +28,10 @@ final class FleetRecord {
 
     FleetRecord(FleetRequest request, int plansAtOnce) {
         this.request = request;
+        var approvedUpdates = new TreeSet<String>();
         this.waves = request.waves().stream()
-                .map(wave ->
-                        wave.map(cluster -> new FleetMember(request, cluster, Duration.ofSeconds(wave.soakSeconds()))))
+                .map(wave -> wave.map(cluster ->
+                        new FleetMember(request, cluster, Duration.ofSeconds(wave.soakSeconds()), approvedUpdates)))
                 .toList();
         this.current = new Wave<>("", plansAtOnce, 0, "0", false, members());
     }

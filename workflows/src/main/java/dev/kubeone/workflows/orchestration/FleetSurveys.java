@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class FleetSurveys {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
+    /** Temporal Cloud bills every attempt and query, and a run can be parked for days. */
+    private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(1);
+
     private final FleetTask task = new FleetTask();
     private List<FleetMember> watched = List.of();
     private @Nullable Failure refusal;
@@ -61,7 +64,10 @@ final class FleetSurveys {
         var activities = Workflow.newActivityStub(
                 FleetActivities.class,
                 StepOptions.polling(
-                        "fleet: check sites, locks and runs", Workflow.getInfo().getTaskQueue(), INTERVAL));
+                        "fleet: check sites, locks and runs",
+                        Workflow.getInfo().getTaskQueue(),
+                        INTERVAL,
+                        LONGEST_INTERVAL));
         watched = members;
         task.start(
                 () -> Async.function(activities::surveyClusters, request),

@@ -19,9 +19,15 @@ public final class FleetWorkflowImpl implements FleetWorkflow {
 
     private final FleetRecord fleet;
     private final FleetDecisions decisions;
+    private final HistoryLimit limit;
 
     @WorkflowInit
     public FleetWorkflowImpl(FleetRequest request) {
+        this(request, HistoryLimit.DEFAULT);
+    }
+
+    FleetWorkflowImpl(FleetRequest request, HistoryLimit limit) {
+        this.limit = limit;
         fleet = new FleetRecord(request, PLANS_AT_ONCE);
         decisions = new FleetDecisions(fleet);
     }
@@ -36,6 +42,10 @@ public final class FleetWorkflowImpl implements FleetWorkflow {
         Workflow.newDetachedCancellationScope(() -> {
                     var notifier = new FleetNotifier(fleet);
                     Runnable changed = () -> {
+                        if (!fleet.decisions().cancelRequested() && limit.isReachedBy(fleet)) {
+                            decisions.cancel(new DecisionRequest("", "the rollout", HistoryLimit.REASON));
+                            notifier.stopped(HistoryLimit.REASON);
+                        }
                         publish();
                         notifier.changed();
                     };

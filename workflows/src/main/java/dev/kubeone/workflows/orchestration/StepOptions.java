@@ -66,14 +66,15 @@ final class StepOptions {
                 .build();
     }
 
-    /** For {@link FleetActivities}, which are repeated at this interval for as long as it takes. */
-    static ActivityOptions polling(String summary, String taskQueue, Duration interval) {
+    /** For {@link FleetActivities}, which are repeated for as long as it takes, at an interval that grows slowly. */
+    static ActivityOptions polling(String summary, String taskQueue, Duration first, Duration longest) {
         return ActivityOptions.newBuilder(observation(summary))
                 .setTaskQueue(taskQueue)
                 .setCancellationType(ActivityCancellationType.TRY_CANCEL)
                 .setRetryOptions(RetryOptions.newBuilder(retry(0))
-                        .setInitialInterval(interval)
-                        .setMaximumInterval(interval)
+                        .setInitialInterval(first)
+                        .setBackoffCoefficient(1.05)
+                        .setMaximumInterval(longest)
                         .build())
                 .build();
     }

@@ -22,7 +22,7 @@ public final class LargePayloads implements PayloadCodec {
     public static final String INLINE = "inline";
 
     /** A history is limited to 50 MB, so payloads above this size are offloaded. */
-    private static final int LARGE = 128 * 1024;
+    public static final int LARGE = 128 * 1024;
 
     /** Temporal limits payloads to 2 MB, and schedules cannot refer to a store. */
     public static final int MOST_INLINE = 1_900_000;

@@ -59,8 +59,8 @@ record RolloutProof(FleetRequest request, Proof proof) {
         Reach.of(run).requireSiteOf(child.taskQueue());
         var signed = request.clusters().contains(new FleetRequest.Cluster(run.manifest(), run.files()))
                 && run.options()
-                        .approving(List.of(), null)
-                        .equals(request.options().approving(List.of(), null));
+                        .approving(List.of(), null, List.of())
+                        .equals(request.options().approving(List.of(), null, List.of()));
         var locked = run.planOnly() ? "" : run.manifest().name();
         if (!signed
                 || (request.planOnly() && !run.planOnly())

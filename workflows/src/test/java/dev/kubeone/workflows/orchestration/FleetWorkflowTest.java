@@ -38,6 +38,7 @@ import io.temporal.failure.ApplicationErrorCategory;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
+import io.temporal.worker.WorkflowImplementationOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -66,6 +67,8 @@ class FleetWorkflowTest {
     private final Map<String, AtomicInteger> checks = new ConcurrentHashMap<>();
     private final FakeWorld coordinator = new FakeWorld();
     private FleetWorkflow rollout;
+    private final AtomicInteger surveys = new AtomicInteger();
+    private HistoryLimit limit = HistoryLimit.DEFAULT;
 
     @AfterEach
     void stop() {
@@ -245,6 +248,30 @@ class FleetWorkflowTest {
         assertThat(end().state()).isEqualTo(RunState.DONE);
     }
 
+    @Test
+    void aLongWaitIsSurveyedOncePerMinute() {
+        holds.put("a", new Survey.Hold(Survey.Kind.LOCKED, "another run"));
+        start(true, wave("all", 0, cluster("a")));
+        environment.sleep(Duration.ofMinutes(30));
+        surveys.set(0);
+
+        environment.sleep(Duration.ofHours(1));
+
+        assertThat(surveys).hasValueBetween(55, 65);
+    }
+
+    @Test
+    void aRolloutWhoseHistoryFillsUpStopsItselfAndNotifies() {
+        limit = new HistoryLimit(Long.MAX_VALUE, 30);
+        start(true, wave("canary", 0, cluster("a")), wave("rest", 0, cluster("b")));
+
+        awaitState(RunState.CANCELLED);
+
+        Awaitility.await().until(() -> !coordinator.told.isEmpty());
+        assertThat(coordinator.told.get(0).what()).endsWith(HistoryLimit.REASON);
+        assertThat(worlds.get("b").log).isEmpty();
+    }
+
     private static DecisionRequest about(String cluster) {
         return new DecisionRequest(cluster, "ann", "");
     }
@@ -277,7 +304,11 @@ class FleetWorkflowTest {
     @SuppressWarnings("varargs")
     private void start(boolean approved, Wave<FleetRequest.Cluster>... waves) {
         var worker = environment.newWorker(Names.TASK_QUEUE);
-        worker.registerWorkflowImplementationTypes(FleetWorkflowImpl.class, NoticeWorkflowImpl.class);
+        worker.registerWorkflowImplementationTypes(NoticeWorkflowImpl.class);
+        worker.registerWorkflowImplementationFactory(
+                FleetWorkflow.class,
+                input -> new FleetWorkflowImpl(input.get(0, FleetRequest.class), limit),
+                WorkflowImplementationOptions.getDefaultInstance());
         worker.registerActivitiesImplementations(new Activities(), coordinator);
         environment.start();
         rollout = environment
@@ -329,6 +360,7 @@ class FleetWorkflowTest {
     private final class Activities implements FleetActivities {
         @Override
         public Survey surveyClusters(Survey.Request request) {
+            surveys.incrementAndGet();
             var now = new TreeMap<>(holds);
             now.keySet().retainAll(request.sites().keySet());
             return changed(

@@ -49,6 +49,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rollouts with skipped time. Each cluster is alone at a site of the same name, and has ordinary runs on a fake world. */
 class FleetWorkflowTest {
@@ -260,13 +262,19 @@ class FleetWorkflowTest {
         assertThat(surveys).hasValueBetween(55, 65);
     }
 
-    @Test
-    void aRolloutWhoseHistoryFillsUpStopsItselfAndNotifies() {
-        limit = new HistoryLimit(Long.MAX_VALUE, 30);
-        start(true, wave("canary", 0, cluster("a")), wave("rest", 0, cluster("b")));
+    /**
+     * Neither limit is reached during the plans. Unlike the real server, the test server rejects the cancellation of an activity that
+     * has just completed.
+     */
+    @ParameterizedTest
+    @CsvSource({"1000000, 1, PENDING", 20 * FleetRequest.RESULT_BYTES_PER_HOST + ", 1000000, DONE"})
+    void aRolloutWhoseHistoryFillsUpFinishesItsOpenRunsStopsAndNotifies(long bytes, long events, State canary) {
+        limit = new HistoryLimit(bytes, events);
+        start(true, wave("canary", 0, cluster("a", 20)), wave("rest", 0, cluster("b")));
 
         awaitState(RunState.CANCELLED);
 
+        assertThat(progress("a").state()).isEqualTo(canary);
         Awaitility.await().until(() -> !coordinator.told.isEmpty());
         assertThat(coordinator.told.get(0).what()).endsWith(HistoryLimit.REASON);
         assertThat(worlds.get("b").log).isEmpty();
@@ -285,6 +293,10 @@ class FleetWorkflowTest {
     }
 
     private FleetRequest.Cluster cluster(String name, MaintenanceWindow... windows) {
+        return cluster(name, 0, windows);
+    }
+
+    private FleetRequest.Cluster cluster(String name, int workers, MaintenanceWindow... windows) {
         var world = new FakeWorld().wants("Upgrade", Example.lane(interrupting("Upgrade")));
         worlds.put(name, world);
         var worker = environment.newWorker(Names.atSite(Names.TASK_QUEUE, name));
@@ -293,7 +305,7 @@ class FleetWorkflowTest {
         worker.registerActivitiesImplementations(new Activities());
         var policy = UpgradePolicy.DEFAULT.toBuilder().windows(List.of(windows)).build();
         return new FleetRequest.Cluster(
-                Example.manifest(name, 1, 0).toBuilder()
+                Example.manifest(name, 1, workers).toBuilder()
                         .site(name)
                         .upgrade(policy)
                         .build(),

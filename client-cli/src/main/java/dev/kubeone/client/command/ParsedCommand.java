@@ -1,6 +1,7 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.compat.Dialect;
+import dev.kubeone.client.compat.KubeOneDefaults;
 import dev.kubeone.workflows.contract.StartCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,8 +16,10 @@ import picocli.CommandLine.ParseResult;
 final class ParsedCommand {
     private static final List<String> MANIFEST = List.of("--manifest", "--tfjson", "--credentials");
 
+    private static final String APPROVE = "--auto-approve";
+
     /** A suggested command shows its plan and prompts for approval. */
-    private static final Set<String> OMITTED = Set.of("--auto-approve", "--detach", "--output");
+    private static final Set<String> OMITTED = Set.of(APPROVE, "--detach", "--output");
 
     private static final Set<String> PATHS = Set.of("FILE", "SOURCE", "ARCHIVE", "DIR");
 
@@ -38,6 +41,10 @@ final class ParsedCommand {
         }
         var command = new ParsedCommand(parsed, directory);
         command.own().forEach(arguments::add);
+        if (dialect == Dialect.KUBEONE
+                && KubeOneDefaults.of(parsed.commandSpec(), false).contains(APPROVE)) {
+            arguments.add(APPROVE + "=false");
+        }
         return new StartCommand(dialect == Dialect.KUBEONE, arguments, command.manifest());
     }
 

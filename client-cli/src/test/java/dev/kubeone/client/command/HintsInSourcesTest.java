@@ -3,6 +3,7 @@ package dev.kubeone.client.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.compat.Dialect;
+import dev.kubeone.client.compat.Invocation;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.text.CommandHints;
 import dev.kubeone.workflows.contract.StartCommand;
@@ -27,15 +28,7 @@ final class HintsInSourcesTest {
     private static final CommandHints FLAGS = CommandHints.NONE.about(
             new StartCommand(false, List.of("apply"), List.of("-m", "a.yaml", "-t", "tf.json")));
 
-    /** The client registers its unlisted commands only if the arguments name them. */
-    private final CommandLine program = Program.line(
-            Dialect.CLIENT,
-            ConsoleContext.ofProcess(),
-            (flags, purpose) -> {
-                throw new AssertionError("parsing must not contact a server");
-            },
-            "document",
-            "migrate");
+    private final CommandLine program = program(Dialect.CLIENT);
 
     @Test
     void everyHintNamesACommandAndItsFlags() throws IOException {
@@ -85,6 +78,34 @@ final class HintsInSourcesTest {
             assertThat(program.<RootCommand>getCommand().hints().complete("run the same command again"))
                     .isEqualTo("run kubeone-client " + suggested);
         }
+    }
+
+    @Test
+    void aCommandOfTheLauncherThatImpliesApprovalIsSuggestedWithoutIt() {
+        var launcher = program(Dialect.KUBEONE);
+        var suggested = "upgrade --accept-new-host-keys --auto-approve=false -m a.yaml";
+        for (var line : List.of("upgrade a.yaml", suggested)) {
+            launcher.parseArgs(Invocation.arranged(Dialect.KUBEONE, launcher.getCommandSpec(), line.split(" ")));
+            assertThat(launcher.<RootCommand>getCommand().hints().complete("the same command again"))
+                    .isEqualTo("kubeone " + suggested);
+        }
+        assertThat(launcher.getSubcommands()
+                        .get("upgrade")
+                        .<StartRunCommand>getCommand()
+                        .approved())
+                .isFalse();
+    }
+
+    /** The client registers its unlisted commands only if the arguments name them. */
+    private static CommandLine program(Dialect dialect) {
+        return Program.line(
+                dialect,
+                ConsoleContext.ofProcess(),
+                (flags, purpose) -> {
+                    throw new AssertionError("parsing must not contact a server");
+                },
+                "document",
+                "migrate");
     }
 
     /** The sentence around a hint continues at the second word in a row that is not a flag. */

@@ -21,11 +21,14 @@ kubelet_runs() {
     [[ $(journalctl UNIT=kubelet.service -n 3 -o cat 2>/dev/null || true) != *'Scheduled restart job'* ]]
 }
 
-# kubelet_why: prints the last error that the kubelet logged before it exited, if any
+# kubelet_why: prints the last error that the kubelet logged before it exited. Prints nothing if it was stopped cleanly.
 kubelet_why() {
   local said
   said=$(journalctl -u kubelet -n 500 -o cat 2>/dev/null |
-    awk '/^([EF][0-9][0-9][0-9][0-9] |Error: )/ {last = $0} /Main process exited/ {why = last} END {print why}' || true)
+    awk '/^([EF][0-9][0-9][0-9][0-9] |Error: )/ {last = $0}
+      /^kubelet.service: Main process exited/ {why = last; last = ""}
+      /^kubelet.service: (Deactivated successfully|Succeeded)/ {why = last = ""}
+      END {print why}' || true)
   said=${said#*err=\"}
   said=${said%\"}
   said=${said//\\\"/\"}

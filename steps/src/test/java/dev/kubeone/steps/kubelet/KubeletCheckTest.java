@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.check.ScratchHost;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KubeletCheckTest {
     private ScratchHost host;
@@ -29,6 +34,24 @@ class KubeletCheckTest {
         assertThat(facts.flags()).extracting(KubeletCheck.Flag::text).containsExactly("--network-plugin=cni", "--v=2");
         assertThat(facts.dropIns()).extracting(KubeletCheck.DropIn::settings).containsExactly("HTTP_PROXY");
         assertThat(host.messages()).anyMatch(text -> text.startsWith("KubeletFlags: "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "error crash, bad flag",
+        "error crash error stop, ''",
+        "error crash crash, ''",
+        "stop error crash, bad flag"
+    })
+    void onlyTheErrorOfTheLastExitIsQuoted(String events, String quoted) {
+        var lines = Map.of(
+                "error", "E0101 10:00:00 run.go:72] \"command failed\" err=\"bad flag\"",
+                "crash", "kubelet.service: Main process exited, code=exited, status=1/FAILURE",
+                "stop", "kubelet.service: Deactivated successfully.");
+        var journal = Stream.of(events.split(" ")).map(lines::get).collect(Collectors.joining("\n"));
+        host.node().command("systemctl", "echo ActiveState=inactive").command("journalctl", "echo '" + journal + "'");
+
+        assertThat(host.observe(KUBELET).failure()).hasValue(quoted);
     }
 
     @Test

@@ -53,7 +53,7 @@ public final class StatusText {
         if (status.waitingFor().isEmpty()) {
             return Optional.empty();
         }
-        var since = status.waitingSinceMs() == 0 ? "" : " for " + Durations.text(nowMs - status.waitingSinceMs());
+        var since = status.waitingSinceMs() == 0 ? "" : " (" + Durations.text(nowMs - status.waitingSinceMs()) + ")";
         var left = status.waitingUntilMs() - nowMs;
         var until = status.waitingUntilMs() == 0 || isFar(status, left)
                 ? ""

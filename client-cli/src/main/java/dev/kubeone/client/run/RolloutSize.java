@@ -30,14 +30,18 @@ public final class RolloutSize {
     private RolloutSize() {}
 
     public static long historyBytes(FleetRequest request) {
+        var runs = request.planOnly() ? 1 : 2;
+        var checks = request.planOnly() ? 0 : SOAK_CHECKS;
         var bytes = 0L;
         for (var wave : request.waves()) {
             for (var cluster : wave.clusters()) {
                 // The cluster is in the input. Its plan and its run each have a request and a result.
                 bytes += PER_CLUSTER
                         + stored(cluster)
-                        + 2 * (stored(cluster) + cluster.manifest().hosts().size() * FleetRequest.RESULT_BYTES_PER_HOST)
-                        + SOAK_CHECKS * check(wave, cluster);
+                        + runs
+                                * (stored(cluster)
+                                        + cluster.manifest().hosts().size() * FleetRequest.RESULT_BYTES_PER_HOST)
+                        + checks * check(wave, cluster);
             }
         }
         return bytes;
@@ -51,7 +55,7 @@ public final class RolloutSize {
         }
         for (var wave : request.waves()) {
             var atOnce = atOnce(wave);
-            if (atOnce > MOST_AT_ONCE) {
+            if (!request.planOnly() && atOnce > MOST_AT_ONCE) {
                 throw tooLarge(
                         what,
                         "the manifests and addons that wave " + wave.name() + " sends at once could total",

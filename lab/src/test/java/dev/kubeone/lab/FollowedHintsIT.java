@@ -95,6 +95,27 @@ class FollowedHintsIT {
 
     @Test
     @Order(5)
+    void aCancelledUpgrade() {
+        fleet.clusters(1, 2, "1.36.3");
+
+        assertThat(cancelAndResolve("start-upgrade", "UpgradeKubelet", "MIXED_VERSIONS"))
+                .isEqualTo("start-upgrade -m c-0.yaml");
+        run("drift -m c-0.yaml").mustSucceed();
+    }
+
+    @Test
+    @Order(6)
+    void aCancelledRemoval() {
+        fleet.clusters(1, 1, "1.36.3");
+
+        assertThat(cancelAndResolve("apply --remove-hosts", "ResetHost", "UNFINISHED_REMOVAL"))
+                .isEqualTo("apply --remove-hosts -m c-0.yaml");
+        fleet.clusters(1, 2, "1.36.3");
+        run("apply -y -m c-0.yaml").mustSucceed();
+    }
+
+    @Test
+    @Order(7)
     void aCancelledReset() {
         assertThat(cancelAndResolve("reset --remove-binaries", "ResetHost", "UNFINISHED_REMOVAL"))
                 .endsWith("reset --remove-binaries -m c-0.yaml");

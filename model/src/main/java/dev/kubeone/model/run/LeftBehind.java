@@ -19,7 +19,7 @@ public record LeftBehind(Kind kind, List<String> hosts, String what, String next
 
     private static final Set<String> REMOVALS = Set.of("ResetHost", "RemoveNode");
     private static final Set<String> UPGRADES = Set.of("KubeadmUpgradeApply", "KubeadmUpgradeNode", "UpgradeKubelet");
-    private static final String UPGRADE = again("start-upgrade");
+    private static final String UPGRADE = "kubeone-client start-upgrade" + AS_STARTED;
 
     public enum Kind {
         STOPPED_CONTROL_PLANE,
@@ -45,12 +45,12 @@ public record LeftBehind(Kind kind, List<String> hosts, String what, String next
     }
 
     private static LeftBehind stopped(RunKind run, List<StepStatus> steps) {
-        var next = again(run.needs(RunKind.Facts.BACKUP) ? "restore BACKUP" : "etcd recover");
+        var next = run.needs(RunKind.Facts.BACKUP) ? "kubeone-client restore BACKUP" : "kubeone-client etcd recover";
         return new LeftBehind(
                 Kind.STOPPED_CONTROL_PLANE,
                 between("StopControlPlane", "StartControlPlane", steps),
                 "the control plane was stopped and has not started again",
-                next);
+                next + AS_STARTED);
     }
 
     private static LeftBehind mixedVersions(List<StepStatus> steps) {
@@ -82,7 +82,7 @@ public record LeftBehind(Kind kind, List<String> hosts, String what, String next
         }
         return Collections.disjoint(hosts, unfinished(Set.of("InstallUpdates"), steps))
                 ? returnToService(hosts)
-                : again("patch");
+                : "kubeone-client patch" + AS_STARTED;
     }
 
     private static LeftBehind removal(RunKind run, List<StepStatus> steps) {
@@ -96,11 +96,7 @@ public record LeftBehind(Kind kind, List<String> hosts, String what, String next
                 Kind.UNFINISHED_REMOVAL,
                 begun ? hosts : List.of(),
                 "the removal has not finished, so the node may be cordoned or partly reset",
-                again(run.removesCluster() ? "start-reset" : "apply"));
-    }
-
-    private static String again(String command) {
-        return "kubeone-client " + command + AS_STARTED;
+                (run.removesCluster() ? "kubeone-client start-reset" : "kubeone-client apply") + AS_STARTED);
     }
 
     /** Returns the hosts on which the first step has started, and the next planned second step has not succeeded. */

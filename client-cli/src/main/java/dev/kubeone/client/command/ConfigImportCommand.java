@@ -6,8 +6,14 @@ import dev.kubeone.client.manifest.ImportedManifest;
 import dev.kubeone.client.manifest.ManifestSource;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.terraform.TerraformSource;
+import dev.kubeone.manifests.reading.Problem;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -86,6 +92,27 @@ final class ConfigImportCommand implements Callable<Integer> {
     private String bastion;
 
     @Option(
+            names = "--bastion-user",
+            defaultValue = "",
+            paramLabel = "NAME",
+            description = "SSH user on the jump host. Default: that of the hosts.")
+    private String bastionUser;
+
+    @Option(
+            names = "--bastion-port",
+            defaultValue = "",
+            paramLabel = "PORT",
+            description = "SSH port of the jump host. Default: 22.")
+    private String bastionPort;
+
+    @Option(
+            names = "--bastion-key",
+            defaultValue = "",
+            paramLabel = "FILE",
+            description = "SSH private key for the jump host. Default: that of the hosts.")
+    private String bastionKey;
+
+    @Option(
             names = "--name",
             defaultValue = "",
             paramLabel = "NAME",
@@ -108,14 +135,23 @@ final class ConfigImportCommand implements Callable<Integer> {
                 .over(TerraformSource.read(terraform, around))
                 .with(CredentialCheck.read(credentials, around.directory()));
         var manifest = file.isEmpty() ? ImportedManifest.fresh(name) : ImportedManifest.of(source);
+        var flags = Stream.of(
+                        new Flag("--host", "publicAddress", host),
+                        new Flag("--ssh-user", "sshUsername", user),
+                        new Flag("--ssh-key", "sshPrivateKeyFile", key),
+                        new Flag("--ssh-port", "sshPort", port),
+                        new Flag("--bastion", "bastion", bastion),
+                        new Flag("--bastion-user", "bastionUser", bastionUser),
+                        new Flag("--bastion-port", "bastionPort", bastionPort),
+                        new Flag("--bastion-key", "bastionPrivateKeyFile", bastionKey))
+                .filter(flag -> !flag.value().isEmpty())
+                .toList();
         var access = new LinkedHashMap<String, String>();
-        access.put("publicAddress", host);
-        access.put("sshUsername", user);
-        access.put("sshPrivateKeyFile", key);
-        access.put("sshPort", port);
-        access.put("bastion", bastion);
-        access.values().removeIf(String::isEmpty);
+        flags.forEach(flag -> access.put(flag.field(), flag.value()));
         manifest.reachAt(access, !terraform.isEmpty());
+        if (manifest.seeded()) {
+            source.read(manifest.readable()).problems().forEach(problem -> refuseIfOfFlag(problem, flags));
+        }
         var loaded = source.load(manifest.readable());
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
             var sent = ClusterOption.forWorker(loaded, server, around);
@@ -123,4 +159,25 @@ final class ConfigImportCommand implements Callable<Integer> {
             return new ImportDialogue(around, server).run(source, manifest, sent, files);
         }
     }
+
+    /** The text that has the problem is not in any file. */
+    private void refuseIfOfFlag(Problem problem, List<Flag> flags) {
+        flags.stream()
+                .filter(flag -> problem.path().equals("controlPlane.hosts[0]." + flag.field()))
+                .map(Flag::name)
+                .findFirst()
+                .or(() -> Optional.of("--name")
+                        .filter(any -> file.isEmpty() && problem.path().equals("name")))
+                .ifPresent(flag -> {
+                    throw new OperatorException(
+                            FailureKind.MANIFEST,
+                            "import the cluster",
+                            flag,
+                            problem.message(),
+                            "for the flags and their values, run kubeone-client config import --help");
+                });
+    }
+
+    /** @param field of the host in the manifest */
+    private record Flag(String name, String field, String value) {}
 }

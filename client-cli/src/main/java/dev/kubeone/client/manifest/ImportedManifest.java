@@ -136,7 +136,7 @@ public final class ImportedManifest {
         var fields = new LinkedHashMap<String, YamlValue>();
         access.forEach((field, value) -> fields.put(
                 field,
-                field.equals("sshPort") && value.matches("\\d{1,5}")
+                field.endsWith("Port") && value.matches("\\d{1,5}")
                         ? YamlScalar.number(Integer.parseInt(value))
                         : YamlScalar.text(value)));
         OF_NODE_SET.forEach(

@@ -13,6 +13,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigImportTest extends CommandCase {
     private static final Imported.Addition WORKER =
@@ -51,6 +53,29 @@ class ConfigImportTest extends CommandCase {
                 .isEqualTo("rw-------");
         assertThat(err()).contains("warning: the container kms is not imported");
         assertThat(out() + err()).doesNotContain("planted");
+    }
+
+    @Test
+    void theJumpHostHasItsOwnUserAndPortForEveryHost() {
+        respond(false, Map.of(), VERSION, WORKER, addition("shop", "name"));
+
+        assertThat(run(
+                        "config import --host 192.0.2.11 --ssh-user op --bastion 192.0.2.1 --bastion-user jump --bastion-port 2200"
+                                .split(" ")))
+                .isZero();
+
+        assertThat(ManifestReader.of(out()).read().manifest().hosts())
+                .map(host -> host.sshUsername() + " via " + host.bastionUser() + "@" + host.bastion() + ":"
+                        + host.bastionPort())
+                .containsExactly("op via jump@192.0.2.1:2200", "op via jump@192.0.2.1:2200");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--bastion, jump@192.0.2.1", "--bastion-port, 99999", "--ssh-port, ssh", "--name, My Shop"})
+    void anInvalidValueNamesItsFlagAndNoFile(String flag, String value) {
+        assertThat(run("config", "import", "--host", "192.0.2.11", flag, value))
+                .isEqualTo(FailureKind.MANIFEST.exitCode());
+        assertThat(err()).contains(flag + ": ").doesNotContain("kubeone.yaml");
     }
 
     @Test

@@ -118,7 +118,8 @@ record ImportedCluster(KubeOneCluster manifest, SettingsReport report, Additions
 
     private void kubeProxy() {
         var configuration = Yaml.read(report.text("KubeProxyConfiguration"));
-        if (!configuration.isObject()) {
+        // Those who replace kube-proxy often delete only its DaemonSet.
+        if (!configuration.isObject() || report.text("kubeProxy").isBlank()) {
             additions.set("clusterNetwork.kubeProxy.skipInstallation", true);
             return;
         }

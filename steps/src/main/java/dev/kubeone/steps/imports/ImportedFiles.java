@@ -17,12 +17,13 @@ import dev.kubeone.steps.settings.SettingsReport;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Imports the files in extra volumes that a flag or variable names, directly or through another such file. */
+/** Imports the files in volumes that a flag or variable names, directly or through another such file. */
 record ImportedFiles(ImportRequest request, Function<Collection<String>, SettingsReport> reader, Additions additions) {
     private static final Pattern PATH = Pattern.compile("/[\\w.@+/-]+");
     private static final int DEEPEST = 4;
@@ -30,6 +31,21 @@ record ImportedFiles(ImportRequest request, Function<Collection<String>, Setting
     /** Configuration that has no credentials. Any other file is treated as a secret. */
     private static final Pattern PUBLIC_KINDS = Pattern.compile(
             "Policy|(KubeScheduler|Admission|Authentication|Authorization|Tracing|EgressSelector|)Configuration");
+
+    /** kubeadm mounts these directories at their own paths. */
+    private static final List<JsonNode> OF_KUBEADM = Stream.of(
+                    "/etc/kubernetes/pki",
+                    "/etc/ssl/certs",
+                    "/etc/pki",
+                    "/etc/ca-certificates",
+                    "/usr/share/ca-certificates",
+                    "/usr/local/share/ca-certificates")
+            .map(path -> Yaml.tree(Map.of("hostPath", path, "mountPath", path)))
+            .toList();
+
+    /** The operating system generates these. */
+    private static final Pattern SYSTEM_BUNDLE =
+            Pattern.compile("/etc/(ssl|pki)/.*/(ca-certificates\\.crt|(tls-)?ca-bundle\\.(crt|pem))");
 
     void add(List<Setting> imported) {
         var done = new TreeSet<String>();
@@ -72,13 +88,14 @@ record ImportedFiles(ImportRequest request, Function<Collection<String>, Setting
                 .results()
                 .map(path -> path.group().replaceFirst("^/+", "/"))
                 .filter(path -> !path.contains("/.."))
-                .flatMap(path -> volumes.stream()
+                .flatMap(path -> Stream.concat(volumes.stream(), OF_KUBEADM.stream())
                         .filter(volume -> (path + "/").startsWith(mountPath(volume) + "/"))
                         .max(Comparator.comparingInt(volume -> mountPath(volume).length()))
                         .map(volume -> volume.path("hostPath").asText().replaceFirst("/$", "")
                                 + path.substring(mountPath(volume).length()))
                         .stream())
-                .filter(path -> !OwnedSettings.file(path));
+                .filter(path -> !OwnedSettings.file(path)
+                        && !SYSTEM_BUNDLE.matcher(path).matches());
     }
 
     private static String mountPath(JsonNode volume) {

@@ -26,6 +26,8 @@ final class ImportedKubelets {
     private static final Pattern OF_HOST = Pattern.compile(
             "providerID|registerWithTaints|tls(Cert|PrivateKey)File|containerRuntimeEndpoint|serverTLSBootstrap|rotateCertificates");
 
+    private static final Pattern FLAG = Pattern.compile("(?<![^\\s\"'])--([a-z][a-z0-9-]*)");
+
     private final Map<String, Map<String, JsonNode>> byNode = new LinkedHashMap<>();
     private final Set<String> fields = new TreeSet<>();
 
@@ -38,6 +40,7 @@ final class ImportedKubelets {
                 .forEach(setting -> fields.add(setting.name()));
         KubeletFileSettings.ofFlags(report.text("kubelet-flags"))
                 .forEach(flag -> fields.add(KubeletFileSettings.OF_FLAGS.getOrDefault(flag.name(), "")));
+        extraFlags(report, additions);
         var reported = new ArrayList<Map<String, JsonNode>>();
         for (var node : nodes) {
             var own = KubeletFileSettings.leaves(
@@ -59,6 +62,23 @@ final class ImportedKubelets {
                         > 1)
                 .forEach(fields::add);
         fields.removeIf(OF_HOST.asMatchPredicate());
+    }
+
+    /** The values come from the kubelets' reports. A note has only the name, because a value may be a secret. */
+    private void extraFlags(SettingsReport report, Additions additions) {
+        FLAG.matcher(report.text("kubelet-extra"))
+                .results()
+                .map(flag -> flag.group(1))
+                .forEach(flag -> {
+                    var field = KubeletFileSettings.OF_FLAGS.get(flag);
+                    if (field != null) {
+                        fields.add(field);
+                    } else if (!flag.matches("node-ip|hostname-override")) {
+                        additions.note(
+                                "the kubelet flag --" + flag + " in KUBELET_EXTRA_ARGS on " + report.text("node")
+                                        + " is not imported; it stays on its host, but new hosts get it only if you set it under kubeletConfig or files");
+                    }
+                });
     }
 
     /** Returns the settings that all nodes have with the same value. */

@@ -5,6 +5,7 @@ import dev.kubeone.model.imports.ImportRequest;
 import dev.kubeone.model.manifest.FreeForm;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeletConfig;
+import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.network.Cidr;
 import dev.kubeone.steps.render.Yaml;
@@ -47,11 +48,12 @@ record ImportedNodes(ImportRequest request, HostConfig seed, SettingsReport repo
                     .toList();
         }
 
+        Stream<JsonNode> taints() {
+            return fields.path(3).path(0).valueStream();
+        }
+
         boolean tainted() {
-            return fields.path(3)
-                    .path(0)
-                    .valueStream()
-                    .anyMatch(taint -> taint.path("key").asText().equals(CONTROL_PLANE));
+            return taints().anyMatch(taint -> taint.path("key").asText().equals(CONTROL_PLANE));
         }
     }
 
@@ -128,6 +130,7 @@ record ImportedNodes(ImportRequest request, HostConfig seed, SettingsReport repo
             }
         }
         var host = index.isPresent() ? hosts.get(index.getAsInt()) : seed.at(node.name(), seed.publicAddress(), "");
+        metadata(node, host);
         for (var setting : lost(host, settings)) {
             ImportedKubelets.field(setting)
                     .ifPresentOrElse(
@@ -144,6 +147,33 @@ record ImportedNodes(ImportRequest request, HostConfig seed, SettingsReport repo
         } else {
             additions.append(list, nested(fields));
         }
+    }
+
+    /** They are only listed. A controller may own them, and runs would restore them after it has changed or removed them. */
+    private void metadata(Node node, HostConfig host) {
+        var labels = node.fields().path(1).properties().stream()
+                .filter(label -> isCustom(label.getKey()) && !host.labels().containsKey(label.getKey()))
+                .map(label -> "label " + label.getKey() + "=" + label.getValue().asText());
+        var taints = node.taints()
+                .map(taint -> new Taint(
+                        taint.path("key").asText(),
+                        taint.path("value").asText(),
+                        taint.path("effect").asText()))
+                .filter(taint -> isCustom(taint.key()) && !host.taints().contains(taint))
+                .map(taint -> "taint " + taint.key() + (taint.value().isEmpty() ? "" : "=" + taint.value()) + ":"
+                        + taint.effect());
+        var all = Stream.concat(labels, taints).toList();
+        if (!all.isEmpty()) {
+            additions.note("metadata of the node " + node.name() + " is not imported: " + String.join(", ", all)
+                    + "; a reinstalled or new host gets it only if you add it to that host's labels and taints");
+        }
+    }
+
+    /** Kubernetes and its components reserve these domains, but users choose the roles of nodes. */
+    private static boolean isCustom(String key) {
+        return key.startsWith("node-role.kubernetes.io/")
+                ? !key.equals(CONTROL_PLANE)
+                : !key.matches("(.*\\.)?(kubernetes|k8s)\\.io/.*");
     }
 
     private boolean belongs(HostConfig host, Node node) {

@@ -24,6 +24,7 @@ done < <(settings_files)
 for path in /etc/kubernetes/kubelet.conf.d/*.conf; do
   if [[ -s $path && $path != *kubeone* ]]; then emit "kubelet-drop-in/${path##*/}" "$(<"$path")"; fi
 done
+emit kubelet-extra "$(sed -nE 's/^ *KUBELET_EXTRA_ARGS=//p' /etc/default/kubelet /etc/sysconfig/kubelet 2>/dev/null || true)"
 own=$(containerd_settings) || fail "containerd config dump failed" "check /etc/containerd/config.toml"
 emit containerd "$own"
 emit node "$(node_name)"
@@ -34,6 +35,7 @@ if [[ -s $KUBEONE_STATE/cluster && ! -e $KUBEONE_STATE/inherited ]]; then emit o
 ask ClusterConfiguration -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
 ask KubeletConfiguration -n kube-system get configmap kubelet-config -o 'jsonpath={.data.kubelet}'
 ask KubeProxyConfiguration -n kube-system get configmap kube-proxy --ignore-not-found -o 'jsonpath={.data.config\.conf}'
+ask kubeProxy -n kube-system get daemonset kube-proxy --ignore-not-found -o name
 ask coreDnsReplicas -n kube-system get deployment coredns --ignore-not-found -o 'jsonpath={.spec.replicas}'
 
 # One line of YAML for each node.

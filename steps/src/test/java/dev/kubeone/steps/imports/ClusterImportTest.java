@@ -9,6 +9,7 @@ import dev.kubeone.steps.Example;
 import dev.kubeone.steps.render.Yaml;
 import dev.kubeone.steps.settings.SettingsReport;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class ClusterImportTest {
     private static final String NODES = """
             - [cp-1, {"node-role.kubernetes.io/control-plane":""}, [{"type":"InternalIP","address":"192.0.2.11"}], [], ""]
-            - [big, {}, [{"type":"InternalIP","address":"192.0.2.31"}], [], ""]
+            - [big, {"disk":"ssd","kubernetes.io/os":"linux"}, [{"type":"InternalIP","address":"192.0.2.31"}],
+               [[{"key":"only","value":"db","effect":"NoSchedule"},{"key":"node.kubernetes.io/unschedulable","effect":"NoSchedule"}]], ""]
             - [down, {}, [{"type":"InternalIP","address":"192.0.2.32"}], [], ""]
             - [machine, {}, [{"type":"InternalIP","address":"192.0.2.33"}], [], "kube-system/pool-1"]
             """;
@@ -32,6 +34,8 @@ class ClusterImportTest {
                     - --feature-gates=A=true,B=false
                     - --service-node-port-range=20000-22767
                     - --authorization-config=/auth/config.yaml
+                    - --oidc-ca-file=/etc/ssl/certs/login.pem
+                    - --kubelet-certificate-authority=/etc/ssl/certs/ca-certificates.crt
                     - --encryption-provider-config=/keys/config.yaml
                   env: [{name: VAULT_TOKEN, value: planted}]
                   volumeMounts: [{name: auth, mountPath: /auth}, {name: keys, mountPath: /keys}]
@@ -42,6 +46,8 @@ class ClusterImportTest {
     private static final Map<String, String> FILES = Map.of(
             "/srv/auth/config.yaml", "kind: AuthorizationConfiguration\nkubeConfigFile: /auth/webhook.conf\n",
             "/srv/auth/webhook.conf", "kind: Config\nusers: [{user: {token: planted}}]\n",
+            "/etc/ssl/certs/login.pem", "-----BEGIN CERTIFICATE-----\n",
+            "/etc/ssl/certs/ca-certificates.crt", "-----BEGIN CERTIFICATE-----\n",
             "/srv/keys/config.yaml", "kind: EncryptionConfiguration\n");
 
     private final Imported imported = ClusterImport.of(
@@ -51,13 +57,16 @@ class ClusterImportTest {
                     Map.of(
                             "kube-apiserver", API_SERVER,
                             "nodes", NODES,
+                            "node", "cp-1",
+                            "kubelet-extra", "\"--pod-max-pids 500 --node-ip=192.0.2.11 --provider-id=planted\"",
+                            "KubeProxyConfiguration", "mode: ipvs",
                             "ClusterConfiguration",
                                     "{controlPlaneEndpoint: 'api.example.com:8443', etcd: {local: {peerCertSANs: [a]}}}",
-                            "KubeletConfiguration", "{serializeImagePulls: false, maxPods: 110}",
+                            "KubeletConfiguration", "{serializeImagePulls: false, maxPods: 110, podPidsLimit: 500}",
                             "configz/cp-1",
-                                    "kubeletconfig: {serializeImagePulls: false, maxPods: 110, providerID: a, oomScoreAdj: -999}",
+                                    "kubeletconfig: {serializeImagePulls: false, maxPods: 110, podPidsLimit: 500, providerID: a, oomScoreAdj: -999}",
                             "configz/big",
-                                    "kubeletconfig: {serializeImagePulls: false, maxPods: 250, providerID: b, oomScoreAdj: -999}")),
+                                    "kubeletconfig: {serializeImagePulls: false, maxPods: 250, podPidsLimit: 500, providerID: b, oomScoreAdj: -999}")),
             paths -> report(paths.stream()
                     .filter(FILES::containsKey)
                     .flatMap(path ->
@@ -106,8 +115,35 @@ class ClusterImportTest {
     }
 
     @Test
+    void aKubeletFlagOfAllNodesBecomesAField() {
+        var report = report(Map.of(
+                "nodes", NODES,
+                "kubelet-extra", "--max-pods=250",
+                "configz/cp-1", "kubeletconfig: {maxPods: 250}",
+                "configz/big", "kubeletconfig: {maxPods: 250}"));
+
+        assertThat(new ImportedKubelets(report, List.of("cp-1", "big"), new Additions()).common())
+                .map(setting -> setting.name() + "=" + setting.value())
+                .containsExactly("maxPods=250");
+    }
+
+    @Test
+    void kubeProxyIsNotInstalledIfOnlyItsConfigMapRemains() {
+        assertThat(additions())
+                .containsEntry("clusterNetwork.kubeProxy.skipInstallation", "true")
+                .doesNotContainKey("clusterNetwork.kubeProxy.ipvs");
+    }
+
+    @Test
+    void listsOnlyTheLabelsAndTaintsThatKubernetesDoesNotSet() {
+        assertThat(imported.notes()).anyMatch(note -> note.contains(": label disk=ssd, taint only=db:NoSchedule; "));
+    }
+
+    @Test
     void followsTheFilesThatFlagsNameAndTreatsUnknownOnesAsSecrets() {
-        assertThat(imported.files()).containsOnlyKeys("files/srv/auth/config.yaml", "files/srv/auth/webhook.conf");
+        assertThat(imported.files())
+                .containsOnlyKeys(
+                        "files/etc/ssl/certs/login.pem", "files/srv/auth/config.yaml", "files/srv/auth/webhook.conf");
         assertThat(additions().get("files"))
                 .contains("source:files/srv/auth/config.yaml", "secret:beside:files/srv/auth/webhook.conf");
     }
@@ -119,6 +155,8 @@ class ClusterImportTest {
                 .containsExactlyInAnyOrder(
                         "kubeadm: etcd.local.peerCertSANs",
                         "the kubelet on down",
+                        "the kubelet flag --provider-id in KUBELET_EXTRA_ARGS on cp-1",
+                        "metadata of the node big",
                         "kube-apiserver: --bind-address=192.0.2.11",
                         "kube-apiserver: the variable VAULT_TOKEN",
                         "kube-apiserver: the container kms");

@@ -26,7 +26,7 @@ final class HostPolicyFields {
                     "containerRuntimes",
                     new Choice(List.of("keep", "replace")),
                     "Action if the containerd package conflicts with Docker, podman or the distribution's "
-                            + "containerd: reject the host, or remove the conflicting packages.")
+                            + "containerd, or if a node runs a containerd or runc that is not from a package: reject the host, or replace that runtime.")
             .or("keep");
     static final Shape<HostPolicy> SHAPE = Kinds.shape(
             "host policy",

@@ -40,14 +40,7 @@ fi
 for unit in "${UNITS_OFF[@]}"; do
   unit_off "$unit"
 done
-for path in ${POD_NETWORKS:-} ${HIDING:-}; do
-  if [[ -e $path || -L $path ]]; then
-    install -d -m 700 "$KUBEONE_STATE/aside${path%/*}"
-    remember file "$path"
-    mv -f "$path" "$KUBEONE_STATE/aside$path"
-    changed "$path moved aside"
-  fi
-done
+for path in ${POD_NETWORKS:-} ${HIDING:-}; do move_aside "$path"; done
 
 # Also disable the services that set up swap at boot.
 while read -r unit; do unit_off "$unit"; done < <(swap_services)

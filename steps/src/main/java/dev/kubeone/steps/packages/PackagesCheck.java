@@ -7,6 +7,7 @@ import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.BareHostGuard;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
@@ -26,6 +27,8 @@ public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
      * @param sources pre-existing entries for the repositories that kubeone needs
      * @param conflicts packages that installing containerd removes, and the paths of a running containerd from an archive
      * @param shadowing binaries and units that take precedence over the packaged ones
+     * @param unpackagedRuntime on a node, the files of a containerd or runc that is used instead of a package
+     * @param unpackagedKubernetes the same for the kubelet and kubeadm
      */
     public record Facts(
             List<Source> sources,
@@ -33,7 +36,9 @@ public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
             List<String> conflicts,
             List<String> shadowing,
             List<Pin> pins,
-            Optional<String> unmetDependency) {}
+            Optional<String> unmetDependency,
+            List<String> unpackagedRuntime,
+            List<String> unpackagedKubernetes) {}
 
     /** @param entry "URL suite" */
     public record Source(String file, String entry) {}
@@ -47,7 +52,7 @@ public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
                 Scope.INSTALL,
                 HostGuard.of("SourcesReachable", this::unreachable),
                 HostGuard.of("PackageSourcesReadable", this::unreadable),
-                HostGuard.of("OtherContainerRuntimes", this::conflicts));
+                packagedKubernetes());
         guard(
                 Scope.JOIN,
                 new BareHostGuard("PackagesPinned", this::pins),
@@ -93,13 +98,19 @@ public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
                         "fix or remove that entry, then verify with apt-get update on the host"));
     }
 
-    private Optional<Problem> conflicts(ClusterView view, HostView host) {
-        return of(host).conflicts().isEmpty() || replaces(view.manifest())
-                ? Optional.empty()
-                : Problem.of(
-                        "installing the containerd package would remove " + String.join(", ", of(host).conflicts())
-                                + " and stop the containers running there",
-                        "remove them from the host, or set hostPolicy.containerRuntimes: replace in the manifest");
+    /** For a run that may install Kubernetes packages, which such binaries would hide. */
+    public Guard packagedKubernetes() {
+        return HostGuard.of("UnpackagedKubernetes", (view, host) -> {
+            var paths = of(host).unpackagedKubernetes();
+            return paths.isEmpty()
+                            || !host.supported()
+                            || host.method(view.manifest().packageSources()) != PackageSources.Method.packages
+                    ? Optional.empty()
+                    : Problem.of(
+                            "the node uses " + String.join(", ", paths) + " instead of the packaged binaries",
+                            "on the host, install the packages kubelet and kubeadm at the node's version, remove those files"
+                                    + " and any unit that names them, and restart the kubelet");
+        });
     }
 
     private Stream<Problem> pins(ClusterView view, HostView host) {
@@ -137,7 +148,8 @@ public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
         return lines.build();
     }
 
-    private static boolean replaces(KubeOneCluster manifest) {
+    /** Whether the manifest allows a run to replace another container runtime. */
+    public static boolean replaces(KubeOneCluster manifest) {
         return manifest.hostPolicy().containerRuntimes() == HostPolicy.ContainerRuntimes.replace;
     }
 }

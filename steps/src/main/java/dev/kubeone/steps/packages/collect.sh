@@ -54,6 +54,36 @@ shadowing() {
   done
 }
 
+is_binary() {
+  local magic
+  [[ -f $1 ]] && read -rN 4 magic <"$1" && [[ $magic == $'\x7fELF' ]]
+}
+
+# unpackaged: the binaries that a node runs instead of the packaged ones, and the files that belong to them. A script that wraps a
+# packaged binary does not count.
+unpackaged() {
+  local unit process path
+  while read -r unit process; do
+    if [[ ! -e /proc/$process/exe || /proc/$process/exe -ef /usr/bin/$unit ]]; then continue; fi
+    path=$(readlink "/proc/$process/exe") || continue # it has just exited
+    path=${path% (deleted)}
+    if [[ $path == /usr/bin/* ]]; then continue; fi
+    if [[ $unit == kubelet ]]; then
+      fact unpackagedKubernetes "$path"
+      continue
+    fi
+    fact unpackagedRuntime "$path"
+    for path in "${path%/*}"/{containerd-shim-runc-v2,ctr} {/etc,/usr/local/lib}/systemd/system/containerd.service; do
+      if [[ -f $path ]]; then fact unpackagedRuntime "$path"; fi
+    done
+  done < <(systemctl show -p Id -p MainPID containerd kubelet |
+    awk -F '[=.]' '{value[$1] = $2} $1 != "" && ++n % 2 == 0 {print value["Id"], value["MainPID"]}')
+  for path in /usr/local/{sbin,bin}/{runc,kubeadm}; do
+    if ! is_binary "$path" || [[ $path -ef /usr/bin/${path##*/} || $path -ef /usr/sbin/${path##*/} ]]; then continue; fi
+    if [[ $path == */runc ]]; then fact unpackagedRuntime "$path"; else fact unpackagedKubernetes "$path"; fi
+  done
+}
+
 if ! kubelet_is "$WANTED" && has curl; then ask_sources & fi
 if declare -F held_packages >/dev/null; then
   held=$(held_packages)
@@ -61,6 +91,6 @@ if declare -F held_packages >/dev/null; then
 fi
 if declare -F package_facts >/dev/null; then
   package_facts
-  if ! is_node; then shadowing; fi
+  if is_node; then unpackaged; else shadowing; fi
 fi
 wait

@@ -69,6 +69,8 @@ public final class ContainerdVersion {
         return packaged
                         && host.cluster().kubeletConf()
                         && PACKAGES.of(host).conflicts().isEmpty()
+                        && PACKAGES.of(host).unpackagedRuntime().stream()
+                                .noneMatch(path -> path.endsWith("/containerd"))
                 ? line(host.software().containerd())
                 : Optional.empty();
     }

@@ -1,9 +1,12 @@
 package dev.kubeone.steps.runtime;
 
+import static dev.kubeone.steps.packages.PackagesCheck.PACKAGES;
+
 import dev.kubeone.catalog.os.PackageManager;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.packages.PackagesCheck;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
@@ -24,6 +27,7 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
      * @param registries the registry names
      * @param registry the configuration of each registry, in the same order
      * @param registryAuth references to their credentials
+     * @param unpackaged the files to move aside, if the node runs another containerd or runc
      */
     public record Inputs(
             String family,
@@ -31,7 +35,8 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
             String containerdConfig,
             List<String> registries,
             InputFamily registry,
-            InputFamily registryAuth) {}
+            InputFamily registryAuth,
+            Optional<List<String>> unpackaged) {}
 
     @Override
     public String title() {
@@ -42,7 +47,12 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var version = ContainerdVersion.wanted(view, host);
         var config = new ContainerdConfig(view.manifest(), version);
-        var differences = differences(host, version, config);
+        var differences = new ArrayList<>(differences(host, version, config));
+        var unpackaged = unpackaged(view, host);
+        unpackaged.forEach(path -> differences.add(Difference.because(path + " is moved aside until a reset")));
+        if (host.member()) {
+            PACKAGES.of(host).conflicts().forEach(name -> differences.add(Difference.unwanted("package " + name)));
+        }
         return differences.isEmpty()
                 ? Optional.empty()
                 : Need.of(this, host, differences)
@@ -53,9 +63,21 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
                                 List.copyOf(config.registries().keySet()),
                                 InputFamily.numbered(
                                         List.copyOf(config.registries().values())),
-                                new InputFamily(RegistryCredentials.references(config.credentials()))))
+                                new InputFamily(RegistryCredentials.references(config.credentials())),
+                                Optional.of(unpackaged).filter(paths -> !paths.isEmpty())))
                         .mayInterrupt(host.facts().cluster().kubeletConf())
                         .planned();
+    }
+
+    @Override
+    public Optional<String> drainReason(ClusterView view, HostView host) {
+        return PACKAGES.of(host).conflicts().isEmpty() && unpackaged(view, host).isEmpty()
+                ? Optional.empty()
+                : Optional.of("its container runtime will be replaced");
+    }
+
+    private static List<String> unpackaged(ClusterView view, HostView host) {
+        return PackagesCheck.replaces(view.manifest()) ? PACKAGES.of(host).unpackagedRuntime() : List.of();
     }
 
     @Override

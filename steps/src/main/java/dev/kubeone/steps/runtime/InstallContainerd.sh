@@ -3,6 +3,7 @@
 # Inputs:  CONTAINERD_CONFIG   content of config.toml; empty to leave it unchanged; may contain @@SECRET@@ placeholders
 #          REGISTRIES          hosts of the configured registries, separated by spaces; "_default" for all others
 #          REGISTRY_<n>        content of hosts.toml for the n-th registry; may contain @@SECRET@@ placeholders
+#          UNPACKAGED          optional: files of another containerd or runc to move aside, separated by spaces
 # Effect:  writes files under /etc/containerd and backs up user-managed ones for a reset. containerd is running, and is
 #          restarted if config.toml or its binary changed.
 
@@ -38,6 +39,16 @@ for folder in /etc/containerd/certs.d/*/; do
     changed "registry $name no longer configured"
   fi
 done
+
+# The package is installed by now. An interrupted run can leave the old containerd running from where it was moved.
+if [[ -n ${UNPACKAGED:-} ]]; then
+  touch "$restart"
+  for path in $UNPACKAGED; do
+    if [[ $path != "$KUBEONE_STATE"/* ]]; then move_aside "$path"; fi
+  done
+  systemctl daemon-reload
+  systemctl reenable --quiet containerd
+fi
 
 if [[ -e $restart ]] || containerd_replaced; then
   unit_does restart containerd

@@ -29,6 +29,7 @@ public final class RuntimeCheck extends HostCheck<RuntimeCheck.Facts> {
     private RuntimeCheck() {
         super("runtime", "containerd", Facts.class, 45);
         guard(Scope.CONFIGURE, new ContainerdSettings());
+        guard(Scope.INSTALL, new OtherContainerRuntimes());
     }
 
     @Override

@@ -102,9 +102,10 @@ public final class Drift {
                         needed,
                         host.name(),
                         placed.step().title());
-                interrupts |= fix.filter(step -> step.mayInterrupt() && !outline.does(step))
-                        .isPresent();
-                fix.ifPresent(
+                // An upgrade may have planned the step already, within its own drain.
+                var pending = fix.filter(step -> !outline.does(step));
+                interrupts |= pending.filter(PlannedStep::mayInterrupt).isPresent();
+                pending.ifPresent(
                         step -> Drained.around(view, host, placed.step(), step).forEach(oneByOne::planned));
             }
         }

@@ -15,17 +15,19 @@ import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Sequence;
 import dev.kubeone.steps.operation.apply.ApplySequence;
+import dev.kubeone.steps.packages.PackagesCheck;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.runtime.OtherContainerRuntimes;
 import dev.kubeone.steps.versions.ControlPlaneAtVersion;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Repairs the requested kinds of drift and reports the others. Unreachable hosts are findings, not blockers. */
 public final class ReconcileOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
-        var guards = Guards.toConfigure(
+        var guards = new ArrayList<>(Guards.toConfigure(
                 new ClusterExists(),
                 EtcdCheck.ETCD.alarm(),
                 new ForeignCordons(false),
@@ -36,10 +38,17 @@ public final class ReconcileOperation implements Operation {
                         view.fixes(DriftKind.files) || view.fixes(DriftKind.containerd)
                                 ? LostSettings.Extent.DIFFERING
                                 : LostSettings.Extent.NOTHING),
-                new NewerComponents(view.fixes(DriftKind.addons) || view.fixes(DriftKind.containerd)));
-        return onlyReports(view)
-                ? guards
-                : Stream.concat(guards.stream(), Stream.of(new EtcdVoters())).toList();
+                new NewerComponents(view.fixes(DriftKind.addons) || view.fixes(DriftKind.containerd))));
+        if (view.fixes(DriftKind.containerd)) {
+            guards.add(new OtherContainerRuntimes());
+        }
+        if (view.fixes(DriftKind.packages)) {
+            guards.add(PackagesCheck.PACKAGES.packagedKubernetes());
+        }
+        if (!onlyReports(view)) {
+            guards.add(new EtcdVoters());
+        }
+        return guards;
     }
 
     @Override

@@ -54,7 +54,7 @@ final class TextsTest {
     void aLongWaitShowsItsDeadline() {
         var waiting = Samples.waiting(Samples.running(), "the maintenance window", NOW - 60_000, NOW + 7_200_000);
         assertThat(StatusText.waiting(waiting, NOW))
-                .contains("the maintenance window for 1 m 00 s, at most 2 h 00 m more, until "
+                .contains("the maintenance window (1 m 00 s), at most 2 h 00 m more, until "
                         + UtcTime.text(NOW + 7_200_000));
     }
 

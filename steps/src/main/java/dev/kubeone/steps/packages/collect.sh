@@ -67,7 +67,8 @@ unpackaged() {
     if [[ ! -e /proc/$process/exe || /proc/$process/exe -ef /usr/bin/$unit ]]; then continue; fi
     path=$(readlink "/proc/$process/exe") || continue # it has just exited
     path=${path% (deleted)}
-    if [[ $path == /usr/bin/* ]]; then continue; fi
+    # While a service starts, its main process is still systemd.
+    if [[ $path == /usr/bin/* || ${path##*/} != "$unit"* ]]; then continue; fi
     if [[ $unit == kubelet ]]; then
       fact unpackagedKubernetes "$path"
       continue

@@ -1,14 +1,48 @@
 package dev.kubeone.steps.runtime;
 
+import static dev.kubeone.steps.packages.PackagesCheck.PACKAGES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.check.ScratchHost;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UnpackagedContainerdTest {
     private static final String UNIT = "/etc/systemd/system/containerd.service";
+
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @CsvSource({"containerd, /opt/containerd /etc/systemd/system/containerd.service", "systemd, ''"})
+    void onlyAProcessThatIsContainerdCounts(String name, String found, @TempDir Path root) throws IOException {
+        var host = new ScratchHost(root)
+                .node()
+                .command("dpkg-query", "true")
+                .command("apt-get", "true")
+                .command("curl", "true")
+                .file(UNIT, "theirs")
+                .file("/opt/other", "");
+        var binary = Files.copy(Path.of("/bin/bash"), root.resolve("opt/" + name), StandardCopyOption.COPY_ATTRIBUTES);
+        var process = new ProcessBuilder(binary.toString()).start();
+        try {
+            host.command(
+                    "systemctl",
+                    "printf '%s\\n' MainPID=" + process.pid()
+                            + " Id=containerd.service '' MainPID=0 Id=kubelet.service");
+
+            assertThat(String.join(" ", host.observe(PACKAGES).unpackagedRuntime()))
+                    .isEqualTo(found);
+        } finally {
+            process.destroy();
+        }
+    }
 
     /** The Flatcar variant of the script installs no package. */
     @Test

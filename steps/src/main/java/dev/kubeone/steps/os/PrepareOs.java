@@ -79,7 +79,8 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass(), variant).with("network/pod-range.sh", "os/swap.sh", "firewall/firewall.sh");
+        return Script.of(getClass(), variant)
+                .with("network/pod-range.sh", "os/swap.sh", "firewall/firewall.sh", "scripts/aside.sh");
     }
 
     @Override

@@ -82,7 +82,7 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass(), variant).with("runtime/version.sh");
+        return Script.of(getClass(), variant).with("runtime/version.sh", "scripts/aside.sh");
     }
 
     @Override

@@ -122,17 +122,6 @@ remember() {
   if ! grep -qsxF -- "$1 $2" "$KUBEONE_STATE/put-back"; then echo "$1 $2" >>"$KUBEONE_STATE/put-back" || exit 1; fi
 }
 
-# move_aside <path>: moves a pre-existing file to where a reset restores it from
-move_aside() {
-  if [[ ! -e $1 && ! -L $1 ]]; then return 0; fi
-  install -d -m 700 "$KUBEONE_STATE/aside${1%/*}" || exit 1
-  remember file "$1"
-  # Otherwise the file would count as missing, and be restored.
-  rm -f "$KUBEONE_STATE/record/files$1" || exit 1
-  mv -f "$1" "$KUBEONE_STATE/aside$1" || exit 1
-  changed "$1 moved aside"
-}
-
 # remembered <what>: prints the recorded values, one per line
 remembered() { sed -n "s/^$1 //p" "$KUBEONE_STATE/put-back" 2>/dev/null || true; }
 

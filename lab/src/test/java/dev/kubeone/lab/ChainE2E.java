@@ -11,10 +11,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The cluster of every change: an install and an upgrade with faults, drift, a reinstalled control plane and a restore. */
 @OnLabHosts.HighlyAvailable
 @Chained
+@Isolated("with other tests on two cores, its install takes too long")
 class ChainE2E {
     private static final String NAME = "chain";
     private static final String FROM = "1.33.4";

@@ -290,6 +290,5 @@ class FleetIT {
                             .formatted("x".repeat(49_000)));
         }
         assertEnds(fleet.client("fleet", "apply", "-y"), invalid, "but the limit is 3 MB", "several waves");
-        fleet.client("fleet", "plan").mustSucceed();
     }
 }

@@ -1,15 +1,13 @@
 #!/usr/bin/env python3
 """Puts an image that "docker save" wrote into a registry, its layers compressed with zstd: hosts of the lab share two cores,
-and unpack those in a quarter of the time that gzip takes.
+and unpack those in a quarter of the time that gzip takes. containerd 1 reads such layers only with the media types of OCI.
 
 Usage:  push-image.py ARCHIVE REGISTRY REPOSITORY:TAG…
-        LAB_COMPRESSION=gzip is for containerd 1, which does not know these zstd layers.
 """
 
 import gzip
 import hashlib
 import json
-import os
 import subprocess
 import sys
 import tarfile
@@ -37,7 +35,7 @@ def push_blob(registry, repository, content):
 
 
 def described(kind, digest, content):
-    return {"mediaType": f"application/vnd.docker.{kind}", "digest": digest, "size": len(content)}
+    return {"mediaType": f"application/vnd.oci.image.{kind}", "digest": digest, "size": len(content)}
 
 
 def unpacked(layer: bytes) -> bytes:
@@ -47,21 +45,20 @@ def unpacked(layer: bytes) -> bytes:
 
 def main():
     archive, registry, *references = sys.argv[1:]
-    compression = os.environ.get("LAB_COMPRESSION", "zstd")
     with tarfile.open(archive) as tar:
         saved = json.load(tar.extractfile("manifest.json"))[0]
         config = tar.extractfile(saved["Config"]).read()
         layers = [
-            subprocess.run([compression, "-q", "-c"], input=unpacked(tar.extractfile(layer).read()), stdout=subprocess.PIPE, check=True).stdout
+            subprocess.run(["zstd", "-q", "-c"], input=unpacked(tar.extractfile(layer).read()), stdout=subprocess.PIPE, check=True).stdout
             for layer in saved["Layers"]
         ]
     for reference in references:
         repository, tag = reference.rsplit(":", 1)
         manifest = {
             "schemaVersion": 2,
-            "mediaType": "application/vnd.docker.distribution.manifest.v2+json",
-            "config": described("container.image.v1+json", push_blob(registry, repository, config), config),
-            "layers": [described(f"image.rootfs.diff.tar.{compression}", push_blob(registry, repository, layer), layer) for layer in layers],
+            "mediaType": "application/vnd.oci.image.manifest.v1+json",
+            "config": described("config.v1+json", push_blob(registry, repository, config), config),
+            "layers": [described("layer.v1.tar+zstd", push_blob(registry, repository, layer), layer) for layer in layers],
         }
         body = json.dumps(manifest).encode()
         request("PUT", f"{registry}/v2/{repository}/manifests/{tag}", body, manifest["mediaType"])

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.NIGHTLY)
 class MirrorImagesE2E {
     private static final String REGISTRY = "127.0.0.1:" + System.getenv().getOrDefault("LAB_REGISTRY_PORT", "5000");
-    private static final String MANIFEST = "application/vnd.docker.distribution.manifest.v2+json";
-    private static final String INDEX = "application/vnd.docker.distribution.manifest.list.v2+json";
+    private static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
+    private static final String INDEX = "application/vnd.oci.image.index.v1+json";
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     @TempDir

@@ -46,7 +46,7 @@ final class TokenRegistry implements AutoCloseable {
     /** @param gateway this machine's address in the lab's network */
     TokenRegistry(Path directory, String gateway) throws IOException {
         Program.run(
-                        Map.of("LAB_COMPRESSION", "gzip"),
+                        Map.of(),
                         Checkout.ROOT.resolve("lab/lib/push-image.py").toString(),
                         CACHE.resolve("images/pause_3.10.tar").toString(),
                         "http://127.0.0.1:" + System.getenv().getOrDefault("LAB_REGISTRY_PORT", "5000"),

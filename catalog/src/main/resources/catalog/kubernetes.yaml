@@ -50,3 +50,24 @@ releases:
     kubeadmApi: kubeadm.k8s.io/v1beta4
     imageTags:
       - {firstPatch: 2, lastPatch: 2, pause: 3.10.2, etcd: 3.7.0-0, coreDns: v1.14.6}
+
+# Releases that an existing cluster may run until it is upgraded. "newest" is the version through which upgrades pass.
+upgradeOnly:
+  - minor: "1.30"
+    newest: 1.30.3
+    supportedUntil: 2025-06-28
+    kubeadmApi: kubeadm.k8s.io/v1beta3
+    imageTags:
+      - {firstPatch: 3, lastPatch: 3, pause: "3.9", etcd: 3.5.12-0, coreDns: v1.11.1}
+  - minor: "1.31"
+    newest: 1.31.4
+    supportedUntil: 2025-10-28
+    kubeadmApi: kubeadm.k8s.io/v1beta4
+    imageTags:
+      - {firstPatch: 4, lastPatch: 4, pause: "3.10", etcd: 3.5.15-0, coreDns: v1.11.3}
+  - minor: "1.32"
+    newest: 1.32.3
+    supportedUntil: 2026-02-28
+    kubeadmApi: kubeadm.k8s.io/v1beta4
+    imageTags:
+      - {firstPatch: 3, lastPatch: 3, pause: "3.10", etcd: 3.5.16-0, coreDns: v1.11.3}

@@ -5,6 +5,7 @@
 #          OS_ID                   of the host
 #          KUBERNETES_LIST, CONTAINERD_LIST   contents of the source lists; "" if the host already has the source
 #          PRESENT_LISTS           files that contain pre-existing sources, separated by spaces
+#          RETIRED_LISTS           optional: pre-existing files to move aside, one per line
 # Effect:  managed keyrings and source lists, unless the host has the sources; package lists refreshed if anything changed
 
 # list <name> <content> <signing key URL>: writes a managed source list and fetches its key whenever the list changes. apt
@@ -27,6 +28,7 @@ list() {
 if [[ -z $KUBERNETES_LIST ]]; then remove_file /etc/apt/sources.list.d/kubeone-kubernetes.list || true; fi
 if [[ -z $CONTAINERD_LIST ]]; then remove_file /etc/apt/sources.list.d/kubeone-containerd.list || true; fi
 supersede /etc/apt/sources.list.d/{kubernetes,docker}.list /etc/apt/keyrings/{kubernetes-apt-keyring,docker}.gpg
+while IFS= read -r retired; do move_aside "$retired"; done <<<"${RETIRED_LISTS:-}"
 # Plans of older versions have no InstallPrograms step, and ca-certificates is only recommended by curl.
 if ! hash curl gpg update-ca-certificates 2>/dev/null; then
   install_packages curl gnupg ca-certificates

@@ -6,24 +6,29 @@
 # Effect:  none
 
 if [[ -n $PACKAGES ]]; then
-  apt=$(mktemp -d)
-  trap 'rm -rf "$apt"' EXIT
+  package_lists=$(mktemp -d)
+  trap 'rm -rf "$package_lists"' EXIT
   # apt reads the key as another user.
-  chmod 755 "$apt"
-  mkdir -p "$apt/lists/partial"
+  chmod 755 "$package_lists"
+  mkdir -p "$package_lists/lists/partial"
   curl -fsSL --retry 3 --retry-connrefused --max-time 60 -o /dev/null "$KUBERNETES_REPOSITORY/Release.key" ||
     fail "the repository $KUBERNETES_REPOSITORY was not found" "check the version and packageSources in the manifest"
-  signing_key "$KUBERNETES_REPOSITORY/Release.key" >"$apt/key.asc"
-  chmod 644 "$apt/key.asc"
-  echo "deb [signed-by=$apt/key.asc] $KUBERNETES_REPOSITORY/ /" >"$apt/sources.list"
-  apart=(-o "Dir::Etc::sourcelist=$apt/sources.list" -o Dir::Etc::sourceparts=- -o "Dir::State::lists=$apt/lists"
+  signing_key "$KUBERNETES_REPOSITORY/Release.key" >"$package_lists/key.asc"
+  chmod 644 "$package_lists/key.asc"
+  echo "deb [signed-by=$package_lists/key.asc] $KUBERNETES_REPOSITORY/ /" >"$package_lists/sources.list"
+  apart=(-o "Dir::Etc::sourcelist=$package_lists/sources.list" -o Dir::Etc::sourceparts=- -o "Dir::State::lists=$package_lists/lists"
     -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache=)
   apt-get -qq "${apart[@]}" -o Acquire::Retries=3 update ||
     fail "the repository $KUBERNETES_REPOSITORY cannot be read" "check that the host can reach it, or set packageSources in the manifest"
   for package in $PACKAGES; do
-    apt-cache "${apart[@]}" madison "$package" >"$apt/found"
-    grep -qF " $KUBERNETES_VERSION-" "$apt/found" ||
+    apt-cache "${apart[@]}" madison "$package" >"$package_lists/found"
+    grep -qF " $KUBERNETES_VERSION-" "$package_lists/found" ||
       fail "$package $KUBERNETES_VERSION is not in $KUBERNETES_REPOSITORY" "specify another version in versions.kubernetes or upgrade.through"
   done
   echo "kubeone: packages for $KUBERNETES_VERSION are available"
 fi
+
+found_binary() {
+  (cd "$package_lists" && apt-get -qq "${apart[@]}" -o Acquire::Retries=3 download "$1=$KUBERNETES_VERSION-*" >&2) &&
+    dpkg-deb --fsys-tarfile "$package_lists/$1"_*.deb | tar -xOf - "./usr/bin/$1"
+}

@@ -22,3 +22,5 @@ fetched_kubelet() {
     return
   done
 }
+
+offers_containerd() (require_packages "containerd.io=$1.*")

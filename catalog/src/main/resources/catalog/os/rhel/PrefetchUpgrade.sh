@@ -18,3 +18,5 @@ fetched_kubelet() {
   package=$(find /var/cache/dnf /var/cache/libdnf5 -name "kubelet-$KUBERNETES_VERSION-*.rpm" -print -quit 2>/dev/null || true)
   rpm2cpio "$package" | cpio --extract --to-stdout --quiet ./usr/bin/kubelet >"$1"
 }
+
+offers_containerd() { dnf -q list --showduplicates --disableplugin=versionlock "containerd.io-$1.*"; }

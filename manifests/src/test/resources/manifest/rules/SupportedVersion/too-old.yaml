@@ -2,7 +2,7 @@ apiVersion: kubeone.k8c.io/v1beta2
 kind: KubeOneCluster
 name: demo
 versions:
-  kubernetes: 1.32.9
+  kubernetes: 1.29.9
 cloudProvider:
   none: {}
 clusterNetwork:

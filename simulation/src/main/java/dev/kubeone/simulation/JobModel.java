@@ -163,6 +163,13 @@ record JobModel(
                         environment -> List.of("kubeone: changed 8 files recorded"),
                         HostModel::recordFiles));
         BY_NAME.put(
+                "SaveControlPlane",
+                new JobModel(
+                        Duration.ofSeconds(1),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed saved in " + environment.get("DIRECTORY")),
+                        NOTHING));
+        BY_NAME.put(
                 "RecordOwnership",
                 new JobModel(
                         Duration.ofMillis(200),

@@ -13,12 +13,13 @@ public final class MirrorReleases {
 
     private MirrorReleases() {}
 
-    /** Returns the versions without a leading v. */
+    /** Returns the versions that can be installed, without a leading v. */
     public static List<String> versions() throws IOException {
         try (var directories = Files.list(DIRECTORY)) {
             return directories
                     .map(directory -> directory.getFileName().toString().substring(1))
                     .filter(version -> Files.isExecutable(binary(version, "kubeadm")))
+                    .filter(version -> version.compareTo("1.33") > 0)
                     .sorted()
                     .toList();
         }

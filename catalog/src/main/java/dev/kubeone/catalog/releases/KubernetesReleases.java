@@ -3,6 +3,7 @@ package dev.kubeone.catalog.releases;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The Kubernetes releases that can be installed.
@@ -12,13 +13,15 @@ import java.util.Optional;
  * @param etcdUpgradesFrom for each minor release of etcd, the oldest patch version from which upstream supports the next
  * @param kubeletClientBindingFrom see {@link #bindsKubeletClient}
  * @param releases oldest first
+ * @param upgradeOnly older releases, from and through which a cluster can be upgraded; oldest first
  */
 public record KubernetesReleases(
         Programs programs,
         MachineSupport machineSupport,
         List<String> etcdUpgradesFrom,
         List<String> kubeletClientBindingFrom,
-        List<KubernetesRelease> releases) {
+        List<KubernetesRelease> releases,
+        List<KubernetesRelease> upgradeOnly) {
     /** Where Kubernetes publishes its images. */
     public static final String REGISTRY = "registry.k8s.io";
 
@@ -26,6 +29,7 @@ public record KubernetesReleases(
         etcdUpgradesFrom = List.copyOf(etcdUpgradesFrom);
         kubeletClientBindingFrom = List.copyOf(kubeletClientBindingFrom);
         releases = List.copyOf(releases);
+        upgradeOnly = List.copyOf(upgradeOnly);
     }
 
     /** Returns the releases known to this build. */
@@ -36,14 +40,22 @@ public record KubernetesReleases(
     /** Returns the minor release of a stable version, such as 1.34 for {@code 1.34.4}. A leading v is optional. */
     public Optional<KubernetesRelease> of(String version) {
         String plain = version.startsWith("v") ? version.substring(1) : version;
-        return releases.stream()
-                .filter(release -> plain.startsWith(release.minor() + ".")
+        return all().filter(release -> plain.startsWith(release.minor() + ".")
                         && plain.substring(release.minor().length() + 1).matches("[0-9]{1,9}"))
                 .findFirst();
     }
 
     public boolean supports(String version) {
         return of(version).isPresent();
+    }
+
+    public boolean isUpgradeOnly(String version) {
+        return of(version).filter(upgradeOnly::contains).isPresent();
+    }
+
+    /** The releases that a manifest may name, oldest first. */
+    public Stream<KubernetesRelease> all() {
+        return Stream.concat(upgradeOnly.stream(), releases.stream());
     }
 
     /** The version of new clusters and of examples: the newest that every bundled component supports. */
@@ -73,8 +85,7 @@ public record KubernetesReleases(
 
     /** The newest known patch version of a minor release of Kubernetes 1, or empty if the release is not known. */
     public Optional<String> newest(int minor) {
-        return releases.stream()
-                .filter(release -> release.minor().equals("1." + minor))
+        return all().filter(release -> release.minor().equals("1." + minor))
                 .map(KubernetesRelease::newest)
                 .findFirst();
     }

@@ -104,7 +104,7 @@ class KubernetesReleasesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.3", "1.34", "1.34.", "1.340.1", "1.34.1-rc.1", "1.32.0", "1.34.99999999999", "", "v"})
+    @ValueSource(strings = {"1.3", "1.34", "1.34.", "1.340.1", "1.34.1-rc.1", "1.29.0", "1.34.99999999999", "", "v"})
     void nothingElseIsSupported(String version) {
         assertThat(releases.supports(version)).isFalse();
     }

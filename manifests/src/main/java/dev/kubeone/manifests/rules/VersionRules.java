@@ -1,5 +1,6 @@
 package dev.kubeone.manifests.rules;
 
+import dev.kubeone.catalog.releases.KubernetesRelease;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.schema.Findings;
 import dev.kubeone.model.manifest.DrainPolicy.Then;
@@ -12,6 +13,7 @@ import java.util.Set;
 /** Rules about the Kubernetes version and upgrades. */
 final class VersionRules {
     private static final KubernetesReleases RELEASES = KubernetesReleases.bundled();
+    private static final String OLDEST = RELEASES.upgradeOnly().get(0).minor();
     private static final String FLAG = "anonymous-auth";
     /** The values that Go parses as false. */
     private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "FALSE", "False");
@@ -20,7 +22,9 @@ final class VersionRules {
             new Rule(
                     "SupportedVersion",
                     "`versions.kubernetes` must be a stable version of a supported release ("
-                            + String.join(", ", KubernetesReleases.bundled().minors()) + ").",
+                            + String.join(", ", KubernetesReleases.bundled().minors())
+                            + "). An existing cluster may run "
+                            + OLDEST + " or later until it is upgraded.",
                     List.of("versions.kubernetes"),
                     VersionRules::supportedVersion),
             new Rule(
@@ -61,8 +65,8 @@ final class VersionRules {
 
     private static String hint(String version, List<String> supported) {
         String known = "Use a stable version of " + String.join(", ", supported);
-        return isOlder(KubernetesVersion.minor(version), supported.get(0))
-                ? known + ". If the cluster runs " + version + ", upgrade it to " + supported.get(0)
+        return isOlder(KubernetesVersion.minor(version), OLDEST)
+                ? known + ". If the cluster runs " + version + ", upgrade it to " + OLDEST
                         + " one minor release at a time with tools that support those releases, or install a new"
                         + " cluster and migrate the workloads"
                 : known;
@@ -90,7 +94,10 @@ final class VersionRules {
             var release = RELEASES.of(through.get(n));
             if (release.isEmpty()) {
                 findings.problem(
-                        path, "is not a stable version of a supported release", "Supported: " + RELEASES.minors());
+                        path,
+                        "is not a stable version of a supported release",
+                        "Supported: "
+                                + RELEASES.all().map(KubernetesRelease::minor).toList());
             } else if (!seen.add(release.get().minor())) {
                 findings.problem(
                         path, "is a second entry for " + release.get().minor(), "List only one version per release");

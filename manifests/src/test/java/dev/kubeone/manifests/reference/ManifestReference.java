@@ -38,7 +38,7 @@ public final class ManifestReference {
             [three control planes and a worker](../examples/kubeone-ha.yaml),
             [air-gapped cluster](../examples/kubeone-airgap.yaml).
 
-            Supported Kubernetes releases: {releases}.
+            Supported Kubernetes releases: {releases}. An existing cluster can [start from an older one](../guides/rescue.md).
 
             Conventions:
 

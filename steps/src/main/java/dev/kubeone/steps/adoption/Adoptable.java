@@ -36,7 +36,8 @@ final class Adoptable implements Guard {
             return List.of(blocker(
                     "",
                     "the cluster cannot be adopted while its API is unavailable: " + why,
-                    "check controlPlane.hosts, or repair the cluster with the tool that created it"));
+                    Ownership.renewal(view)
+                            .orElse("check controlPlane.hosts, or repair the cluster with the tool that created it")));
         }
         var ofHosts = view.hosts().stream()
                 .filter(host -> host.facts().cluster().any())
@@ -63,22 +64,14 @@ final class Adoptable implements Guard {
     }
 
     private static Stream<Problem> host(ClusterView view, HostView host) {
-        return membership(view, host)
+        return Ownership.otherCa(view, host)
+                .or(() -> membership(host))
                 .map(Stream::of)
                 .orElseGet(() -> Stream.concat(
                         node(view, host).stream(), host.controlPlane() ? controlPlane(view, host) : Stream.of()));
     }
 
-    private static Optional<Problem> membership(ClusterView view, HostView host) {
-        var ca = host.facts().cluster().caHash();
-        var other = view.firstControlPlane()
-                .filter(first -> !first.facts().cluster().caHash().equals(ca));
-        if (other.isPresent()) {
-            return Problem.of(
-                    "its /etc/kubernetes/pki/ca.crt differs from that of "
-                            + other.get().name() + ", so the hosts belong to different clusters",
-                    "list only the hosts of one cluster in the manifest");
-        }
+    private static Optional<Problem> membership(HostView host) {
         var node = host.node();
         if (node == null) {
             return Problem.of(

@@ -7,6 +7,7 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import java.util.List;
+import java.util.Optional;
 
 /** Determines whether the hosts run a cluster that has yet to be adopted, and blocks the run if so. */
 public final class Ownership implements Guard {
@@ -39,7 +40,31 @@ public final class Ownership implements Guard {
         return new Problem(
                 "the hosts run a cluster that " + (isKubeOnes(view) ? "KubeOne" : "another tool")
                         + " created and that is not adopted yet",
-                "adopt it, which restarts nothing: kubeone-client apply --adopt -m FILE");
+                renewal(view).orElse("adopt it, which restarts nothing: kubeone-client apply --adopt -m FILE"));
+    }
+
+    /** Returns the advice for a cluster whose API is unavailable and whose certificates have expired. */
+    static Optional<String> renewal(ClusterView view) {
+        var expired = view.controlPlanes().stream()
+                .map(HostView::facts)
+                .anyMatch(host -> host.components().certificatesHoldSeconds() <= 0
+                        || host.cluster().expired());
+        return expired && !view.facts().api().reachable()
+                ? Optional.of("renew its expired certificates first: kubeone-client certificates renew -m FILE")
+                : Optional.empty();
+    }
+
+    /** Before an adoption, only the CA shows that the hosts belong together. */
+    public static Optional<Problem> otherCa(ClusterView view, HostView host) {
+        var cluster = host.facts().cluster();
+        return view.firstControlPlane()
+                .filter(first -> cluster.any()
+                        && isForeign(view)
+                        && !first.facts().cluster().caHash().equals(cluster.caHash()))
+                .map(first -> new Problem(
+                        "its /etc/kubernetes/pki/ca.crt differs from that of " + first.name()
+                                + ", so the hosts belong to different clusters",
+                        "list only the hosts of one cluster in the manifest"));
     }
 
     /** Scripts know this blocker by the name of the guard for single hosts. */

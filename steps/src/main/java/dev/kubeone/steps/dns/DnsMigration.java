@@ -6,6 +6,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.step.ImageVersions;
 import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.versions.UpgradePath;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -49,16 +50,19 @@ public final class DnsMigration implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         var image = view.facts().api().safety().contents().dnsImage();
+        // The first version on the path has the oldest CoreDNS.
+        var version = UpgradePath.of(view).hops().get(0).version();
         var wanted = KubernetesReleases.bundled()
-                .of(view.version())
-                .filter(release -> release.knowsImageTagsOf(view.version()))
-                .map(release -> release.imageTagsOf(view.version()).coreDns());
+                .of(version)
+                .filter(release -> release.knowsImageTagsOf(version))
+                .map(release -> release.imageTagsOf(version).coreDns());
         return wanted
                 .filter(tag -> upgradesControlPlane(view) && ImageVersions.isNewer(image, "coredns:" + tag))
                 .map(tag -> blocker(
                         "",
                         "CoreDNS runs " + image + ", and kubeadm refuses to replace it with the older " + tag,
-                        "choose a Kubernetes version with a newer CoreDNS, or first run: kubectl -n kube-system set image deployment/coredns coredns="
+                        (version.equals(view.version()) ? "choose a Kubernetes version with a newer CoreDNS, or " : "")
+                                + "first run: kubectl -n kube-system set image deployment/coredns coredns="
                                 + image.replaceFirst(":[^:/]*(@.*)?$", ":" + tag)))
                 .stream()
                 .toList();

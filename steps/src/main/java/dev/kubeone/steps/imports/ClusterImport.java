@@ -25,6 +25,9 @@ import java.util.function.Function;
 
 /** Reads the cluster through the first control plane that responds. It changes nothing. */
 public final class ClusterImport {
+    /** The entry of a report for which the API was unavailable. */
+    static final String EXPIRED = "expired";
+
     private static final String WHAT = "read the cluster's settings";
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
@@ -41,11 +44,16 @@ public final class ClusterImport {
             try {
                 var session = hosts.session(HostAddresses.of(host));
                 var script = Script.file("imports/read-cluster.sh")
-                        .with("settings/report.sh", "pki/certificates.sh", "kubelet/static-pods.sh");
+                        .with(
+                                "settings/report.sh",
+                                "pki/certificates.sh",
+                                "kubelet/static-pods.sh",
+                                "controlplane/api-server.sh");
+                var report = report(session, script, Map.of());
                 return of(
                         request,
                         host,
-                        report(session, script, Map.of()),
+                        report.has(EXPIRED) ? report.with(stored(session).report()) : report,
                         paths -> report(
                                 session,
                                 Script.file("imports/read-files.sh"),
@@ -61,13 +69,31 @@ public final class ClusterImport {
 
     private static SettingsReport report(HostSession session, Script script, Map<String, String> environment) {
         var result = session.run(new Command("import", script.text(), environment, LIMIT));
+        requireSuccess(session, result);
+        return new SettingsReport(result.stdout().lines().toList());
+    }
+
+    private static StoredCluster stored(HostSession session) {
+        var script = Script.file("imports/read-database.sh")
+                .with("access/api-server-files.sh", "etcd/storage/copy-database.sh");
+        var command = new Command("import-database", script.text(), Map.of(), LIMIT);
+        return StoredCluster.read(sink -> requireSuccess(session, session.stream(command, sink)))
+                .orElseThrow(
+                        () -> new OperatorException(
+                                FailureKind.COMMAND_FAILED,
+                                WHAT,
+                                session.address().name(),
+                                "the certificates have expired, and the objects in etcd's database are encrypted or damaged",
+                                "write a manifest with the version, the API endpoint and the hosts, run kubeone-client certificates renew -m FILE, then import again"));
+    }
+
+    private static void requireSuccess(HostSession session, CommandResult result) {
         if (!result.succeeded()) {
             // Standard output has the contents of files, which must not become the failure's text.
             var failure = ScriptReport.failure(
                     WHAT, session.address().name(), new CommandResult(result.exitCode(), "", result.stderr()));
             throw new OperatorException(failure);
         }
-        return new SettingsReport(result.stdout().lines().toList());
     }
 
     /** @param files reads files of the host by path */
@@ -102,6 +128,11 @@ public final class ClusterImport {
                         manifest.files().stream().noneMatch(file -> file.path().equals(path)))
                 .forEach(path -> additions.note(path
                         + " is not imported; it stays on its host, but new hosts get it only if you add it to files"));
+        if (report.has(EXPIRED)) {
+            additions.note(
+                    "the certificates have expired, so the cluster was read from etcd's database, without the kubelets' own settings;"
+                            + " run kubeone-client certificates renew with this manifest, then repeat this import");
+        }
         return additions.result(report.has("kubeOne") || report.has("ours"));
     }
 }

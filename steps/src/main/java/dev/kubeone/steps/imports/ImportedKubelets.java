@@ -45,11 +45,11 @@ final class ImportedKubelets {
         for (var node : nodes) {
             var own = KubeletFileSettings.leaves(
                     Yaml.read(report.text("configz/" + node)).path("kubeletconfig"));
-            if (own.isEmpty()) {
+            if (!own.isEmpty()) {
+                reported.add(own);
+            } else if (!report.has(ClusterImport.EXPIRED)) {
                 additions.note("the kubelet on " + node
                         + " did not report its settings; those in kubeadm's ConfigMap are assumed");
-            } else {
-                reported.add(own);
             }
             byNode.put(node, own.isEmpty() ? shared : own);
         }

@@ -115,12 +115,18 @@ record ImportedNodes(ImportRequest request, HostConfig seed, SettingsReport repo
                 additions.note("the node " + node.name() + " is not imported: it has no address");
                 return;
             }
+            var advertised = advertised(node.name()).orElse(internal.get(0));
+            // SSH uses the same network as for the first host.
+            var inside = advertised(report.text("node")).equals(Optional.of(seed.publicAddress()))
+                    ? advertised
+                    : internal.get(0);
             fields.put(
                     "publicAddress",
-                    Stream.concat(outside ? node.addresses("ExternalIP").stream() : Stream.of(), internal.stream())
+                    node.addresses("ExternalIP").stream()
+                            .filter(any -> outside)
                             .findFirst()
-                            .orElseThrow());
-            fields.put("privateAddress", internal.get(0));
+                            .orElse(inside));
+            fields.put("privateAddress", advertised);
             fields.put("hostname", node.name());
             if (internal.size() > 1 && internal.get(1).contains(":")) {
                 fields.put("ipv6Addresses", internal.subList(1, 2));
@@ -147,6 +153,19 @@ record ImportedNodes(ImportRequest request, HostConfig seed, SettingsReport repo
         } else {
             additions.append(list, nested(fields));
         }
+    }
+
+    /** The address of a node's API server and etcd member, which may not be that of its kubelet. */
+    private Optional<String> advertised(String node) {
+        var own =
+                Stream.of(ImportedComponents.advertisedAddress(report)).filter(any -> node.equals(report.text("node")));
+        var published = report.text("apiServers")
+                .lines()
+                .filter(line -> line.startsWith(node + " "))
+                .map(line -> line.replaceAll("^\\S+ \\[?|]?:\\d+$", ""));
+        return Stream.concat(own, published)
+                .filter(address -> !address.isEmpty())
+                .findFirst();
     }
 
     /** They are only listed. A controller may own them, and runs would restore them after it has changed or removed them. */
@@ -178,6 +197,7 @@ record ImportedNodes(ImportRequest request, HostConfig seed, SettingsReport repo
 
     private boolean belongs(HostConfig host, Node node) {
         return (host.equals(seed) && node.name().equals(report.text("node")))
+                || advertised(node.name()).filter(host::isCalled).isPresent()
                 || Stream.of(List.of(node.name()), node.addresses("InternalIP"), node.addresses("ExternalIP"))
                         .flatMap(List::stream)
                         .anyMatch(host::isCalled);

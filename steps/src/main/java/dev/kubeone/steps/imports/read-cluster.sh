@@ -32,12 +32,21 @@ emit unmanaged "$(other_static_pods; compgen -G '/etc/containerd/conf.d/*.toml' 
 if [[ -e /etc/kubeone/proxy-env ]] && [[ ! -s $KUBEONE_STATE/cluster || -e $KUBEONE_STATE/inherited ]]; then emit kubeOne true; fi
 if [[ -s $KUBEONE_STATE/cluster && ! -e $KUBEONE_STATE/inherited ]]; then emit ours true; fi
 
+if { any_ends_within 0 || ! openssl x509 -noout -checkend 0 -in /var/lib/kubelet/pki/kubelet-client-current.pem; } >/dev/null 2>&1 &&
+  ! "${kubectl[@]}" -n kube-system get configmap kubeadm-config >/dev/null 2>&1; then
+  # The rest is read from etcd's database; see StoredCluster.java.
+  emit expired true
+  exit 0
+fi
+
 ask ClusterConfiguration -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
 ask KubeletConfiguration -n kube-system get configmap kubelet-config -o 'jsonpath={.data.kubelet}'
 ask KubeProxyConfiguration -n kube-system get configmap kube-proxy --ignore-not-found -o 'jsonpath={.data.config\.conf}'
 ask kubeProxy -n kube-system get daemonset kube-proxy --ignore-not-found -o name
 ask coreDnsReplicas -n kube-system get deployment coredns --ignore-not-found -o 'jsonpath={.spec.replicas}'
 
+ask apiServers -n kube-system get pods -l component=kube-apiserver \
+  -o 'jsonpath={range .items[*]}{.spec.nodeName} {.metadata.annotations.kubeadm\.kubernetes\.io/kube-apiserver\.advertise-address\.endpoint}{"\n"}{end}'
 # One line of YAML for each node.
 template='{range .items[*]}- [{.metadata.name}, {.metadata.labels}, {.status.addresses}, [{.spec.taints}],'
 template+=' "{.metadata.annotations.cluster\.k8s\.io/machine}{.metadata.annotations.cluster\.x-k8s\.io/machine}"]{"\n"}{end}'

@@ -2,6 +2,7 @@ package dev.kubeone.steps.kubeadm;
 
 import static dev.kubeone.model.manifest.ApiEndpoint.API_SERVER_PORT;
 
+import dev.kubeone.catalog.releases.KubernetesRelease;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -10,6 +11,7 @@ import dev.kubeone.model.network.IpAddress;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.render.Yaml;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +29,11 @@ public final class KubeadmConfig {
 
     /** The path to which the join script writes {@link #discovery()}. */
     private static final String DISCOVERY_FILE = "/run/kubeone-discovery.conf";
+
+    /** The only version that kubeadm 1.30 reads. */
+    private static final String OLD_API = "kubeadm.k8s.io/v1beta3";
+
+    private static final String SOCKET = "unix:///run/containerd/containerd.sock";
 
     private final ClusterView view;
     private final KubeOneCluster manifest;
@@ -62,6 +69,33 @@ public final class KubeadmConfig {
         var running = host.facts().components().version("kube-apiserver");
         return Yaml.documents(
                 List.of(initConfiguration(host), cluster(running), KubeletDocument.of(manifest), kubeProxy()));
+    }
+
+    /** Returns the configuration with which the host's installed kubeadm signs certificates. */
+    public String certificates(HostView host) {
+        var installed = KubernetesReleases.bundled()
+                .of(host.facts().software().kubeadm())
+                .map(KubernetesRelease::kubeadmApi)
+                .orElse(api);
+        if (!installed.equals(OLD_API) && !api.equals(OLD_API)) {
+            return upgrade(host);
+        }
+        // These fields are the same in both API versions.
+        var init = new LinkedHashMap<>(initConfiguration(host));
+        init.keySet().retainAll(Set.of("kind", "localAPIEndpoint"));
+        init.put(
+                "nodeRegistration",
+                Yaml.fields()
+                        .put("name", host.nodeName())
+                        .put("criSocket", SOCKET)
+                        .map());
+        var cluster = new LinkedHashMap<>(cluster(host.facts().components().version("kube-apiserver")));
+        cluster.keySet()
+                .retainAll(Set.of("kind", "clusterName", "kubernetesVersion", "controlPlaneEndpoint", "networking"));
+        cluster.put("apiServer", Map.of("certSANs", List.copyOf(names())));
+        init.put("apiVersion", installed);
+        cluster.put("apiVersion", installed);
+        return Yaml.documents(List.of(init, cluster));
     }
 
     /** Returns the {@link KubeadmSettings} of the configuration that an upgrade writes. */
@@ -157,7 +191,7 @@ public final class KubeadmConfig {
     private Map<String, Object> registration(HostView host) {
         return Yaml.fields()
                 .put("name", host.nodeName())
-                .put("criSocket", "unix:///run/containerd/containerd.sock")
+                .put("criSocket", SOCKET)
                 .put("imagePullPolicy", "IfNotPresent")
                 .keep("taints", taints(host.config().taints()))
                 .put("kubeletExtraArgs", Yaml.arguments(kubeletArguments(host.config())))

@@ -28,6 +28,10 @@ only_flags() { remember_flags "$(remembered_flags | grep -v "^$1 " || true; flag
 # try_program_flags: runs each component with its flags and --version
 try_program_flags() {
   remember_flags "$(remembered_flags; flag_names)"
+  try_all_flags
+}
+
+try_all_flags() {
   try_flags kube-apiserver apiServer "${API_SERVER_FLAGS:-}"
   try_flags kube-controller-manager controllerManager "${CONTROLLER_MANAGER_FLAGS:-}"
   try_flags kube-scheduler scheduler "${SCHEDULER_FLAGS:-}"

@@ -32,6 +32,7 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
      * @param missingRoutes the pod network, if it has no routes to other nodes; there may be no other node
      * @param apiUnreachable the kubelet's API endpoint, if it does not respond
      * @param lostAddress the address that the node joined with, if the host now has the manifest's address instead
+     * @param advertisesAddress whether the host's API server advertises the manifest's address; see {@link HostView#hasSecondAddress}
      */
     public record Facts(
             List<String> configs,
@@ -45,7 +46,8 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
             List<Pod> isolatedPods,
             Optional<Range> wrongRange,
             Optional<Unreachable> apiUnreachable,
-            Optional<String> lostAddress) {}
+            Optional<String> lostAddress,
+            boolean advertisesAddress) {}
 
     public record Address(String wanted, String actual) {}
 

@@ -67,6 +67,9 @@ isolated_pods() {
 
 lost_address() {
   local joined='' own file content
+  if load /etc/kubernetes/manifests/kube-apiserver.yaml && [[ $content =~ --advertise-address=([0-9a-fA-F.:]+) && ${BASH_REMATCH[1]} == "$ADDRESS" ]]; then
+    fact advertisesAddress
+  fi
   for file in /var/lib/kubelet/kubeadm-flags.env /etc/kubernetes/manifests/kube-apiserver.yaml; do
     if [[ -z $joined ]] && load "$file" && [[ $content =~ --(node-ip|advertise-address)=([0-9a-fA-F.:]+) ]]; then joined=${BASH_REMATCH[2]}; fi
   done

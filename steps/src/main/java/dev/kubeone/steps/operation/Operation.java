@@ -40,8 +40,13 @@ public interface Operation {
         return false;
     }
 
-    /** Whether the run may start on a cluster that is not adopted yet. It must then adopt it or change nothing. */
+    /** Whether the run may start on a cluster that is not adopted yet. It must then adopt it or keep its configuration. */
     default boolean acceptsForeignCluster(ClusterView view) {
+        return onlyReports(view);
+    }
+
+    /** Whether the run may start while the cluster or its manifest has a release that can only be upgraded. */
+    default boolean acceptsOldRelease(ClusterView view) {
         return onlyReports(view);
     }
 

@@ -154,6 +154,15 @@ public final class OutlineBuilder {
             return this;
         }
 
+        /** Adds a step that is the same for every version, so that later parts do not repeat it. */
+        public LaneBuilder once(HostStep<?> step, HostView host) {
+            if (!passes()) {
+                return hostSteps(List.of(step), host);
+            }
+            step.needed(view, host).ifPresent(this::append);
+            return this;
+        }
+
         public LaneBuilder clusterSteps(List<? extends ClusterStep<?>> all) {
             all.forEach(step -> {
                 var needed = step.all(view);
@@ -201,8 +210,11 @@ public final class OutlineBuilder {
         }
 
         private void add(PlannedStep step) {
-            var held = after.isEmpty() ? step : step.startingAfter(after);
-            var told = passing.isEmpty() ? held : held.passing(passing);
+            append(passes() ? step.passing(passing) : step);
+        }
+
+        private void append(PlannedStep step) {
+            var told = after.isEmpty() ? step : step.startingAfter(after);
             if (ids.add(told.id()) || told.gate()) {
                 steps.add(told);
             }

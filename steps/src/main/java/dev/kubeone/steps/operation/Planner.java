@@ -11,6 +11,7 @@ import dev.kubeone.steps.machines.MachineScope;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.PlanDigest;
+import dev.kubeone.steps.versions.UpgradeFirst;
 import dev.kubeone.steps.workloads.UnhealthyComponents;
 import java.time.Instant;
 import java.util.List;
@@ -88,10 +89,14 @@ public final class Planner {
         return Operations.of(kind).completion(view).isRecorded(kind, view);
     }
 
-    /** Other blockers would only distract from a missing adoption. */
+    /** Other blockers would only distract from a missing adoption or upgrade. */
     static List<Guard> guards(Operation operation, ClusterView view) {
         if (Ownership.isForeign(view) && !operation.acceptsForeignCluster(view)) {
             return List.of(new Ownership());
+        }
+        var upgradeFirst = new UpgradeFirst();
+        if (!upgradeFirst.blockers(view).isEmpty() && !operation.acceptsOldRelease(view)) {
+            return List.of(upgradeFirst);
         }
         var common = operation.onlyReports(view) ? Stream.<Guard>of() : Stream.of(StorageCheck.STORAGE.directory());
         return Stream.concat(common, operation.guards(view).stream()).toList();

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 
 /** Configures the package repositories for Kubernetes and containerd. */
 public final class ConfigureRepositories implements HostStep<ConfigureRepositories.Inputs>, ScriptStep {
-    /** @param presentLists pre-existing files that already define one of the repositories */
+    /**
+     * @param presentLists pre-existing files that already define one of the repositories
+     * @param retiredLists pre-existing files to move aside, one per line
+     */
     public record Inputs(
             String family,
             String osId,
@@ -25,7 +28,8 @@ public final class ConfigureRepositories implements HostStep<ConfigureRepositori
             String containerdRepository,
             String kubernetesList,
             String containerdList,
-            Optional<List<String>> presentLists) {}
+            Optional<List<String>> presentLists,
+            Optional<String> retiredLists) {}
 
     @Override
     public String title() {
@@ -40,10 +44,13 @@ public final class ConfigureRepositories implements HostStep<ConfigureRepositori
         }
         var files = family.packages().orElseThrow().repositories();
         var repositories = new Repositories(view.manifest(), host);
+        var retired = Optional.of(repositories.retired()).filter(paths -> !paths.isEmpty());
         var differences = Stream.of(
                         ManagedFiles.differing(host, files.kubernetes().path(), repositories.kubernetesList()),
                         ManagedFiles.differing(host, files.containerd().path(), repositories.containerdList()),
-                        presentIsUsed(host, repositories))
+                        presentIsUsed(host, repositories),
+                        retired.map(paths -> Difference.because(
+                                "retired package sources are moved aside until a reset: " + String.join(", ", paths))))
                 .flatMap(Optional::stream)
                 .toList();
         return differences.isEmpty()
@@ -56,7 +63,8 @@ public final class ConfigureRepositories implements HostStep<ConfigureRepositori
                                 repositories.containerd(),
                                 repositories.kubernetesList(),
                                 repositories.containerdList(),
-                                Optional.of(repositories.present())))
+                                Optional.of(repositories.present()),
+                                retired.map(paths -> String.join("\n", paths))))
                         .planned();
     }
 
@@ -71,7 +79,7 @@ public final class ConfigureRepositories implements HostStep<ConfigureRepositori
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass(), variant);
+        return Script.of(getClass(), variant).with("scripts/aside.sh");
     }
 
     @Override

@@ -29,6 +29,7 @@ public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
      * @param shadowing binaries and units that take precedence over the packaged ones
      * @param unpackagedRuntime on a node, the files of a containerd or runc that is used instead of a package
      * @param unpackagedKubernetes the same for the kubelet and kubeadm
+     * @param retiredSources files that list only Kubernetes repositories that are gone or unmaintained
      */
     public record Facts(
             List<Source> sources,
@@ -38,7 +39,8 @@ public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
             List<Pin> pins,
             Optional<String> unmetDependency,
             List<String> unpackagedRuntime,
-            List<String> unpackagedKubernetes) {}
+            List<String> unpackagedKubernetes,
+            List<String> retiredSources) {}
 
     /** @param entry "URL suite" */
     public record Source(String file, String entry) {}

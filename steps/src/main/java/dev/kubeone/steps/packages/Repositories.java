@@ -2,6 +2,7 @@ package dev.kubeone.steps.packages;
 
 import dev.kubeone.catalog.os.FileTemplate;
 import dev.kubeone.catalog.os.PackageManager;
+import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.PackageSources;
 import dev.kubeone.steps.adoption.AdoptionCheck;
@@ -68,6 +69,15 @@ public final class Repositories {
                 .toList();
     }
 
+    /** Returns the files that a node's upgrade from an old release replaces. Their repositories are gone, or their keys expire. */
+    public List<String> retired() {
+        return host.member()
+                        && KubernetesReleases.bundled()
+                                .isUpgradeOnly(host.facts().software().kubelet())
+                ? PackagesCheck.PACKAGES.of(host).retiredSources()
+                : List.of();
+    }
+
     private Optional<String> presentContainerd() {
         var os = host.facts().os();
         return present(containerd() + "/" + os.id() + "/", os.codename());
@@ -79,7 +89,7 @@ public final class Repositories {
         return PackagesCheck.PACKAGES.of(host).sources().stream()
                 .filter(source -> source.entry().strip().equals((address + " " + suite).strip()))
                 .map(PackagesCheck.Source::file)
-                .filter(file -> !replaced.contains(file))
+                .filter(file -> !replaced.contains(file) && !retired().contains(file))
                 .findFirst();
     }
 

@@ -85,6 +85,22 @@ unpackaged() {
   done
 }
 
+# retired_sources: the files that list nothing but Google's Kubernetes repositories, which are gone, or those of releases before 1.33.
+retired_sources() {
+  local file line found
+  local retired='://((apt|yum)\.kubernetes\.io|packages\.cloud\.google\.com/(apt/? +|yum/repos/)kubernetes-|pkgs\.k8s\.io/core:/stable:/v1\.(2[0-9]|3[0-2])/)'
+  for file in /etc/apt/sources.list.d/*.{list,sources} /etc/yum.repos.d/*.repo; do
+    if [[ ! -f $file || ${file##*/} == kubeone-* ]]; then continue; fi
+    found=false
+    while read -r line || [[ -n $line ]]; do
+      if [[ ! $line =~ ^(deb|URIs|baseurl|mirrorlist|metalink) ]]; then continue; fi
+      if [[ ! $line =~ $retired ]]; then continue 2; fi
+      found=true
+    done <"$file"
+    if [[ $found == true ]]; then fact retiredSources "$file"; fi
+  done
+}
+
 if ! kubelet_is "$WANTED" && has curl; then ask_sources & fi
 if declare -F held_packages >/dev/null; then
   held=$(held_packages)
@@ -92,6 +108,7 @@ if declare -F held_packages >/dev/null; then
 fi
 if declare -F package_facts >/dev/null; then
   package_facts
+  retired_sources
   if is_node; then unpackaged; else shadowing; fi
 fi
 wait

@@ -34,8 +34,8 @@ public final class ApproveServingCertificate implements HostStep<ApproveServingC
 
     /**
      * @param names the names and addresses that the certificate may contain
-     * @param reserved the addresses that it must not contain even if a cloud controller manager assigns them to the
-     *     node; empty if there is no cloud controller manager
+     * @param reserved the addresses that it must not contain even if the node reports them; empty if the node's
+     *     addresses are not used. They are with a cloud controller manager, and for a control plane's second address.
      */
     public record Inputs(String node, List<String> names, Optional<List<String>> reserved) {}
 
@@ -60,7 +60,7 @@ public final class ApproveServingCertificate implements HostStep<ApproveServingC
                 .inputs(new Inputs(
                         host.nodeName(),
                         names(host),
-                        view.manifest().cloudProvider().external()
+                        view.manifest().cloudProvider().external() || host.hasSecondAddress()
                                 ? Optional.of(CloudAddresses.of(view, host).reserved())
                                 : Optional.empty()))
                 .timeoutSeconds(180)

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Checks that all certificates are signed by the cluster CA and stay valid during the upgrade, which renews them. */
 public final class CertificatesHold extends HostGuard {
-    private static final String NEXT = "renew it first: kubeone-client reconcile --fix certificates -m FILE";
+    private static final String NEXT = "renew it first: kubeone-client certificates renew -m FILE";
     private static final long NEEDED_SECONDS = 6 * 3600;
 
     @Override

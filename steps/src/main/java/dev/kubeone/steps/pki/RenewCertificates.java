@@ -85,7 +85,7 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
             ClusterView view, HostView host, List<Difference> differences, long soonSeconds, List<String> kept) {
         return Need.of(this, host, differences)
                 .inputs(new Inputs(
-                        new KubeadmConfig(view, kept).upgrade(host),
+                        new KubeadmConfig(view, kept).certificates(host),
                         soonSeconds,
                         String.join(" ", names(view.manifest().apiEndpoint()))))
                 .timeoutSeconds(900)

@@ -49,7 +49,7 @@ public final class RenewExpiredCertificates implements HostStep<RenewExpiredCert
         return differences.isEmpty()
                 ? Optional.empty()
                 : Need.of(this, host, differences)
-                        .inputs(new Inputs(new KubeadmConfig(view).upgrade(host), host.nodeName()))
+                        .inputs(new Inputs(new KubeadmConfig(view).certificates(host), host.nodeName()))
                         .timeoutSeconds(300)
                         .attempts(3)
                         .mayInterrupt()

@@ -95,8 +95,20 @@ public record HostView(
                 .map(fact -> Problem.unknown(fact.value(0), fact.value(1)));
     }
 
-    /** The addresses of its Node, if the manifest's address is not among them. */
+    /** The addresses of its Node, if the host has moved to the manifest's address. */
     public Optional<String> previousAddresses() {
+        return otherAddresses().filter(any -> !hasSecondAddress());
+    }
+
+    /** Whether the API server has the manifest's address, and the kubelet has another one. */
+    public boolean hasSecondAddress() {
+        return controlPlane()
+                && otherAddresses().isPresent()
+                && facts.checks().stream().anyMatch(fact -> fact.is("advertisesAddress"));
+    }
+
+    /** The addresses of its Node, if the manifest's address is not among them. */
+    private Optional<String> otherAddresses() {
         var wanted = IpAddress.parse(config.privateAddress());
         if (!member() || node == null || wanted.isEmpty()) {
             return Optional.empty();

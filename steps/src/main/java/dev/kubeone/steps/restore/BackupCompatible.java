@@ -1,5 +1,6 @@
 package dev.kubeone.steps.restore;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.catalog.releases.KubernetesVersion;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -58,11 +59,19 @@ public final class BackupCompatible implements Guard {
             if (ahead < 0 || ahead > 1) {
                 return Problem.of(
                         "the backup is from Kubernetes " + taken.get() + ", which " + target + " cannot run",
-                        (hosts.isEmpty() ? "" : "choose another backup, or run kubeone-client start-reset and ")
-                                + "set versions.kubernetes to " + taken.get());
+                        otherVersion(backup, !hosts.isEmpty()));
             }
         }
         return Optional.empty();
+    }
+
+    private static String otherVersion(Backup backup, boolean inPlace) {
+        var version = backup.kubernetesVersion();
+        if (KubernetesReleases.bundled().isUpgradeOnly(version)) {
+            return "choose a newer backup; Kubernetes " + version + " cannot be installed";
+        }
+        return (inPlace ? "choose another backup, or run kubeone-client start-reset and " : "")
+                + "set versions.kubernetes to " + version;
     }
 
     private static Optional<Problem> encryption(ClusterView view, RestorePoint point) {

@@ -35,6 +35,14 @@ public final class ContainerdVersion {
                 : version;
     }
 
+    /** Returns the line to which the host changes, unless the manifest has chosen the version. */
+    public static Optional<String> nextLine(ClusterView view, HostView host) {
+        return Optional.of(wanted(view, host))
+                .filter(line ->
+                        view.manifest().packageSources().containerd().version().isEmpty()
+                                && !satisfies(host.facts().software().containerd(), line));
+    }
+
     /** Returns the line that new clusters get. */
     public static String ofNewClusters() {
         return KubernetesReleases.bundled().programs().containerd();
@@ -71,8 +79,14 @@ public final class ContainerdVersion {
                         && PACKAGES.of(host).conflicts().isEmpty()
                         && PACKAGES.of(host).unpackagedRuntime().stream()
                                 .noneMatch(path -> path.endsWith("/containerd"))
-                ? line(host.software().containerd())
+                ? line(host.software().containerd()).filter(line -> !isOutdated(line, host))
                 : Optional.empty();
+    }
+
+    /** A node leaves containerd 1.x together with a Kubernetes release that can only be upgraded. */
+    private static boolean isOutdated(String line, HostFacts host) {
+        return line.startsWith("1.")
+                && KubernetesReleases.bundled().isUpgradeOnly(host.software().kubelet());
     }
 
     /** Includes the hosts that the view omits. */

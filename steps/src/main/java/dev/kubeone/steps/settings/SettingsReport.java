@@ -21,6 +21,14 @@ public final class SettingsReport {
                         files.put(words[0], new String(Base64.getDecoder().decode(words[1].strip()), UTF_8)));
     }
 
+    /** Returns a copy with more files. */
+    public SettingsReport with(Map<String, String> more) {
+        var copy = new SettingsReport(List.of());
+        copy.files.putAll(files);
+        copy.files.putAll(more);
+        return copy;
+    }
+
     public boolean has(String name) {
         return files.containsKey(name);
     }

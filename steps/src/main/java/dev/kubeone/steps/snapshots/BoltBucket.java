@@ -44,6 +44,7 @@ final class BoltBucket<T> extends OutputStream {
     private long position;
     private int pageSize;
     private long root = -1;
+    private long transaction = -1;
 
     /** @param summary of a key and its value; it is also called for other buckets and freed pages */
     BoltBucket(String name, BiFunction<ByteBuffer, ByteBuffer, Optional<T>> summary) {
@@ -87,9 +88,13 @@ final class BoltBucket<T> extends OutputStream {
         }
     }
 
-    /** Both meta pages of a snapshot have the same root, so the first one is used. */
+    /** The first two pages are meta pages. That of the later transaction has the current root. */
     private void startPage() {
-        if (position == 0 && block.getInt(HEADER) == MAGIC && block.getInt(HEADER + 4) == FORMAT) {
+        var meta = (position == 0 || position == pageSize)
+                && block.getInt(HEADER) == MAGIC
+                && block.getInt(HEADER + 4) == FORMAT;
+        if (meta && block.getLong(HEADER + 48) > transaction) {
+            transaction = block.getLong(HEADER + 48);
             pageSize = block.getInt(HEADER + 8);
             root = block.getLong(HEADER + 16);
         }

@@ -45,7 +45,7 @@ public final class Protobuf {
         return values(number, NUMBER).stream().map(Protobuf::varint).toList();
     }
 
-    private List<Protobuf> repeated(int number) {
+    public List<Protobuf> repeated(int number) {
         return values(number, BYTES).stream().map(Protobuf::new).toList();
     }
 

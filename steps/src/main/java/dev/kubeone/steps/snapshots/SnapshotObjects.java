@@ -1,12 +1,10 @@
 package dev.kubeone.steps.snapshots;
 
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -39,37 +37,20 @@ public record SnapshotObjects(
     private static final String CAS = "configmaps/kube-system/kube-root-ca.crt";
     private static final String PROXY = "configmaps/kube-system/kube-proxy";
     private static final String NODES = "minions/";
-    private static final String REGISTRY = "/registry/";
-    /** etcd stores values by revision: two numbers and a separator. A deletion has one more byte. */
-    private static final int REVISION = 17;
 
     /** @param maybeMachine whether machine-controller or Cluster API has marked it, or it is encrypted */
     public record Node(String name, Map<String, String> labels, boolean maybeMachine) {}
 
-    private record Revision(String key, boolean deleted, String encryptionKey, String text, Optional<Node> node) {}
+    private record Revision(String key, String encryptionKey, String text, Optional<Node> node) {}
 
     /** Returns empty if the snapshot has an unknown format. */
     public static Optional<SnapshotObjects> read(Consumer<OutputStream> snapshot) {
-        var bucket = new BoltBucket<>("key", SnapshotObjects::revision);
-        snapshot.accept(bucket);
-        return bucket.entries().map(SnapshotObjects::of);
+        return CurrentObjects.read(snapshot, SnapshotObjects::revision).map(SnapshotObjects::of);
     }
 
-    private static Optional<Revision> revision(ByteBuffer revision, ByteBuffer keyValue) {
-        if (revision.limit() < REVISION || revision.get(Long.BYTES) != '_') {
-            return Optional.empty();
-        }
-        var message = new Protobuf(keyValue);
-        var path = message.field(1).text();
-        if (!path.startsWith(REGISTRY)) {
-            return Optional.empty();
-        }
-        var key = path.substring(REGISTRY.length());
-        var object = new StoredObject(message.field(5).bytes());
-        var found = new Revision(
-                key, revision.limit() > REVISION, object.encryptionKey(), text(key, object), node(key, object));
-        var relevant = found.deleted()
-                || !found.encryptionKey().isEmpty()
+    private static Optional<Revision> revision(String key, StoredObject object) {
+        var found = new Revision(key, object.encryptionKey(), text(key, object), node(key, object));
+        var relevant = !found.encryptionKey().isEmpty()
                 || found.node().isPresent()
                 || key.equals(NAMESPACE)
                 || key.startsWith("configmaps/")
@@ -100,11 +81,8 @@ public record SnapshotObjects(
         return GRANTS.contains(key.substring(0, Math.max(0, key.indexOf('/'))));
     }
 
-    private static SnapshotObjects of(List<Revision> oldestFirst) {
-        var latest = new TreeMap<String, Revision>();
-        oldestFirst.forEach(revision -> latest.put(revision.key(), revision));
+    private static SnapshotObjects of(Map<String, Revision> latest) {
         var all = latest.values();
-        all.removeIf(Revision::deleted);
         UnaryOperator<String> text =
                 key -> Optional.ofNullable(latest.get(key)).map(Revision::text).orElse("");
         return new SnapshotObjects(

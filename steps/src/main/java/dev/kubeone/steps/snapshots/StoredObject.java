@@ -39,24 +39,24 @@ public final class StoredObject {
     }
 
     /** If not, all fields are empty. */
-    boolean readable() {
+    public boolean readable() {
         return start.startsWith(PROTOBUF);
     }
 
-    Map<String, String> labels() {
+    public Map<String, String> labels() {
         return object().field(1).map(11);
     }
 
-    Map<String, String> annotations() {
+    public Map<String, String> annotations() {
         return object().field(1).map(12);
     }
 
     /** Returns an entry of a ConfigMap, or "". */
-    String data(String key) {
+    public String data(String key) {
         return object().map(2).getOrDefault(key, "");
     }
 
-    private Protobuf object() {
+    public Protobuf object() {
         return new Protobuf(value.duplicate().position(readable() ? PROTOBUF.length() : value.limit())).field(2);
     }
 }

@@ -87,8 +87,8 @@ public final class SkewPolicy implements Guard {
                         oldest,
                         oldest + " cannot be upgraded to " + view.version()
                                 + ": kubeadm cannot skip a minor release, and this"
-                                + " build has no known version of 1." + minor,
-                        "upgrade to 1." + minor + " first, with an older build or with kubeadm"))
+                                + " build cannot upgrade to 1." + minor,
+                        "upgrade to 1." + minor + " first, with kubeadm"))
                 .forEach(blockers::add);
     }
 

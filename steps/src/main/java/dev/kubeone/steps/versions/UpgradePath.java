@@ -95,6 +95,10 @@ public record UpgradePath(List<Hop> hops, List<Integer> unknown) {
      * than a running one.
      */
     private static Optional<KubernetesVersion> passing(ClusterView view, int minor) {
+        if (KubernetesReleases.bundled().newest(minor - 1).isEmpty()) {
+            // The oldest known release is only a starting point.
+            return Optional.empty();
+        }
         var named = view.manifest().upgrade().through().stream()
                 .flatMap(version -> KubernetesVersion.parse(version).stream())
                 .filter(version -> version.minor() == minor)

@@ -51,7 +51,9 @@ class AdoptionPlanTest {
     private KubeOneCluster manifest = Example.manifest();
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ADOPT")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"ADOPT", "RENEW"})
     void everyOtherOperationIsBlockedAndNamesTheFlag(RunKind kind) {
         var plan = plan(
                 kind,
@@ -64,6 +66,31 @@ class AdoptionPlanTest {
             assertThat(blocker.guard()).isEqualTo("NotInAnotherCluster");
             assertThat(blocker.sentence()).contains("apply --adopt").doesNotContain("reset");
         });
+    }
+
+    @Test
+    void expiredCertificatesAreSavedAndRenewedBeforeTheAdoption() {
+        collected = List.of("selfSignedKubelet");
+        cluster.certificatesHold(-1).withoutApi();
+        assertThat(blockers()).contains("certificates renew");
+        assertThat(plan(RunKind.APPLY, FIX_ALL).blockers().get(0).next()).contains("certificates renew");
+
+        var renewal = plan(RunKind.RENEW, RunOptions.NONE);
+
+        assertThat(renewal.blockers()).isEmpty();
+        assertThat(renewal.steps().map(PlannedStep::name).distinct())
+                .containsExactly(
+                        "SaveControlPlane", "RenewExpiredCertificates", "CheckControlPlane", "RecordCompletion");
+        assertThat(step(renewal, "cp-3/SaveControlPlane").inputs()).containsEntry("DATABASE", "true");
+    }
+
+    @Test
+    void aRenewalTakesASnapshotIfTheApiIsAvailable() {
+        assertThat(plan(RunKind.RENEW, RunOptions.NONE)
+                        .steps()
+                        .map(PlannedStep::name)
+                        .distinct())
+                .startsWith("SaveControlPlane", "SnapshotEtcd");
     }
 
     @Test
@@ -130,6 +157,9 @@ class AdoptionPlanTest {
                         .cluster(facts.cluster().toBuilder().caHash("other").build())
                         .build());
 
+        assertThat(plan(RunKind.RENEW, RunOptions.NONE).blockers())
+                .map(Blocker::guard)
+                .containsExactly("SameCa");
         assertThat(adoption().blockers())
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.sentence())

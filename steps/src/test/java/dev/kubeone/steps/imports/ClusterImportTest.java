@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.model.imports.ImportRequest;
 import dev.kubeone.model.imports.Imported;
 import dev.kubeone.steps.Example;
+import dev.kubeone.steps.pki.ApproveServingCertificate;
 import dev.kubeone.steps.render.Yaml;
 import dev.kubeone.steps.settings.SettingsReport;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ClusterImportTest {
@@ -50,23 +53,33 @@ class ClusterImportTest {
             "/etc/ssl/certs/ca-certificates.crt", "-----BEGIN CERTIFICATE-----\n",
             "/srv/keys/config.yaml", "kind: EncryptionConfiguration\n");
 
+    private final Map<String, String> cluster = new HashMap<>(
+            Map.of(
+                    "kube-apiserver",
+                    API_SERVER,
+                    "nodes",
+                    NODES,
+                    "node",
+                    "cp-1",
+                    "apiServers",
+                    "cp-1 192.0.2.11:6443",
+                    "kubelet-extra",
+                    "\"--pod-max-pids 500 --node-ip=192.0.2.11 --provider-id=planted\"",
+                    "KubeProxyConfiguration",
+                    "mode: ipvs",
+                    "ClusterConfiguration",
+                    "{kubernetesVersion: v1.30.3, controlPlaneEndpoint: 'api.example.com:8443', etcd: {local: {peerCertSANs: [a]}}}",
+                    "KubeletConfiguration",
+                    "{serializeImagePulls: false, maxPods: 110, podPidsLimit: 500}",
+                    "configz/cp-1",
+                    "kubeletconfig: {serializeImagePulls: false, maxPods: 110, podPidsLimit: 500, providerID: a, oomScoreAdj: -999}",
+                    "configz/big",
+                    "kubeletconfig: {serializeImagePulls: false, maxPods: 250, podPidsLimit: 500, providerID: b, oomScoreAdj: -999}"));
+
     private final Imported imported = ClusterImport.of(
             new ImportRequest(Example.manifest(), false, "files", ""),
             Example.manifest().leader(),
-            report(
-                    Map.of(
-                            "kube-apiserver", API_SERVER,
-                            "nodes", NODES,
-                            "node", "cp-1",
-                            "kubelet-extra", "\"--pod-max-pids 500 --node-ip=192.0.2.11 --provider-id=planted\"",
-                            "KubeProxyConfiguration", "mode: ipvs",
-                            "ClusterConfiguration",
-                                    "{controlPlaneEndpoint: 'api.example.com:8443', etcd: {local: {peerCertSANs: [a]}}}",
-                            "KubeletConfiguration", "{serializeImagePulls: false, maxPods: 110, podPidsLimit: 500}",
-                            "configz/cp-1",
-                                    "kubeletconfig: {serializeImagePulls: false, maxPods: 110, podPidsLimit: 500, providerID: a, oomScoreAdj: -999}",
-                            "configz/big",
-                                    "kubeletconfig: {serializeImagePulls: false, maxPods: 250, podPidsLimit: 500, providerID: b, oomScoreAdj: -999}")),
+            report(cluster),
             paths -> report(paths.stream()
                     .filter(FILES::containsKey)
                     .flatMap(path ->
@@ -89,6 +102,31 @@ class ClusterImportTest {
                                 .path("value")
                                 .toString()
                                 .replace("\"", "")));
+    }
+
+    @AfterEach
+    void anAdoptionAcceptsTheManifest() {
+        RoundTrip.assertAdoptable(report(cluster));
+    }
+
+    @Test
+    void aControlPlaneKeepsItsAdvertisedAddressIfItsKubeletHasAnother() {
+        var first = NODES.lines().findFirst().orElseThrow().replace("192.0.2.", "198.51.100.");
+        cluster.put("nodes", first + "\n" + first.replace("cp-1", "cp-2").replace(".11", ".12"));
+        cluster.put("apiServers", "cp-1 192.0.2.11:6443\ncp-2 192.0.2.12:6443");
+
+        var view = RoundTrip.assertAdoptable(report(cluster));
+
+        assertThat(view.manifest().hosts())
+                .map(host -> host.publicAddress() + " " + host.privateAddress())
+                .containsExactly("192.0.2.11 192.0.2.11", "192.0.2.12 192.0.2.12");
+        assertThat(new ApproveServingCertificate()
+                        .planned(view, view.hosts().get(1), "requested")
+                        .orElseThrow()
+                        .inputs()
+                        .get("RESERVED"))
+                .as("the node may name its own addresses, but not these")
+                .contains("192.0.2.11", "api.example.com");
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TroubleshootingPageTest {
@@ -20,7 +21,9 @@ class TroubleshootingPageTest {
         var entries =
                 Pattern.compile("(?m)^\\| `(\\w+)`").matcher(section).results().map(match -> match.group(1));
         var guards = Arrays.stream(RunKind.values())
-                .flatMap(kind -> Planner.guards(Operations.of(kind), Example.bareCluster()).stream())
+                .flatMap(kind -> Stream.of(
+                                Example.bareCluster(), Example.bareCluster().to("1.30.3"))
+                        .flatMap(view -> Planner.guards(Operations.of(kind), view).stream()))
                 .map(Guard::name)
                 .distinct();
 

@@ -56,4 +56,24 @@ class PackagesCheckTest {
         assertThat(host.messages().stream().filter(text -> text.startsWith("SourcesReachable")))
                 .isEqualTo(blocker.isEmpty() ? List.of() : List.of("SourcesReachable: " + blocker));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        apt/sources.list.d/a.list    | true  | deb https://apt.kubernetes.io/ kubernetes-xenial main;# deb https://example.test/ /
+        apt/sources.list.d/a.list    | true  | deb [arch=amd64] https://packages.cloud.google.com/apt kubernetes-xenial main
+        apt/sources.list.d/a.sources | true  | Types: deb;URIs: https://pkgs.k8s.io/core:/stable:/v1.30/deb/
+        yum.repos.d/a.repo           | true  | [k8s];baseurl=https://packages.cloud.google.com/yum/repos/kubernetes-el7-x86_64
+        apt/sources.list.d/a.list    | false | deb https://packages.cloud.google.com/apt cloud-sdk main
+        apt/sources.list.d/a.list    | false | deb https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /
+        apt/sources.list.d/a.list    | false | deb https://apt.kubernetes.io/ kubernetes-xenial main;deb https://example.test/ /
+        apt/sources.list.d/a.list    | false | ;# deb https://apt.kubernetes.io/ kubernetes-xenial main
+        """)
+    void aFileIsRetiredOnlyIfAllItsSourcesAre(String path, boolean retired, String lines) {
+        host.command("dpkg-query", "true")
+                .command("apt-get", "true")
+                .command("curl", "true")
+                .file("/etc/" + path, lines.replace(';', '\n'));
+
+        assertThat(host.observe(PACKAGES).retiredSources()).isEqualTo(retired ? List.of("/etc/" + path) : List.of());
+    }
 }

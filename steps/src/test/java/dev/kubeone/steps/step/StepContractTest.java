@@ -125,6 +125,7 @@ class StepContractTest {
                         "RollOutMachines",
                         "RunHook",
                         "RunHookJob",
+                        "SaveControlPlane",
                         "SetNodeMetadata",
                         "SnapshotEtcd",
                         "StartControlPlane",

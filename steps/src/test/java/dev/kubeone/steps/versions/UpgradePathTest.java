@@ -59,8 +59,8 @@ class UpgradePathTest {
 
     @Test
     void aReleaseOfWhichNoVersionIsKnownIsNamed() {
-        var path = UpgradePath.of(UpgradeExample.at("1.31.2").wanted());
-        assertThat(path.unknown()).containsExactly(32);
+        var path = UpgradePath.of(UpgradeExample.at("1.29.2").wanted());
+        assertThat(path.unknown()).containsExactly(30);
     }
 
     /** Returns the versions on the upgrade path, with an asterisk on those that also upgrade kubelets. */

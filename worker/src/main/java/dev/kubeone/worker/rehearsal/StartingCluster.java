@@ -4,6 +4,7 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.activities.snapshots.SnapshotDirectory;
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -18,7 +19,6 @@ import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.StepInputBuilder;
 import dev.kubeone.model.messages.WorkerFacts;
-import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.simulation.JobTimes;
@@ -27,6 +27,8 @@ import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepClock;
@@ -80,7 +82,24 @@ final class StartingCluster {
 
     /** @throws OperatorException if such a cluster could not have been installed */
     void install() {
-        var plan = plan();
+        var catalog = OsCatalog.shipped();
+        var look = new ObservationActivitiesImpl(
+                WorkerFacts.silent(true, "", ""),
+                new HostObserver(world.hosts(), catalog, new StepClock(time)),
+                services(),
+                catalog,
+                Notices.NONE);
+        var facts = observe(look);
+        if (KubernetesReleases.bundled().isUpgradeOnly(manifest.versions().kubernetes())) {
+            // The guards refuse this release, but simulated hosts can run it.
+            var desired = new DesiredCluster(manifest, components, files, RunOptions.NONE).resolvedWith(secrets);
+            Operations.of(RunKind.INSTALL).sequence().outline(ClusterView.of(desired, facts, catalog)).stages().stream()
+                    .flatMap(stage -> stage.lanes().stream())
+                    .flatMap(lane -> lane.steps().stream())
+                    .forEach(this::run);
+            return;
+        }
+        var plan = look.plan(new PlanRequest(RunKind.INSTALL, manifest, files, facts, RunOptions.NONE));
         if (!plan.blockers().isEmpty()) {
             var blocker = plan.blockers().get(0);
             throw new OperatorException(
@@ -93,20 +112,12 @@ final class StartingCluster {
         plan.steps().forEach(this::run);
     }
 
-    private Plan plan() {
-        var catalog = OsCatalog.shipped();
-        var look = new ObservationActivitiesImpl(
-                WorkerFacts.silent(true, "", ""),
-                new HostObserver(world.hosts(), catalog, new StepClock(time)),
-                services(),
-                catalog,
-                Notices.NONE);
+    private ClusterFacts observe(ObservationActivitiesImpl look) {
         var hosts = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
         var api = look.observeApi(new ApiRequest(manifest, hosts, RunKind.INSTALL, files));
-        return look.plan(
-                new PlanRequest(RunKind.INSTALL, manifest, files, new ClusterFacts(hosts, api), RunOptions.NONE));
+        return new ClusterFacts(hosts, api);
     }
 
     private void run(PlannedStep step) {

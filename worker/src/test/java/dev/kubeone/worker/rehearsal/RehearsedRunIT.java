@@ -235,6 +235,19 @@ class RehearsedRunIT {
 
     /** The plan is based on the observed cluster, and the simulated hosts start in a matching state. */
     @Test
+    void anUpgradeIsRehearsedFromAReleaseThatCannotBeInstalled() {
+        var manifest = cluster();
+        var request = request(RunKind.UPGRADE, manifest, "1.30.3", List.of(), Map.of(), RunOptions.NONE);
+
+        var rehearsal = rehearse(new RehearsalOrder(request, facts(manifest)));
+
+        assertThat(rehearsal.end()).as(String.valueOf(rehearsal.failure())).isEqualTo(RunState.DONE);
+        assertThat(rehearsal.stages())
+                .extracting(RehearsedStage::title)
+                .contains("Upgrade control plane cp-3 to 1.31.4");
+    }
+
+    @Test
     void anUpgradeThatWasBrokenOffIsRehearsedFromWhereItIs() {
         var manifest = cluster();
         var seen = new StartingCluster(

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.etcd.data;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
@@ -35,15 +36,22 @@ public final class ControlPlaneIntact extends HostGuard {
         if (!replaced.test(host)) {
             return Optional.empty();
         }
+        // An old release gets neither kind of fix from a reconcile.
+        var old = KubernetesReleases.bundled().isUpgradeOnly(view.version());
         if (!missing.isEmpty()) {
             return Problem.of(
                     "the control plane cannot start, because /etc/kubernetes lacks " + String.join(", ", missing),
-                    "put the files back (kubeone-client reconcile --fix files), or run kubeadm reset on the host");
+                    "put the files back ("
+                            + (old
+                                    ? "/var/lib/kubeone/record/files has the manifests"
+                                    : "kubeone-client reconcile --fix files")
+                            + "), or run kubeadm reset on the host");
         }
         return cluster.expired() || host.facts().components().certificatesHoldSeconds() <= 0
                 ? Problem.of(
                         "the control plane cannot start, because its certificates have expired",
-                        "renew them first: kubeone-client reconcile --fix certificates")
+                        "renew them first: kubeone-client "
+                                + (old ? "certificates renew -m FILE" : "reconcile --fix certificates"))
                 : Optional.empty();
     }
 }

@@ -37,6 +37,11 @@ public final class AdoptOperation implements Operation {
     }
 
     @Override
+    public boolean acceptsOldRelease(ClusterView view) {
+        return true;
+    }
+
+    @Override
     public Sequence sequence() {
         return new AdoptSequence();
     }

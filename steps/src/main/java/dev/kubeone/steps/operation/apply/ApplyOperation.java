@@ -14,6 +14,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.repair.Repair;
 import dev.kubeone.steps.sequence.EndpointChange;
+import dev.kubeone.steps.versions.UpgradeFirst;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -41,6 +42,12 @@ public final class ApplyOperation implements Operation {
     @Override
     public boolean acceptsForeignCluster(ClusterView view) {
         return ApplySequence.adopts(view);
+    }
+
+    /** A change of the endpoint would precede the upgrade. */
+    @Override
+    public boolean acceptsOldRelease(ClusterView view) {
+        return !UpgradeFirst.inManifest(view) && PreviousEndpoints.of(view).isEmpty();
     }
 
     @Override

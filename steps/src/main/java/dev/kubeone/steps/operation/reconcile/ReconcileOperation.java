@@ -56,6 +56,12 @@ public final class ReconcileOperation implements Operation {
         return view.options(RunKind.ReconcileOptions.class).fix().isEmpty();
     }
 
+    /** A kubelet that is newer than the API servers blocks the upgrade until its package is restored. */
+    @Override
+    public boolean acceptsOldRelease(ClusterView view) {
+        return view.options(RunKind.ReconcileOptions.class).fix().stream().allMatch(DriftKind.packages::equals);
+    }
+
     @Override
     public Sequence sequence() {
         return ApplySequence.toReconcile();

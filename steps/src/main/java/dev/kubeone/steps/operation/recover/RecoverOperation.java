@@ -70,6 +70,11 @@ public final class RecoverOperation implements Operation, Sequence {
     }
 
     @Override
+    public boolean acceptsOldRelease(ClusterView view) {
+        return true;
+    }
+
+    @Override
     public Sequence sequence() {
         return this;
     }

@@ -1,8 +1,12 @@
 package dev.kubeone.steps.operation.renew;
 
+import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.adoption.AdoptionCheck;
+import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
+import dev.kubeone.steps.etcd.SnapshotEtcd;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.operation.Completion;
@@ -18,6 +22,7 @@ import dev.kubeone.steps.pki.RenewExpiredCertificates;
 import dev.kubeone.steps.pki.RenewKubeletCertificate;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.sequence.LeavingHosts;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Step;
@@ -30,12 +35,20 @@ public final class RenewOperation implements Operation, Sequence {
     private final RenewExpiredCertificates expired = own.add(new RenewExpiredCertificates());
     private final RenewCertificates renew = own.add(new RenewCertificates());
     private final CheckControlPlane gate = own.add(new CheckControlPlane());
-    private final List<HostStep<?>> kubelets =
-            List.of(own.add(new RenewKubeletCertificate()), own.add(new ApproveServingCertificate()));
+    private final RenewKubeletCertificate client = own.add(new RenewKubeletCertificate());
+    private final ApproveServingCertificate serving = own.add(new ApproveServingCertificate());
+    private final SaveControlPlane save = own.add(new SaveControlPlane());
+    private final SnapshotEtcd snapshot = own.add(new SnapshotEtcd());
 
     @Override
     public List<Guard> guards(ClusterView view) {
-        return Guards.toMaintain(new CaKeysPresent());
+        return Guards.toMaintain(new CaKeysPresent(), HostGuard.of("SameCa", Ownership::otherCa));
+    }
+
+    /** An adoption needs the API, and so valid certificates. */
+    @Override
+    public boolean acceptsForeignCluster(ClusterView view) {
+        return true;
     }
 
     @Override
@@ -45,7 +58,19 @@ public final class RenewOperation implements Operation, Sequence {
 
     @Override
     public Quarantine quarantine(ClusterView view) {
-        return Quarantine.ofUnreachable(view);
+        return Quarantine.ofUnreachable(Ownership.isForeign(view) ? withAllKubelets(view) : view);
+    }
+
+    /** Without marks and without the API, only the kubelet's configuration and the CA show that a host has joined. */
+    private static ClusterView withAllKubelets(ClusterView view) {
+        var hosts = view.facts().hosts().stream()
+                .map(host -> host.toBuilder()
+                        .cluster(host.cluster().toBuilder()
+                                .complete(host.cluster().kubeletConf())
+                                .build())
+                        .build())
+                .toList();
+        return view.seeing(new ClusterFacts(hosts, view.facts().api()));
     }
 
     @Override
@@ -56,6 +81,11 @@ public final class RenewOperation implements Operation, Sequence {
     @Override
     public List<String> next(ClusterView view) {
         return List.of("kubeone-client certificates list -m FILE");
+    }
+
+    @Override
+    public boolean acceptsOldRelease(ClusterView view) {
+        return true;
     }
 
     @Override
@@ -77,6 +107,9 @@ public final class RenewOperation implements Operation, Sequence {
     @Override
     public Outline outline(ClusterView view) {
         var outline = new OutlineBuilder(view);
+        if (Ownership.isForeign(view)) {
+            backUp(view, outline);
+        }
         var members = LeavingHosts.members(view);
         var hosts = view.controlPlanesLeaderFirst();
         // Members with expired certificates regain quorum together, so no gate is between them.
@@ -94,9 +127,22 @@ public final class RenewOperation implements Operation, Sequence {
                 .filter(host -> !broken.contains(host))
                 .forEach(host -> lane.planned(renew.requested(view, host)).planned(gate.planned(view, host, members)));
         lane.end().end();
-        return outline.stage("Renew kubelet certificates that are due")
-                .eachHost(view.hosts(), kubelets)
+        var kubelets = outline.stage("Renew kubelet certificates that are due");
+        for (var host : view.hosts()) {
+            // Such a kubelet requests no serving certificate until an apply has configured it.
+            var selfSigned = AdoptionCheck.ADOPTION.of(host).selfSignedKubelet();
+            kubelets.eachHost(List.of(host), selfSigned ? List.of(client) : List.<HostStep<?>>of(client, serving));
+        }
+        return kubelets.end().outline();
+    }
+
+    private void backUp(ClusterView view, OutlineBuilder outline) {
+        outline.stage("Back up the control planes")
+                .eachHost(view.controlPlanes(), List.of(save))
+                .lane("cluster")
+                .planned(snapshot.planned(view, "keeps the state before the renewal")
+                        .filter(any -> !SaveControlPlane.copiesDatabase(view)))
                 .end()
-                .outline();
+                .end();
     }
 }

@@ -23,6 +23,11 @@ public final class ResetOperation implements Operation {
     }
 
     @Override
+    public boolean acceptsOldRelease(ClusterView view) {
+        return true;
+    }
+
+    @Override
     public Sequence sequence() {
         return new ResetSequence();
     }

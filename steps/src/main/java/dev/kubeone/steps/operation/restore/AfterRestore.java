@@ -27,6 +27,7 @@ import dev.kubeone.steps.rotation.PublishCa;
 import dev.kubeone.steps.rotation.RestartWorkloads;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Step;
+import dev.kubeone.steps.versions.UpgradeFirst;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,9 +114,10 @@ final class AfterRestore {
                 .filter(step -> step.subject().equals(Subject.component("coredns")));
     }
 
-    /** Whether kubeadm's configuration from the manifest describes the hosts. */
+    /** Whether kubeadm's configuration from the manifest describes the hosts. For an old release, only an upgrade writes it. */
     private static boolean followsManifest(ClusterView view, HostView host) {
-        return RestorePoint.inPlace(view).stream()
+        return !UpgradeFirst.inManifest(view)
+                && RestorePoint.inPlace(view).stream()
                         .allMatch(each -> each.facts().components().allAt(view.version()))
                 && PreviousEndpoints.on(view, host).isEmpty();
     }

@@ -72,6 +72,11 @@ public final class RestoreOperation implements Operation, Sequence {
     }
 
     @Override
+    public boolean acceptsOldRelease(ClusterView view) {
+        return !RestorePoint.inPlace(view).isEmpty();
+    }
+
+    @Override
     public Sequence sequence() {
         return this;
     }

@@ -122,6 +122,12 @@ public final class RotateOperation implements Operation {
         return ca ? List.of(kubeconfig, rotate) : List.of(rotate);
     }
 
+    /** An open rotation can block the upgrade. */
+    @Override
+    public boolean acceptsOldRelease(ClusterView view) {
+        return OpenRotation.of(view).isPresent();
+    }
+
     @Override
     public Sequence sequence() {
         return new RotateSequence();

@@ -3,6 +3,7 @@ package dev.kubeone.steps.operation.upgrade;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.ComponentFacts;
 import dev.kubeone.model.facts.HostFacts;
@@ -15,6 +16,7 @@ import dev.kubeone.steps.kubernetes.Cordon;
 import dev.kubeone.steps.packages.Repositories;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.steps.versions.UpgradePath;
 import java.util.HashMap;
 import java.util.List;
@@ -49,20 +51,31 @@ final class FactsAfter {
         var facts = view.facts();
         var fetched = view.controlPlane() || hop.movesKubelets();
         return facts.toBuilder()
-                .software(fetched ? software(facts.software()) : facts.software())
+                .software(fetched ? software(view) : facts.software())
+                .checks(fetched ? checks(view) : facts.checks())
                 .files(fetched ? files(view) : facts.files())
                 .components(view.controlPlane() ? components(view) : facts.components())
                 .record(hop.movesKubelets() ? recorded() : facts.record())
                 .build();
     }
 
+    private List<CheckFact> checks(HostView host) {
+        var removed = new Repositories(at.manifest(), host).retired();
+        return host.facts().checks().stream()
+                .filter(fact -> !removed.contains(fact.value(0)))
+                .toList();
+    }
+
     private RecordFacts recorded() {
         return new RecordFacts(hop.version(), List.of());
     }
 
-    private Software software(Software now) {
+    private Software software(HostView host) {
+        var now = host.facts().software();
         return new Software(
-                now.containerd(),
+                ContainerdVersion.nextLine(at, host)
+                        .filter(any -> hop.movesKubelets())
+                        .orElse(now.containerd()),
                 hop.movesKubelets() ? hop.version() : now.kubelet(),
                 hop.version(),
                 hop.movesKubelets() ? hop.version() : now.kubectl(),

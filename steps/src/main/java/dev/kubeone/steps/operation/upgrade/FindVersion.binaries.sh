@@ -10,3 +10,5 @@ for program in $PACKAGES; do
   curl -fsSL --retry 3 --retry-connrefused --head -o /dev/null "$url" ||
     fail "could not download $url" "set a different version in versions.kubernetes or upgrade.through, or set packageSources in the manifest"
 done
+
+found_binary() { curl -fsSL --retry 3 "$BINARIES_URL/v$KUBERNETES_VERSION/bin/linux/$ARCHITECTURE/$1"; }

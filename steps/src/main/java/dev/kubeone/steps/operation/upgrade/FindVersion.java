@@ -3,6 +3,8 @@ package dev.kubeone.steps.operation.upgrade;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.kubeadm.KubeadmConfig;
+import dev.kubeone.steps.kubeadm.ProgramFlags;
 import dev.kubeone.steps.packages.KubernetesPrograms;
 import dev.kubeone.steps.packages.Repositories;
 import dev.kubeone.steps.plan.ClusterView;
@@ -18,15 +20,25 @@ import java.util.Optional;
 
 /**
  * Finds the packages and pulls the images of one version before a multi-release upgrade starts. Otherwise an
- * unavailable version would be detected midway.
+ * unavailable version, or one that rejects a flag or feature gate, would be detected midway.
  */
 public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptStep {
     private static final List<String> CONTROL_PLANE =
             List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy");
     private static final List<String> WORKER = List.of("kube-proxy");
 
-    /** @param images one per line */
-    public record Inputs(KubernetesPrograms programs, String kubernetesRepository, String images) {}
+    /**
+     * @param images one per line
+     * @param kubeadmConfig present on control planes, if it has feature gates
+     * @param kubeletConfigFrom present if the host gets this version's kubelet
+     */
+    public record Inputs(
+            KubernetesPrograms programs,
+            String kubernetesRepository,
+            String images,
+            ProgramFlags.Inputs flags,
+            Optional<String> kubeadmConfig,
+            Optional<String> kubeletConfigFrom) {}
 
     @Override
     public String title() {
@@ -46,11 +58,17 @@ public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptSt
 
     private Optional<PlannedStep> planned(ClusterView view, HostView host, String packages) {
         var repositories = new Repositories(view.manifest(), host);
+        var kubeadmGates = !view.manifest().kubeadm().featureGates().isEmpty();
         return Need.of(this, host, "all versions on the upgrade path must be available first")
                 .inputs(new Inputs(
                         KubernetesPrograms.of(view, host, view.version(), packages),
                         repositories.kubernetes(),
-                        images(view, host)))
+                        images(view, host),
+                        host.controlPlane() ? ProgramFlags.of(view.manifest()) : ProgramFlags.Inputs.NONE,
+                        Optional.of(host)
+                                .filter(any -> kubeadmGates && host.controlPlane())
+                                .map(new KubeadmConfig(view)::init),
+                        Optional.of("manifest").filter(any -> packages.contains("kubelet"))))
                 .timeoutSeconds(1800)
                 .planned();
     }
@@ -68,7 +86,9 @@ public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptSt
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass(), variant).with("packages/pull.sh");
+        return Script.of(getClass(), variant)
+                .with("packages/pull.sh", "kubeadm/program-flags.sh")
+                .with("kubelet/kubelet-says.sh", "kubelet/kubeadm-flags.sh", "operation/upgrade/try-config.sh");
     }
 
     @Override

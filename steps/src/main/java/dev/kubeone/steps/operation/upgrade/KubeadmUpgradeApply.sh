@@ -28,9 +28,14 @@ if ! admin -n kube-system get configmap kubelet-config >/dev/null 2>&1; then kub
 keep_changes
 
 await_control_planes
-upgrade apply phase preflight "v$KUBERNETES_VERSION" --yes
+if lacks_phases; then upgrade node phase preflight; else upgrade apply phase preflight "v$KUBERNETES_VERSION" --yes; fi
 kubeadm init phase upload-config kubelet --config "$config"
-if [[ ${FAST:-} == true ]]; then
+if lacks_phases; then
+  replace_static_pods
+  sed -i "s/^kubernetesVersion: .*/kubernetesVersion: v$KUBERNETES_VERSION/" "$config"
+  kubeadm init phase upload-config kubeadm --config "$config"
+  upgrade node --skip-phases=preflight,control-plane
+elif [[ ${FAST:-} == true ]]; then
   replace_static_pods
   upgrade apply "v$KUBERNETES_VERSION" --yes --skip-phases=preflight,control-plane
 else

@@ -26,7 +26,7 @@ write_patches
 if [[ ${ENCRYPTION:-} == given ]]; then write_encryption key || true; fi
 keep_changes
 upgrade node phase preflight
-if [[ ${FAST:-} == true ]]; then
+if [[ ${FAST:-} == true ]] || lacks_phases; then
   replace_static_pods
   upgrade node --skip-phases=preflight,control-plane
 else

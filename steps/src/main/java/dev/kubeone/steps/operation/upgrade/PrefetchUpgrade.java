@@ -7,6 +7,7 @@ import dev.kubeone.steps.packages.KubernetesPrograms;
 import dev.kubeone.steps.packages.PullImages;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
@@ -31,6 +32,7 @@ public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, 
      * @param featureGates control plane gates as "A=true,B=false"; absent in histories of older versions
      * @param kubeadmConfig present on the host that will upload it, if it has feature gates
      * @param kubeletConfigFrom "manifest" or "cluster", if kubeadm will replace the host's kubelet configuration
+     * @param containerdLine the release line to which the host will change, which its repository must have
      */
     public record Inputs(
             KubernetesPrograms programs,
@@ -39,7 +41,8 @@ public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, 
             int atOnce,
             @Nullable String featureGates,
             Optional<String> kubeadmConfig,
-            Optional<String> kubeletConfigFrom) {}
+            Optional<String> kubeletConfigFrom,
+            Optional<String> containerdLine) {}
 
     @Override
     public String title() {
@@ -75,7 +78,8 @@ public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, 
                         AT_ONCE,
                         host.controlPlane() ? featureGates(view) : "",
                         kubeadmConfig,
-                        Optional.of(uploads ? "manifest" : "cluster").filter(any -> rewritten)))
+                        Optional.of(uploads ? "manifest" : "cluster").filter(any -> rewritten),
+                        ContainerdVersion.nextLine(view, host)))
                 .timeoutSeconds(1800)
                 .planned();
     }

@@ -5,8 +5,15 @@
 #          PACKAGES             which of kubelet, kubeadm, kubectl, separated by spaces
 #          FEATURE_GATES        the manifest's control plane gates: "A=true,B=false"; may be empty
 #          KUBEADM_CONFIG, KUBELET_CONFIG_FROM   optional; see try-config.sh
+#          CONTAINERD_LINE      optional: the release line to which the host will change
 # Family:  fetched_kubelet <file>   writes the new kubelet binary to the file
+#          offers_containerd <line>   optional: whether a package source has that line
 # Effect:  none
+
+if [[ -n ${CONTAINERD_LINE:-} ]] && declare -F offers_containerd >/dev/null && ! offers_containerd "$CONTAINERD_LINE"; then
+  fail --decision "could not find containerd $CONTAINERD_LINE in the host's package sources" \
+    "if the repository lacks it for this operating system, set packageSources.containerd.version to a version that it has, cancel this run, then start the upgrade again"
+fi
 
 scratch=$KUBEONE_STATE/next-version
 rm -rf "$scratch"
@@ -22,8 +29,7 @@ if [[ " $PACKAGES " == *" kubelet "* ]]; then
   elif fetched_kubelet "$scratch/kubelet"; then
     new=$scratch/kubelet
     chmod 700 "$new"
-  elif [[ -n ${FEATURE_GATES:-} ]] || grep -qsE '^( *KUBELET_EXTRA_ARGS=.*--|featureGates:)|--feature-gates' \
-    /etc/default/kubelet /etc/sysconfig/kubelet /var/lib/kubelet/{config.yaml,kubeadm-flags.env} /etc/kubernetes/kubelet.conf.d/*.conf; then
+  elif [[ -n ${FEATURE_GATES:-} ]] || kubelet_is_customized; then
     fail "could not read the downloaded kubelet" "check the preceding output, then retry"
   else
     # Packages of a local repository, for example, are not in the cache.

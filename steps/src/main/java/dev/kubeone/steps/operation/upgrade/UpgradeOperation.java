@@ -38,6 +38,7 @@ import dev.kubeone.steps.updates.ReturnsAfterReboot;
 import dev.kubeone.steps.versions.NoDowngrade;
 import dev.kubeone.steps.versions.RemovedApisInUse;
 import dev.kubeone.steps.versions.SkewPolicy;
+import dev.kubeone.steps.versions.UpgradeFirst;
 import dev.kubeone.steps.workloads.UnhealthyWorkloads;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,6 +50,11 @@ public final class UpgradeOperation implements Operation {
         var returns = new ReturnsAfterReboot(Maintenance.toPatchIfRequested(view)::disturbs);
         return Stream.concat(Stream.of(new SelectedHosts(true), HostUpdates.known(), returns), guards(false).stream())
                 .toList();
+    }
+
+    @Override
+    public boolean acceptsOldRelease(ClusterView view) {
+        return !UpgradeFirst.inManifest(view);
     }
 
     @Override

@@ -99,9 +99,9 @@ public final class UpgradeSequence implements Sequence {
         var path = UpgradePath.of(view);
         outline.rollout(WorkerGroups.rollout(view.manifest()));
         gatesHold(view, outline);
-        find(view, path, outline);
         Maintenance.toPatchIfRequested(view).download(outline);
         settings(view, outline);
+        find(view, path, outline);
         var picture = view;
         for (var hop : path.hops()) {
             var at = picture.to(hop.version());
@@ -136,7 +136,7 @@ public final class UpgradeSequence implements Sequence {
         lane.end().end();
     }
 
-    /** If the path has several hops, checks that each version is available before the upgrade starts. */
+    /** If the path has several hops, checks that each version is available and accepts the hosts' settings. */
     private void find(ClusterView view, UpgradePath path, OutlineBuilder outline) {
         if (!path.throughOthers()) {
             return;
@@ -203,9 +203,8 @@ public final class UpgradeSequence implements Sequence {
     private void kubelets(ClusterView view, String to, OutlineBuilder outline) {
         for (var host : view.controlPlanesLeaderFirst()) {
             var lane = outline.stage("Upgrade the kubelet of control plane " + host.name() + to)
-                    .lane(host.name())
-                    .hostSteps(drained(view, host, outline), host)
-                    .planned(gate.afterKubelet(view, host));
+                    .lane(host.name());
+            drained(lane, view, host).planned(gate.afterKubelet(view, host));
             patched(lane, view, host, outline).hostSteps(reopen, host).end().end(Part.CONTROL_PLANE);
         }
     }
@@ -214,9 +213,8 @@ public final class UpgradeSequence implements Sequence {
     private void workers(ClusterView view, String to, OutlineBuilder outline) {
         var stage = outline.stage("Upgrade workers" + to);
         for (var host : toMove(view)) {
-            var lane = stage.lane(host.name())
-                    .hostSteps(List.of(upgradeNode), host)
-                    .hostSteps(drained(view, host, outline), host);
+            var lane = stage.lane(host.name()).hostSteps(List.of(upgradeNode), host);
+            drained(lane, view, host);
             patched(lane, view, host, outline).hostSteps(reopen, host).end();
         }
         stage.endInBatches(gates.after(view, "batch"));
@@ -228,11 +226,13 @@ public final class UpgradeSequence implements Sequence {
         return outline.passes() ? lane : Maintenance.toPatchIfRequested(view).addTo(lane, host);
     }
 
-    /** containerd is upgraded with the kubelet while the node is drained, except at intermediate versions. */
-    private List<HostStep<?>> drained(ClusterView view, HostView host, OutlineBuilder outline) {
-        return outline.passes() || kubelet.needed(view, host).isEmpty()
-                ? List.of(drain, kubelet)
-                : List.of(drain, containerd, kubelet);
+    /** containerd is upgraded in the node's first drain, because any new kubelet may need that. */
+    private OutlineBuilder.LaneBuilder drained(OutlineBuilder.LaneBuilder lane, ClusterView view, HostView host) {
+        lane.hostSteps(List.of(drain), host);
+        if (kubelet.needed(view, host).isPresent()) {
+            lane.once(containerd, host);
+        }
+        return lane.hostSteps(List.of(kubelet), host);
     }
 
     private void gatesHold(ClusterView view, OutlineBuilder outline) {

@@ -153,3 +153,7 @@ replace_etcd() {
   wait_until 480 "the API endpoint" admin get --raw /readyz ||
     fail "the API endpoint does not respond" "check the load balancer and its backends, then retry"
 }
+
+# lacks_phases: kubeadm 1.31 cannot upgrade a control plane without its addons, and deploys kube-proxy even if that is disabled.
+# No upgrade ends at that release, so CoreDNS and kube-proxy wait for the next one.
+lacks_phases() { [[ $KUBERNETES_VERSION == 1.31.* ]]; }

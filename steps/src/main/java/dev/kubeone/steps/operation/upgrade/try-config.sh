@@ -18,6 +18,11 @@ try_kubeadm_config() {
     "fix the setting, such as kubeadm.featureGates, $start_again"
 }
 
+kubelet_is_customized() {
+  grep -qsE '^( *KUBELET_EXTRA_ARGS=.*--|featureGates:)|--feature-gates' \
+    /etc/default/kubelet /etc/sysconfig/kubelet /var/lib/kubelet/{config.yaml,kubeadm-flags.env} /etc/kubernetes/kubelet.conf.d/*.conf
+}
+
 # kubelet_accepts <binary> <flag…>: otherwise sets $rejection. The kubelet has no dry run. It loads and validates its whole
 # configuration, and then exits at the contradictory lock flags, before it uses the host. Without a kubeconfig, it could not run either.
 kubelet_accepts() {

@@ -183,6 +183,15 @@ class RestorePlanTest {
         assertThat(point(BACKUP, NOW * 20).newRevision()).isGreaterThanOrEqualTo(NOW * 20 + 1_000_000_000);
     }
 
+    @Test
+    void noResetIsAdvisedForAReleaseThatCannotBeInstalled() {
+        var backup = BACKUP.toBuilder().kubernetesVersion("1.30.3").build();
+
+        assertThat(inPlace(point(backup, 900)).blockers())
+                .map(Blocker::next)
+                .containsExactly("choose a newer backup; Kubernetes 1.30.3 cannot be installed");
+    }
+
     @ParameterizedTest
     @CsvSource({"1.35.0,true", "1.34.9,false", "1.33.1,false", "1.32.9,true", "'',true"})
     void acceptsTheSameAndThePreviousMinorRelease(String version, boolean refused) {

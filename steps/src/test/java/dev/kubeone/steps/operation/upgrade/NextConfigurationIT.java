@@ -17,6 +17,8 @@ import dev.kubeone.steps.packages.PullImages;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.testing.MirrorReleases;
 import dev.kubeone.testing.NeedsLab;
 import java.io.IOException;
@@ -77,6 +79,18 @@ class NextConfigurationIT {
         // The previous owner of an adopted cluster has also put the gate into the file that kubeadm replaces.
         host.file(CONFIG, HEADER + "featureGates:\n  " + GATE + ": true\n");
         assertThat(prefetch("cp-2", before(version), version, "")).isEqualTo(PASSED);
+    }
+
+    @Test
+    void anUpgradeOverSeveralReleasesChecksTheLastOneBeforeItStarts() throws IOException {
+        var old = UpgradeExample.at("1.30.3");
+        host.command("ctr", "echo \"$IMAGES\"");
+
+        assertThat(run(new FindVersion(), "w-1", old, "1.34.3", IN_MANIFEST))
+                .contains("the kubelet 1.34.3 rejects", GATE);
+        assertThat(run(new FindVersion(), "cp-1", old, "1.34.3", "kubeadm: {featureGates: {EtcdLearnerMode: true}}"))
+                .contains("kubeadm 1.34.3 rejects", "EtcdLearnerMode");
+        assertThat(run(new FindVersion(), "w-1", old, "1.33.4", IN_MANIFEST)).isEqualTo(PASSED);
     }
 
     @Test
@@ -148,8 +162,13 @@ class NextConfigurationIT {
                 "1." + (KubernetesVersion.parse(version).orElseThrow().minor() - 1) + ".0");
     }
 
-    /** Returns the output of the host's step. The steps before it have written the drop-in file and installed kubeadm. */
     private String prefetch(String name, UpgradeExample cluster, String version, String settings) throws IOException {
+        return run(new PrefetchUpgrade(), name, cluster, version, settings);
+    }
+
+    /** Returns the output of the host's step. The steps before it have written the drop-in file and installed kubeadm. */
+    private <S extends HostStep<?> & ScriptStep> String run(
+            S step, String name, UpgradeExample cluster, String version, String settings) throws IOException {
         var manifest = new ObservedCluster()
                 .with(settings).manifest.toBuilder()
                         .versions(new Versions(version))
@@ -170,7 +189,6 @@ class NextConfigurationIT {
         Files.setPosixFilePermissions(
                 root.resolve("usr/local/bin/kubeadm"), PosixFilePermissions.fromString("rwx------"));
 
-        var step = new PrefetchUpgrade();
         var inputs =
                 new HashMap<>(step.needed(view, node).map(PlannedStep::inputs).orElseThrow());
         inputs.putAll(Map.of("BINARIES_URL", "file://" + MirrorReleases.DIRECTORY, "ARCHITECTURE", "amd64"));

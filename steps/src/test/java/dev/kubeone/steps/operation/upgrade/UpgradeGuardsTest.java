@@ -31,11 +31,10 @@ class UpgradeGuardsTest {
 
     @Test
     void refusesPathThroughUnknownReleaseAndNamesServer() {
-        assertThat(found(UpgradeExample.at("1.31.9")))
+        assertThat(found(UpgradeExample.at("1.29.9")))
                 .contains(
-                        "cp-1: kube-apiserver on cp-1 (1.31.9) cannot be upgraded to 1.34.4: kubeadm cannot skip a minor release,"
-                                + " and this build has no known version of 1.32 → upgrade to 1.32 first, with an older build"
-                                + " or with kubeadm");
+                        "cp-1: kube-apiserver on cp-1 (1.29.9) cannot be upgraded to 1.34.4: kubeadm cannot skip a minor release,"
+                                + " and this build cannot upgrade to 1.30 → upgrade to 1.30 first, with kubeadm");
     }
 
     @Test

@@ -46,6 +46,10 @@ if [[ -n ${UNPACKAGED:-} ]]; then
   for path in $UNPACKAGED; do
     if [[ $path != "$KUBEONE_STATE"/* ]]; then move_aside "$path"; fi
   done
+  # containerd abandons a running container if the binary that started its shim is gone, and the kubelet starts a second one.
+  for path in /run/containerd/io.containerd.runtime.v2.task/*/*/shim-binary-path; do
+    if shim=$(cat "$path" 2>/dev/null) && [[ $shim == /* && ! -e $shim ]]; then printf '%s' "/usr/bin/${shim##*/}" >"$path"; fi
+  done
   systemctl daemon-reload
   systemctl reenable --quiet containerd
 fi

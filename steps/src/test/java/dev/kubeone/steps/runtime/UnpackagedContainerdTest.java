@@ -46,16 +46,22 @@ class UnpackagedContainerdTest {
 
     /** The Flatcar variant of the script installs no package. */
     @Test
-    void itsUnitIsKeptForAResetButNotRestoredAsDrift(@TempDir Path root) {
+    void itsFilesAreKeptForAResetAndItsContainersGetThePackagedShim(@TempDir Path root) {
+        var shim = "/usr/local/bin/containerd-shim-runc-v2";
+        var task = "/run/containerd/io.containerd.runtime.v2.task/k8s.io/%s/shim-binary-path";
         var state = root + "/var/lib/kubeone";
         var host = new ScratchHost(root)
                 .file(UNIT, "theirs")
                 .file("/var/lib/kubeone/record/files" + root + UNIT, "theirs")
                 .command("systemctl", "echo \"$*\" >>" + root + "/calls")
                 .command("test", "true")
+                .file(shim, "theirs")
+                .file("/opt/kata-shim", "theirs")
+                .file(task.formatted("etcd"), "$ROOT" + shim)
+                .file(task.formatted("kata"), "$ROOT/opt/kata-shim")
                 .input("CONTAINERD_CONFIG", "")
                 .input("REGISTRIES", "")
-                .input("UNPACKAGED", "$ROOT" + UNIT);
+                .input("UNPACKAGED", "$ROOT" + UNIT + " $ROOT" + shim);
 
         host.runJob(new InstallContainerd().script("flatcar"));
         host.runJob(new InstallContainerd().script("flatcar"));
@@ -63,6 +69,8 @@ class UnpackagedContainerdTest {
         assertThat(Path.of(root + UNIT)).doesNotExist();
         assertThat(Path.of(state + "/aside" + root + UNIT)).hasContent("theirs");
         assertThat(Path.of(state + "/record/files" + root + UNIT)).doesNotExist();
+        assertThat(Path.of(root + task.formatted("etcd"))).hasContent("/usr/bin/containerd-shim-runc-v2");
+        assertThat(Path.of(root + task.formatted("kata"))).hasContent(root + "/opt/kata-shim");
         assertThat(root.resolve("calls")).content().containsSubsequence("reenable", "restart containerd");
     }
 }

@@ -14,6 +14,7 @@ package_programs() { echo /var/lib/dpkg/info; }
 # would remove. Managed sources are excluded, because apt rejects all sources if two have the same URL with different keys.
 package_facts() {
   local parts=/etc/apt/sources.list.d others read file entry address suite package
+  retired_sources '^(deb|URIs)' 'apt[.]kubernetes[.]io|packages[.]cloud[.]google[.]com/apt/? +kubernetes-' "$parts"/*.{list,sources}
   others=$(mktemp -d)
   for file in "$parts"/*; do
     if [[ -e $file && $file != */kubeone-* ]]; then ln -s "$file" "$others/"; fi

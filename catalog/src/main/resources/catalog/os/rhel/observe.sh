@@ -12,6 +12,7 @@ held_packages() {
 package_facts() {
   local package at
   local -a going=()
+  retired_sources '^(baseurl|mirrorlist|metalink)' 'yum[.]kubernetes[.]io|packages[.]cloud[.]google[.]com/yum/repos/kubernetes-' /etc/yum.repos.d/*.repo
   if rpm -q containerd.io >/dev/null 2>&1; then return; fi
   for package in docker moby-engine podman-docker podman buildah containerd runc; do
     if rpm -q "$package" >/dev/null 2>&1; then going+=("$package"); fi

@@ -32,8 +32,12 @@ emit unmanaged "$(other_static_pods; compgen -G '/etc/containerd/conf.d/*.toml' 
 if [[ -e /etc/kubeone/proxy-env ]] && [[ ! -s $KUBEONE_STATE/cluster || -e $KUBEONE_STATE/inherited ]]; then emit kubeOne true; fi
 if [[ -s $KUBEONE_STATE/cluster && ! -e $KUBEONE_STATE/inherited ]]; then emit ours true; fi
 
-if { any_ends_within 0 || ! openssl x509 -noout -checkend 0 -in /var/lib/kubelet/pki/kubelet-client-current.pem; } >/dev/null 2>&1 &&
-  ! "${kubectl[@]}" -n kube-system get configmap kubeadm-config >/dev/null 2>&1; then
+has_expired() {
+  any_ends_within 0 ||
+    [[ $(openssl x509 -noout -checkend 0 -in /var/lib/kubelet/pki/kubelet-client-current.pem 2>/dev/null) == *'will expire'* ]]
+}
+
+if has_expired && ! "${kubectl[@]}" -n kube-system get configmap kubeadm-config >/dev/null 2>&1; then
   # The rest is read from etcd's database; see StoredCluster.java.
   emit expired true
   exit 0

@@ -5,7 +5,7 @@
 #          BRINGS_CA  true if the manifest has CAs that the host may not trust yet
 #          HTTP_PROXY, HTTPS_PROXY, NO_PROXY   from the manifest; may be empty
 # Family:  held_packages   prints the packages that are held at their version, one per line
-#          package_facts   optional: reports sources, sourcesError, conflicts, pins and unmetDependency, see PackagesCheck
+#          package_facts   optional: reports sources, retiredSources, sourcesError, conflicts, pins and unmetDependency, see PackagesCheck
 # Effect:  none
 
 # ask_sources: uses the same proxy as jobs, which is the manifest's or systemd's, not that of the login shell.
@@ -85,15 +85,15 @@ unpackaged() {
   done
 }
 
-# retired_sources: the files that list nothing but Google's Kubernetes repositories, which are gone, or those of releases before 1.33.
+# retired_sources <pattern of a line with a source> <pattern of Google's former repositories> <file…>: reports the files that list
+# nothing but those, or the repositories of releases before 1.33.
 retired_sources() {
-  local file line found
-  local retired='://((apt|yum)\.kubernetes\.io|packages\.cloud\.google\.com/(apt/? +|yum/repos/)kubernetes-|pkgs\.k8s\.io/core:/stable:/v1\.(2[0-9]|3[0-2])/)'
-  for file in /etc/apt/sources.list.d/*.{list,sources} /etc/yum.repos.d/*.repo; do
+  local file line found retired="://($2|pkgs[.]k8s[.]io/core:/stable:/v1[.](2[0-9]|3[0-2])/)"
+  for file in "${@:3}"; do
     if [[ ! -f $file || ${file##*/} == kubeone-* ]]; then continue; fi
     found=false
     while read -r line || [[ -n $line ]]; do
-      if [[ ! $line =~ ^(deb|URIs|baseurl|mirrorlist|metalink) ]]; then continue; fi
+      if [[ ! $line =~ $1 ]]; then continue; fi
       if [[ ! $line =~ $retired ]]; then continue 2; fi
       found=true
     done <"$file"
@@ -108,7 +108,6 @@ if declare -F held_packages >/dev/null; then
 fi
 if declare -F package_facts >/dev/null; then
   package_facts
-  retired_sources
   if is_node; then unpackaged; else shadowing; fi
 fi
 wait

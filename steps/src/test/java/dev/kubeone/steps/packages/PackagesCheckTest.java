@@ -72,6 +72,7 @@ class PackagesCheckTest {
         host.command("dpkg-query", "true")
                 .command("apt-get", "true")
                 .command("curl", "true")
+                .file("/etc/os-release", path.startsWith("yum") ? "ID=rocky\n" : "ID=debian\n")
                 .file("/etc/" + path, lines.replace(';', '\n'));
 
         assertThat(host.observe(PACKAGES).retiredSources()).isEqualTo(retired ? List.of("/etc/" + path) : List.of());

@@ -11,6 +11,7 @@
 scratch=$KUBEONE_STATE/next-version
 rm -rf "$scratch"
 install -d -m 700 "$scratch"
+# shellcheck disable=SC2154 # of the family's script
 trap 'rm -rf "$scratch" "${package_lists:-}"' EXIT
 log=$scratch/pull.log
 present=$(ctr --namespace k8s.io images list -q)

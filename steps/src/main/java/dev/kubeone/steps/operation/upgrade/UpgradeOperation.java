@@ -2,7 +2,6 @@ package dev.kubeone.steps.operation.upgrade;
 
 import dev.kubeone.steps.controlplane.ControlPlanePodsAllowed;
 import dev.kubeone.steps.disk.DiskCheck;
-import dev.kubeone.steps.dns.DnsMigration;
 import dev.kubeone.steps.drain.BudgetsCanBeMet;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.drain.PodsMayLeave;
@@ -35,6 +34,7 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.updates.HostUpdates;
 import dev.kubeone.steps.updates.ReturnsAfterReboot;
+import dev.kubeone.steps.versions.DnsMigration;
 import dev.kubeone.steps.versions.NoDowngrade;
 import dev.kubeone.steps.versions.RemovedApisInUse;
 import dev.kubeone.steps.versions.SkewPolicy;

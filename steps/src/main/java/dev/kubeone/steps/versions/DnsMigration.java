@@ -1,4 +1,4 @@
-package dev.kubeone.steps.dns;
+package dev.kubeone.steps.versions;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.plan.Blocker;
@@ -6,7 +6,6 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.step.ImageVersions;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.versions.UpgradePath;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -6,7 +6,7 @@
 set -euo pipefail
 
 # Kubernetes packaged only etcd and etcdctl into these images; see cluster/images/etcd/Makefile of v1.33.4 and v1.34.1.
-lacks_etcdutl() { [[ $1 == */etcd:3.5.21-0 || $1 == */etcd:3.6.4-0 ]]; }
+lacks_etcdutl() { [[ $1 == */etcd:3.5.@(1?|21)-0 || $1 == */etcd:3.6.4-0 ]]; }
 
 # has_image <reference>: older mirrors have etcdutl in every etcd image, and no marker.
 has_image() { [[ -s $(archive_of "$1") ]] && { ! lacks_etcdutl "$1" || [[ -e $(archive_of "$1").without-etcdutl ]]; }; }

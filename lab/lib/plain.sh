@@ -15,6 +15,9 @@ version=v${LAB_KUBERNETES:-1.34.3}
 endpoint=$subnet_prefix.${LAB_FIRST:-10}:6443
 leader=${prefix}cp-1
 worker=${prefix}w-1
+containerd=containerd.io options=""
+# A cluster of 1.30 has the containerd of its time. kubeadm's preflight checks need crictl in that release, and the mirror has none.
+if [[ $version == v1.30.* ]]; then containerd='containerd.io=1.*' options=--skip-phases=preflight; fi
 followers=()
 for ((n = 2; n <= ${LAB_CONTROL_PLANES:-3}; n++)); do followers+=("${prefix}cp-$n"); done
 hosts=("$leader" "${followers[@]}" "$worker")
@@ -63,10 +66,13 @@ modprobe overlay
 modprobe br_netfilter
 printf 'net.ipv4.ip_forward=1\nnet.bridge.bridge-nf-call-iptables=1\nfs.inotify.max_user_instances=8192\n' >/etc/sysctl.d/99-k8s.conf
 sysctl -q --system
-apt-get install -y -qq containerd.io kubelet=${version#v}-1.1 kubeadm=${version#v}-1.1 kubectl=${version#v}-1.1
+apt-get install -y -qq '$containerd' kubelet=${version#v}-1.1 kubeadm=${version#v}-1.1 kubectl=${version#v}-1.1
 printf '%s\n' 'version = 3' '[plugins."io.containerd.cri.v1.images".pinned_images]' '  sandbox = "registry.k8s.io/pause:3.10.1"' \
   '[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc]' '  runtime_type = "io.containerd.runc.v2"' \
   '[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc.options]' '  SystemdCgroup = true' >/etc/containerd/config.toml
+if [[ '$containerd' == *=1.* ]]; then
+  containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/; s/pause:[0-9.]*/pause:3.9/' >/etc/containerd/config.toml
+fi
 systemctl restart containerd
 systemctl enable -q --now kubelet
 SH
@@ -84,9 +90,9 @@ packages_everywhere() {
 init() {
   root_on "$leader" <<SH
 if [[ -e /root/kubeadm.yaml ]]; then
-  kubeadm init --config /root/kubeadm.yaml --upload-certs
+  kubeadm init --config /root/kubeadm.yaml --upload-certs $options
 else
-  kubeadm init --kubernetes-version $version --control-plane-endpoint $endpoint --pod-network-cidr 10.244.0.0/16 --upload-certs
+  kubeadm init --kubernetes-version $version --control-plane-endpoint $endpoint --pod-network-cidr 10.244.0.0/16 --upload-certs $options
 fi
 SH
   (umask 077 && root_on "$leader" <<<'cat /etc/kubernetes/admin.conf' >"$admin")
@@ -104,7 +110,7 @@ join() { # HOST [control-plane]
   if [[ -n ${2:-} ]]; then
     command="$command --control-plane --certificate-key $(root_on "$leader" <<<'kubeadm init phase upload-certs --upload-certs' | tail -n 1)"
   fi
-  root_on "$1" <<<"$command"
+  root_on "$1" <<<"$command $options"
 }
 
 workload() {

@@ -28,6 +28,8 @@ default_versions=(v1.33.4 v1.34.3)
 # The nightly chains use the README's release and the newest one.
 readme_version=v1.36.3
 newest_version=v1.37.2
+# The rescue test starts at the first of these and passes through the others.
+old_versions=(v1.30.3 v1.31.4 v1.32.3)
 export DOCKER_BUILDKIT=0
 
 say() { printf '%s\n' "$*"; }

@@ -15,12 +15,15 @@ import dev.kubeone.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +91,35 @@ class SnapshotObjectsIT {
             assertThat(check(etcd, ExpectedData.restored("etcd-cluster", peers, 2))
                             .stderr())
                     .contains("stopping", "at revision 1 instead of at least 2");
+        }
+    }
+
+    /** Unlike in a snapshot, either meta page of a member's file can be the current one. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("dev.kubeone.lab.LoopbackEtcd#binaries")
+    void readsTheLastTransactionFromTheFileOfARunningMember(Path binary, @TempDir Path folder) throws IOException {
+        try (var etcd = new LoopbackEtcd(binary, folder)) {
+            etcd.start();
+            var copy = folder.resolve("copy");
+            var script = Script.file("etcd/storage/copy-database.sh")
+                            .with("access/api-server-files.sh")
+                            .text() + "\ncopy_database " + copy;
+            var session = etcd.session(HostAddresses.of(etcd.controlPlanes().get(0)));
+            for (var n = 0; n < 4; n++) {
+                var key = "secrets/shop/" + n;
+                etcd.post(
+                        "/v3/kv/put",
+                        JSON.createObjectNode()
+                                .put("key", ("/registry/" + key).getBytes(UTF_8))
+                                .toString());
+
+                Awaitility.await("etcd to commit " + key).untilAsserted(() -> {
+                    assertThat(session.run(new Command("copy", script, Map.of(), Duration.ofMinutes(2))))
+                            .isEqualTo(new CommandResult(0, "", ""));
+                    assertThat(read(Files.readAllBytes(copy)).orElseThrow().grants())
+                            .contains(key);
+                });
+            }
         }
     }
 

@@ -16,9 +16,4 @@ class CaRotationE2E extends EverydayChainE2E {
     String name() {
         return "ca-rotation";
     }
-
-    @Override
-    String command(String scenario) {
-        return (scenario.isEmpty() ? "" : "KUBEONE_SCENARIO=" + scenario + " ") + ".ci/run only CaRotationE2E";
-    }
 }

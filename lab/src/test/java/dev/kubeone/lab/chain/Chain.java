@@ -43,6 +43,10 @@ abstract class Chain {
 
     /** @param scenario "" for the whole chain */
     String command(String scenario) {
+        if (!getClass().getSimpleName().endsWith("ChainE2E")) {
+            return (scenario.isEmpty() ? "" : "KUBEONE_SCENARIO=" + scenario + " ") + ".ci/run only "
+                    + getClass().getSimpleName();
+        }
         return (".ci/run nightly " + name() + " " + scenario).strip();
     }
 

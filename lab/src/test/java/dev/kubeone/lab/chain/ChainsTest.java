@@ -29,7 +29,8 @@ class ChainsTest {
     /** {@link ChainRun} checks that a chain installs only once. */
     @Test
     void onlySixChainsInstallAClusterEveryNight() throws IOException {
-        assertThat(classes(source -> source.matches("(?s).*\nclass \\w+ extends Chain .*")))
+        assertThat(classes(source ->
+                        source.matches("(?s).*\nclass \\w+ extends Chain .*") && !source.contains("Tier.RELEASE")))
                 .hasSizeLessThanOrEqualTo(MOST_INSTALLS)
                 .hasSameElementsAs(CHAINS.stream()
                         .map(chain -> chain.getClass().getSimpleName())
@@ -49,9 +50,10 @@ class ChainsTest {
     @Test
     void everyScenarioIsInExactlyOneChain() throws IOException {
         var nightly = CHAINS.stream().flatMap(chain -> chain.scenarios().stream());
-        var afterInstall = new CaRotationE2E().scenarios().stream().skip(1);
+        var release =
+                Stream.concat(new CaRotationE2E().scenarios().stream().skip(1), new RescueE2E().scenarios().stream());
 
-        assertThat(Stream.concat(nightly, afterInstall).map(Scenario::name))
+        assertThat(Stream.concat(nightly, release).map(Scenario::name))
                 .containsExactlyInAnyOrderElementsOf(
                         classes(source -> source.matches("(?s).*\nfinal class \\w+ extends Scenario .*")));
     }
@@ -63,6 +65,7 @@ class ChainsTest {
                         .asText())
                 .isEqualTo(Chain.CURRENT);
         assertThat(Yaml.read(Checkout.read("catalog/src/main/resources/catalog/kubernetes.yaml"))
+                        .path("releases")
                         .findValuesAsText("newest"))
                 .endsWith(Chain.CURRENT, Chain.NEWEST);
         assertThat(Checkout.read("lab/lib/settings.sh"))

@@ -87,23 +87,8 @@ final class InstallWithKubeadm extends Scenario {
         onFirst(OBJECTS.formatted(hosts.worker(1)));
         new OwnersSettings(lab, cluster).save();
 
-        var imported = lab.client(
-                        "config",
-                        "import",
-                        "--host",
-                        cluster.address(1),
-                        "--ssh-user",
-                        "op",
-                        "--ssh-key",
-                        cluster.keyFile(),
-                        "--files",
-                        file("files").toString(),
-                        "--accept-new-host-keys")
-                .mustSucceed()
-                .output();
+        assertThat(importCluster()).doesNotContain("warning:", TOKEN);
 
-        assertThat(imported).doesNotContain("warning:", TOKEN);
-        cluster.use(imported.substring(imported.indexOf("apiVersion: kubeone")));
         assertThat(client("drift", "--accept-new-host-keys").mustExit(DRIFT).output())
                 .contains("not adopted yet");
         assertThat(client("start-reset", "-y").mustExit(BLOCKED).output())

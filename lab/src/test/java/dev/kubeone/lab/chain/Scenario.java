@@ -71,6 +71,34 @@ abstract class Scenario {
         return client(arguments).mustSucceed().output();
     }
 
+    /** Also prints the output, from which the guides quote. */
+    final String shown(int exitCode, String... arguments) {
+        var output = client(arguments).mustExit(exitCode).output();
+        System.out.println("$ kubeone-client " + String.join(" ", arguments) + "\n" + output);
+        return output;
+    }
+
+    /** Continues with a new manifest from the first control plane, and returns the whole output. */
+    final String importCluster(String... flags) {
+        var command = Stream.of(
+                "config",
+                "import",
+                "--host",
+                cluster.address(1),
+                "--ssh-user",
+                "op",
+                "--ssh-key",
+                cluster.keyFile(),
+                "--files",
+                file("files").toString(),
+                "--accept-new-host-keys");
+        var output = lab.client(Stream.concat(command, Stream.of(flags)).toArray(String[]::new))
+                .mustSucceed()
+                .output();
+        cluster.use(output.substring(output.indexOf("apiVersion: kubeone")).replaceAll("(?m)^warning: .*", ""));
+        return output;
+    }
+
     final String apply(String... flags) {
         return succeed(Stream.concat(Stream.of("apply", "-y"), Stream.of(flags)).toArray(String[]::new));
     }

@@ -20,7 +20,7 @@ record PeerPods(ChangingCluster cluster) {
                     metadata: {labels: {app: peer}}
                     spec:
                       terminationGracePeriodSeconds: 1
-                      tolerations: [{key: node-role.kubernetes.io/control-plane}, {key: only}]
+                      tolerations: [{key: node-role.kubernetes.io/control-plane}, {key: only, operator: Exists}]
                       containers: [{name: peer, image: "%s", command: [sleep, "86400"]}]
                 END
                 """.formatted(IMAGE));

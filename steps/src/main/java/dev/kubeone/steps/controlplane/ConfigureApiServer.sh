@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Purpose: configure this host's API server with the features in the manifest.
 # Inputs:  KUBEADM_CONFIG   the desired configuration, at the running version
-#          KUBERNETES_VERSION, API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS   see kubeadm/program-flags.sh
+#          KUBERNETES_VERSION, API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS, ETCD_FLAGS, ETCD_TAG   see kubeadm/program-flags.sh
 #          AUDIT_POLICY, … API_SERVER_FILE_<n>   optional API server files, see write_api_server_files
 #          ENCRYPTION, and as secrets ENCRYPTION_CONFIGURATION, ENCRYPTION_FILE: see encryption/encryption.sh
 #          KUBEADM_PATCH_<n>   see kubeadm/patches.sh

@@ -2,7 +2,7 @@
 # Purpose: configure this host's control plane components. The API server has a separate step.
 # Inputs:  COMPONENTS       any of etcd, kube-controller-manager and kube-scheduler, separated by spaces
 #          KUBEADM_CONFIG   the desired configuration, at the running version
-#          KUBERNETES_VERSION, API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS   see kubeadm/program-flags.sh
+#          KUBERNETES_VERSION, API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS, ETCD_FLAGS, ETCD_TAG   see kubeadm/program-flags.sh
 #          KUBEADM_PATCH_<n>   see kubeadm/patches.sh
 # Effect:  updates flags and the kubeadm configuration and restarts each component; rolls a component back on failure
 

@@ -219,7 +219,7 @@ public final class ComponentArguments {
         return overridden(arguments, component);
     }
 
-    private static List<Map<String, String>> overridden(Map<String, String> arguments, PodSettings settings) {
+    static List<Map<String, String>> overridden(Map<String, String> arguments, PodSettings settings) {
         arguments.putAll(settings.flags());
         settings.extraArgs().forEach(flag -> arguments.remove(flag.name()));
         var extra = settings.extraArgs().stream()

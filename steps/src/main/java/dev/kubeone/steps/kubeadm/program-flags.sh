@@ -2,7 +2,8 @@
 # Purpose: verify in advance that the control plane components accept the manifest's flags and feature gates.
 #          Releases remove flags, and a component exits immediately on an unknown one.
 # Inputs:  KUBERNETES_VERSION   without a leading v; its images must be on the host
-#          API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS   one per line
+#          API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS, ETCD_FLAGS   one per line
+#          ETCD_TAG             the tag of etcd's image, if it has flags
 # Effect:  the flag names are recorded; see remember_flags
 
 program_flags=$KUBEONE_STATE/program-flags
@@ -35,15 +36,24 @@ try_all_flags() {
   try_flags kube-apiserver apiServer "${API_SERVER_FLAGS:-}"
   try_flags kube-controller-manager controllerManager "${CONTROLLER_MANAGER_FLAGS:-}"
   try_flags kube-scheduler scheduler "${SCHEDULER_FLAGS:-}"
+  try_flags etcd etcd "${ETCD_FLAGS:-}" "${ETCD_TAG:-}"
 }
 
-# try_flags <program> <field of the manifest> <flags>
+# unknown_plugins <binary> <flags>: prints the admission plugins that its help does not list. --version does not check them.
+unknown_plugins() {
+  local wanted known
+  wanted=$(sed -nE 's/^--(en|dis)able-admission-plugins=//p' <<<"$2" | grep -oE '[^,"]+') || return 0
+  known=$(timeout 30 "$1" --help | grep -e '--enable-admission-plugins strings' | grep -oE '[[:alnum:]]+') || return 0
+  { grep -vxF "$known" <<<"$wanted" || true; } | paste -sd ,
+}
+
+# try_flags <program> <field of the manifest> <flags> [tag of the image]
 try_flags() {
-  local program=$1 flags image images folder said code=0
+  local program=$1 tag=${4:-v${KUBERNETES_VERSION:-}} flags image images folder said plugins code=0
   if [[ -z $3 ]]; then return 0; fi
   mapfile -t flags <<<"$3"
   images=$(ctr -n k8s.io images list -q)
-  image=$(grep -m1 -E "/$program:v${KUBERNETES_VERSION:-}\$" <<<"$images" || true)
+  image=$(grep -m1 -E "/$program:$tag\$" <<<"$images" || true)
   folder=$(mktemp -d)
   if [[ -z $image ]] || ! said=$(ctr -n k8s.io images mount "$image" "$folder" 2>&1); then
     rmdir "$folder"
@@ -51,12 +61,22 @@ try_flags() {
     return 0
   fi
   said=$(timeout 30 "$folder/usr/local/bin/$program" "${flags[@]}" --version 2>&1) || code=$?
+  plugins=$(unknown_plugins "$folder/usr/local/bin/$program" "$3")
   ctr -n k8s.io images unmount --rm "$folder" >/dev/null
   rmdir "$folder"
   sed -nE "s/^.*(Setting GA feature gate .* will be removed .*)/kubeone: $program: \1/p" <<<"$said"
-  if ((code != 0)); then
+  if ((code >= 124 && code <= 127)); then
+    echo "kubeone: could not check the flags of $program: it exited with code $code"
+    return 0
+  elif ((code != 0)); then
+    # etcd prints its usage after the error.
+    if [[ $program == etcd ]]; then said=${said%%$'\n'Usage:*}; fi
     said=$(grep -vE '^[WI][0-9]{4} ' <<<"$said" | tail -1 | sed -E 's/^.* err="(.*)"$/\1/; s/^Error: //')
-    fail --decision "$program ${KUBERNETES_VERSION:-} rejects its flags: $said" \
-      "fix controlPlaneComponents.$2 in the manifest, then cancel this run and start a new one"
+  elif [[ -n $plugins ]]; then
+    said="unknown admission plugins: $plugins"
+  else
+    return 0
   fi
+  fail --decision "$program ${tag#v} rejects its flags: $said" \
+    "fix controlPlaneComponents.$2 in the manifest, then cancel this run and start a new one"
 }

@@ -5,7 +5,7 @@
 #          ROLE                 control-plane or worker
 #          SANDBOX_IMAGE        the pause image that containerd is configured with
 #          ADDON_IMAGES         images of the addons that run on every node, one per line; pull failures are not fatal
-#          API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS   on control planes: see kubeadm/program-flags.sh
+#          API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS, ETCD_FLAGS, ETCD_TAG   on control planes: see kubeadm/program-flags.sh
 #          AT_ONCE              the number of parallel pulls; defaults to 10
 # Effect:  images in containerd; existing images are not pulled again
 

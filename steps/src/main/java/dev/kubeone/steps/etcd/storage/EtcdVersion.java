@@ -3,6 +3,7 @@ package dev.kubeone.steps.etcd.storage;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.catalog.releases.KubernetesVersion;
 import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.kubeadm.ProgramFlags;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
@@ -72,10 +73,7 @@ public final class EtcdVersion implements Guard {
     }
 
     private static KubernetesVersion target(ClusterView view) {
-        return selected(view)
-                .or(() -> KubernetesReleases.bundled()
-                        .of(view.version())
-                        .map(release -> release.imageTagsOf(view.version()).etcd()))
+        return ProgramFlags.etcdTag(view.manifest())
                 .flatMap(KubernetesVersion::parse)
                 .orElseThrow();
     }

@@ -17,6 +17,8 @@ import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the packages and pulls the images of one version before a multi-release upgrade starts. Otherwise an
@@ -59,12 +61,13 @@ public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptSt
     private Optional<PlannedStep> planned(ClusterView view, HostView host, String packages) {
         var repositories = new Repositories(view.manifest(), host);
         var kubeadmGates = !view.manifest().kubeadm().featureGates().isEmpty();
+        var flags = host.controlPlane() ? ProgramFlags.of(view.manifest()) : ProgramFlags.Inputs.NONE;
         return Need.of(this, host, "all versions on the upgrade path must be available first")
                 .inputs(new Inputs(
                         KubernetesPrograms.of(view, host, view.version(), packages),
                         repositories.kubernetes(),
-                        images(view, host),
-                        host.controlPlane() ? ProgramFlags.of(view.manifest()) : ProgramFlags.Inputs.NONE,
+                        images(view, host, flags),
+                        flags,
                         Optional.of(host)
                                 .filter(any -> kubeadmGates && host.controlPlane())
                                 .map(new KubeadmConfig(view)::init),
@@ -73,15 +76,14 @@ public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptSt
                 .planned();
     }
 
-    private static String images(ClusterView view, HostView host) {
+    private static String images(ClusterView view, HostView host, ProgramFlags.Inputs flags) {
         var own = view.manifest().registryConfiguration().overwriteRegistry();
         var registry = own.isEmpty() ? KubernetesReleases.REGISTRY : own;
-        return String.join(
-                "\n",
-                (host.controlPlane() ? CONTROL_PLANE : WORKER)
-                        .stream()
-                                .map(name -> registry + "/" + name + ":v" + view.version())
-                                .toList());
+        var components =
+                (host.controlPlane() ? CONTROL_PLANE : WORKER).stream().map(name -> name + ":v" + view.version());
+        return Stream.concat(components, flags.etcdTag().map(tag -> "etcd:" + tag).stream())
+                .map(image -> registry + "/" + image)
+                .collect(Collectors.joining("\n"));
     }
 
     @Override

@@ -3,7 +3,7 @@
 # Inputs:  IMAGES   one per line
 #          KUBERNETES_VERSION   without a leading v
 #          KUBEADM_CONFIG, KUBELET_CONFIG_FROM   optional; see try-config.sh
-#          API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS   optional; see kubeadm/program-flags.sh
+#          API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, SCHEDULER_FLAGS, ETCD_FLAGS, ETCD_TAG   optional; see kubeadm/program-flags.sh
 # Family:  found_binary <name>   optional: prints the binary of this version
 #          $package_lists        optional: a directory to delete afterwards
 # Effect:  the images are in containerd; existing ones are not pulled again

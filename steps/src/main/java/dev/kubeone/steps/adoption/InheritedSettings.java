@@ -2,6 +2,7 @@ package dev.kubeone.steps.adoption;
 
 import static dev.kubeone.steps.adoption.AdoptionCheck.ADOPTION;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -35,12 +36,15 @@ final class InheritedSettings implements Guard {
 
     private static Stream<String> beforeAdoption(ClusterView view) {
         var warnings = Stream.<String>builder();
+        var next = KubernetesReleases.bundled().isUpgradeOnly(view.version())
+                ? "upgrade the cluster"
+                : "run kubeone-client apply";
         view.controlPlanes().stream()
                 .filter(host ->
                         ComponentFlags.etcdCouldFoundCluster(host.facts().components()))
                 .forEach(host -> warnings.add(host.name()
-                        + ": etcd would found an empty cluster if its data were missing, until an apply restarts it;"
-                        + " run kubeone-client apply soon after the adoption"));
+                        + ": etcd would found an empty cluster if its data were missing, until a run restarts it; "
+                        + next + " soon after the adoption"));
         if (view.firstControlPlane()
                 .filter(host -> host.facts().cluster().podSubnet().isEmpty())
                 .isPresent()) {

@@ -9,6 +9,7 @@ import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.Versions;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.pki.Credential;
@@ -45,7 +46,7 @@ class AdoptionPlanTest {
     private static final RunOptions FIX_ALL = RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class));
     private static final RunOptions AS_KUBEONE = RunOptions.of(new RunKind.ApplyOptions(FIX_ALL.fix(), false, true));
 
-    private final UpgradeExample cluster = UpgradeExample.at("1.34.4");
+    private UpgradeExample cluster = UpgradeExample.at("1.34.4");
     private final Map<String, UnaryOperator<HostFacts>> changes = new HashMap<>();
     private List<String> collected = List.of("kubeOne");
     private KubeOneCluster manifest = Example.manifest();
@@ -281,6 +282,17 @@ class AdoptionPlanTest {
         assertThat(plan(RunKind.APPLY, AS_KUBEONE).steps().map(PlannedStep::id))
                 .filteredOn(id -> id.endsWith("/ProtectEtcd"))
                 .containsExactly("cp-1/ProtectEtcd", "cp-1/CheckControlPlane/ProtectEtcd");
+    }
+
+    @Test
+    void anOldReleaseIsNotAdvisedToRunTheApplyThatItRefuses() {
+        cluster = UpgradeExample.at("1.30.3");
+        manifest = manifest.toBuilder().versions(new Versions("1.30.3")).build();
+        changes.put("cp-1", host -> withEtcdFlags(host, Map.of()));
+
+        assertThat(adoption().warnings())
+                .anyMatch(warning -> warning.endsWith("upgrade the cluster soon after the adoption"))
+                .noneMatch(warning -> warning.contains("kubeone-client apply"));
     }
 
     private static HostFacts withEtcdFlags(HostFacts host, Map<String, String> flags) {

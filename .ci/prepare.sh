@@ -54,7 +54,7 @@ lab/lab mirror
 if runs {Everyday,Upgrades,Recovery,Systems,Small}ChainE2E CaRotationE2E; then lab/lab mirror "$readme_version"; fi
 if runs {Upgrades,Systems,Small}ChainE2E; then lab/lab mirror "$newest_version"; fi
 if runs EverydayChainE2E CaRotationE2E; then lab/lab mirror-component canal || note "the everyday chain uses flannel"; fi
-if runs RescueE2E; then lab/lab mirror "${old_versions[@]}" "${default_versions[@]}"; fi
+if runs RescueE2E; then lab/lab mirror "${old_versions[@]}" "${default_versions[@]}" "${between_versions[@]}" "$readme_version" "$newest_version"; fi
 if runs AdoptedChainE2E; then lab/lab mirror-security; fi
 if runs AwsE2E; then lab/lab mirror-aws; fi
 if runs MachinesE2E ClusterApiE2E; then lab/lab mirror-cloud; fi

@@ -30,6 +30,8 @@ readme_version=v1.36.3
 newest_version=v1.37.2
 # The rescue test starts at the first of these and passes through the others.
 old_versions=(v1.30.3 v1.31.4 v1.32.3)
+# The releases between the default ones and the README's, through which the rescue test passes.
+between_versions=(v1.35.4)
 export DOCKER_BUILDKIT=0
 
 say() { printf '%s\n' "$*"; }

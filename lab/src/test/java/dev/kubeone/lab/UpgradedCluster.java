@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** Waits and assertions for hosts during and after an upgrade. */
@@ -59,5 +60,13 @@ public final class UpgradedCluster {
         for (var host : workers) {
             assertThat(hosts.journal(host).finishedAndStartedAgain()).as(host).isEmpty();
         }
+    }
+
+    /** @param output of a run that has succeeded */
+    public static void assertDrained(ChangingCluster cluster, String output, int times) {
+        assertThat(Stream.concat(cluster.controlPlanes.stream(), cluster.workers.stream()))
+                .allSatisfy(host -> assertThat(output.lines()
+                                .filter(line -> line.matches(".* " + host + " drain the node[^:]*: done .*")))
+                        .hasSize(times));
     }
 }

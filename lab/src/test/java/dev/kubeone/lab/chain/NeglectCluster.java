@@ -19,6 +19,7 @@ final class NeglectCluster extends Scenario {
             controlPlaneEndpoint: %s:6443
             networking: {podSubnet: 10.244.0.0/16}
             featureGates: {EtcdLearnerMode: true}
+            etcd: {local: {extraArgs: {experimental-warning-apply-duration: 500ms}}}
             apiServer:
               certSANs: [api.shop.example]
               extraArgs: {event-ttl: 3h, feature-gates: ValidatingAdmissionPolicy=true}

@@ -18,7 +18,12 @@ class RescueE2E extends Chain {
 
     @Override
     List<Scenario> scenarios() {
-        return List.of(new NeglectCluster(), new RenewAndAdopt(), new RestoreOldRelease(), new UpgradeOldRelease());
+        return List.of(
+                new NeglectCluster(),
+                new RenewAndAdopt(),
+                new RestoreOldRelease(),
+                new UpgradeOldRelease(),
+                new UpgradeThreeReleases());
     }
 
     @Override

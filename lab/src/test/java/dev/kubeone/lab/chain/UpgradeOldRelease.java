@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** One run upgrades the cluster by four minor releases and replaces containerd, while its worker is killed twice. */
 final class UpgradeOldRelease extends Scenario {
-    private static final String TARGET = "1.34.3";
+    static final String TARGET = "1.34.3";
 
     @Override
     void run() {
@@ -28,7 +28,9 @@ final class UpgradeOldRelease extends Scenario {
         try (var client = start("start-upgrade", "-y", "--accept-loss", "settings")) {
             killWorkerAt(client, controlPlane(2), "KubeadmUpgradeNode");
             killWorkerAt(client, controlPlane(1), "InstallContainerd");
-            System.out.println(finish(client).mustSucceed().output());
+            var output = finish(client).mustSucceed().output();
+            System.out.println(output);
+            UpgradedCluster.assertDrained(cluster, output, 2);
         }
 
         UpgradedCluster.assertEveryHostAt(lab, TARGET, cluster.controlPlanes, cluster.workers);

@@ -34,9 +34,6 @@ class KubeadmObjectsTest {
             "RoleBinding kube-public/kubeadm:bootstrap-signer-clusterinfo",
             "Secret kube-system/bootstrap-token");
 
-    /** These releases are compared only if the mirror has them. */
-    private static final List<String> NOT_RECORDED = List.of("1.35", "1.37");
-
     static List<String> recorded() throws IOException {
         try (var files = Files.list(RECORDED)) {
             return files.map(file -> file.getFileName().toString().replace(".txt", ""))
@@ -57,7 +54,7 @@ class KubeadmObjectsTest {
         assertThat(KubernetesReleases.bundled().minors())
                 .as("releases without a recording; see docs/contributing/testing.md")
                 .filteredOn(minor -> recorded.stream().noneMatch(version -> version.startsWith(minor + ".")))
-                .isSubsetOf(NOT_RECORDED);
+                .isEmpty();
     }
 
     static void assertKnown(String version, List<String> created) {

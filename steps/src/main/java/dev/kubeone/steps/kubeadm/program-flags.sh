@@ -43,7 +43,10 @@ try_all_flags() {
 unknown_plugins() {
   local wanted known
   wanted=$(sed -nE 's/^--(en|dis)able-admission-plugins=//p' <<<"$2" | grep -oE '[^,"]+') || return 0
-  known=$(timeout 30 "$1" --help | grep -e '--enable-admission-plugins strings' | grep -oE '[[:alnum:]]+') || return 0
+  known=$(timeout 30 "$1" --help | grep -e '--enable-admission-plugins strings' | grep -oE '[[:alnum:]]+') || {
+    echo "kubeone: could not check the admission plugins: the API server did not list them" >&2
+    return 0
+  }
   { grep -vxF "$known" <<<"$wanted" || true; } | paste -sd ,
 }
 
@@ -66,8 +69,7 @@ try_flags() {
   rmdir "$folder"
   sed -nE "s/^.*(Setting GA feature gate .* will be removed .*)/kubeone: $program: \1/p" <<<"$said"
   if ((code >= 124 && code <= 127)); then
-    echo "kubeone: could not check the flags of $program: it exited with code $code"
-    return 0
+    fail "could not check the flags of $program: it exited with code $code" "check the host's load and that $image runs on it, then retry"
   elif ((code != 0)); then
     # etcd prints its usage after the error.
     if [[ $program == etcd ]]; then said=${said%%$'\n'Usage:*}; fi

@@ -49,12 +49,20 @@ class NextFlagsIT {
     }
 
     @Test
-    void aBinaryThatDoesNotRespondHasRejectedNothing() {
+    void aBinaryThatGivesNoVerdictStopsTheStep() {
         var host = new ScratchHost(root).command("timeout", "return 124");
 
         assertThat(find(host, "1.34.3", "etcd: {flags: {snapshot-count: '500'}}"))
-                .contains("could not check the flags of etcd")
-                .endsWith("exit code 0");
+                .contains("failed could not check the flags of etcd")
+                .doesNotContain("rejects", "exit code 0");
+    }
+
+    @Test
+    void uncheckedAdmissionPluginsAreReported() {
+        var host = new ScratchHost(root).command("timeout", "true");
+
+        assertThat(find(host, "1.34.3", "apiServer: {flags: {enable-admission-plugins: NodeRestriction}}"))
+                .contains("could not check the admission plugins");
     }
 
     private static String find(ScratchHost host, String version, String components) {

@@ -24,14 +24,18 @@ if is_node; then
 fi
 
 # The kubelet's default evictionHard: imagefs.available and imagefs.inodesFree. A filesystem with dynamic inodes reports none.
+thresholds=$'space -P 15\ninodes -Pi 5'
+# The flag replaces all default thresholds.
+if grep -qsE '^[^#;]*--eviction-hard' /etc/{default,sysconfig}/kubelet /etc/systemd/system/{kubelet.,}service.d/*.conf \
+  /usr/lib/systemd/system/{kubelet.,}service.d/*.conf; then thresholds=; fi
 directory=/var/lib/containerd
 if [[ ! -e $directory ]]; then directory=/var; fi
-while read -r what option least; do
+while read -r what option least && [[ -n $what ]]; do
   if { read -r _ && read -r _ size _ free _ mount; } < <(df "$option" "$directory" 2>/dev/null) &&
     [[ $size == [1-9]* ]] && ((free * 100 / size < least)); then
     fact belowEviction "$mount" "$((free * 100 / size))% of its $what"
   fi
-done <<<$'space -P 15\ninodes -Pi 5'
+done <<<"$thresholds"
 
 directories=(/opt)
 if declare -F package_programs >/dev/null; then directories+=("$(package_programs)"); fi

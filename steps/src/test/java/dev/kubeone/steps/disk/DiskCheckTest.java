@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DiskCheckTest {
     private ScratchHost host;
@@ -32,5 +34,21 @@ class DiskCheckTest {
         assertThat(host.node().command("df", ALMOST_FULL).observe(DISK).full())
                 .containsExactly(new DiskCheck.Space("/data", "300 KB"));
         assertThat(host.messages()).anyMatch(text -> text.startsWith("/data is full"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/etc/default/kubelet",
+                "/etc/systemd/system/kubelet.service.d/20-disk.conf",
+                "/usr/lib/systemd/system/service.d/20-disk.conf"
+            })
+    void aFlagOfTheKubeletReplacesTheDefaultThresholds(String file) {
+        var line = (file.endsWith(".conf") ? "Environment=" : "")
+                + "KUBELET_EXTRA_ARGS=--eviction-hard=imagefs.available<1%\n";
+        host.command("df", ALMOST_FULL);
+
+        assertThat(host.file(file, "# " + line).observe(DISK).belowEviction()).hasSize(2);
+        assertThat(host.file(file, line).observe(DISK).belowEviction()).isEmpty();
     }
 }

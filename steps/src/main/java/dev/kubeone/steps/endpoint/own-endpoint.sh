@@ -4,16 +4,29 @@
 # Inputs:  ENDPOINT, ENDPOINT_PORT   the API endpoint that other hosts use; empty for none
 # Effect:  none by itself
 
-# endpoint_rules <-I|-D>: adds or deletes the rules that redirect this host's traffic for the endpoint to its local API server.
-endpoint_rules() {
+redirect_comment="kubeone: until the endpoint answers"
+
+# redirect_endpoint: sends this host's traffic for the endpoint to its local API server.
+redirect_endpoint() {
   local address program
   for address in $(getent ahosts "${ENDPOINT:-}" | awk '{print $1}' | sort -u); do
     program=iptables
     if [[ $address == *:* ]]; then program=ip6tables; fi
     if [[ -z $(ip -o address show to "$address" 2>/dev/null) ]] && command -v "$program" >/dev/null; then
-      "$program" -w 10 -t nat "$1" OUTPUT -p tcp -d "$address" --dport "${ENDPOINT_PORT:-6443}" \
-        -m comment --comment "kubeone: until the endpoint answers" -j REDIRECT --to-ports 6443 2>/dev/null || true
+      "$program" -w 10 -t nat -I OUTPUT -p tcp -d "$address" --dport "${ENDPOINT_PORT:-6443}" \
+        -m comment --comment "$redirect_comment" -j REDIRECT --to-ports 6443 2>/dev/null || true
     fi
+  done
+}
+
+# end_redirect: finds the rules by their comment, because the endpoint's addresses may have changed.
+end_redirect() {
+  local program rule
+  for program in iptables ip6tables; do
+    # A host without the program or the table has no rules. xargs keeps the quoted comment together.
+    while read -r _ rule; do
+      xargs "$program" -w 10 -t nat -D <<<"$rule"
+    done < <("$program" -w 10 -t nat -S OUTPUT 2>/dev/null | grep -F "$redirect_comment" || true)
   done
 }
 

@@ -49,10 +49,10 @@ if ((${#rest[@]} == 0)); then
   fi
   write_encryption key || true
 fi
-endpoint_rules -D # left by a killed attempt
+end_redirect # left by a killed attempt
 said=$(mktemp)
-trap 'endpoint_rules -D; rm -f "$said"' EXIT
-endpoint_rules -I
+trap 'end_redirect; rm -f "$said"' EXIT
+redirect_endpoint
 rest+=("--ignore-preflight-errors=$(spared_checks)" --ignore-preflight-errors=DirAvailable--var-lib-etcd)
 before=$(api_server_starts)
 kubeadm init --config "$config" --skip-token-print --skip-certificate-key-print "${rest[@]}" > >(tee "$said") 2>&1 &
@@ -65,7 +65,7 @@ fi
 if [[ -n ${SEED:-} ]]; then follow_bundle; fi
 spare_kube_system
 changed "control plane initialized"
-endpoint_rules -D
+end_redirect
 # No other host can join until the endpoint forwards here. If the endpoint is changed, this host is reset and initialized again.
 await_endpoint
 flush_node

@@ -1,6 +1,7 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.dialogue.PlanDialogue;
+import dev.kubeone.client.manifest.CredentialCheck;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
@@ -74,6 +75,9 @@ final class PlanCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var file = manifest.load(root.around());
+        if (kind.kind().appliesManifest()) {
+            CredentialCheck.requireLongLived(file);
+        }
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
         try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
             hostKeys.confirm(file.manifest(), server, root.around());

@@ -5,6 +5,7 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.dialogue.ReleaseWarnings;
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.manifest.CredentialCheck;
 import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
@@ -70,6 +71,9 @@ abstract class StartRunCommand implements Callable<Integer> {
         var screen = timings.applyTo(output.screen(root));
         check();
         var file = load(manifest, root.around());
+        if (kind().appliesManifest()) {
+            CredentialCheck.requireLongLived(file);
+        }
         file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
         ReleaseWarnings.of(kind(), file.manifest(), root.around().clock())
                 .forEach(warning -> root.around().err().println("warning: " + warning));

@@ -14,13 +14,16 @@ import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.DynamicWorker;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.FileBundle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports missing provider credentials before a run starts. */
@@ -41,10 +44,50 @@ public final class CredentialCheck {
 
     /** Checks the machine-controller credentials if the manifest defines dynamic workers that need them. */
     public static void requireForMachines(KubeOneCluster manifest, Map<String, String> values, ConsoleContext around) {
-        if (manifest.dynamicWorkers().stream().anyMatch(DynamicWorker::ofMachineController)
-                && Boolean.TRUE.equals(manifest.machineController().deploy())) {
+        if (hasMachines(manifest)) {
             whole(manifest.cloudProvider().name(), values, around, Role.MACHINE_CONTROLLER);
         }
+    }
+
+    /** Checks that each controller that needs an AWS key gets one. {@link AwsKeys} has omitted temporary credentials. */
+    public static void requireLongLived(ManifestFile file) {
+        var manifest = file.manifest();
+        var provider = manifest.cloudProvider();
+        if (provider.aws() == null || !provider.secretProviderClassName().isEmpty()) {
+            return;
+        }
+        if (hasMachines(manifest) && !file.credentials().has(FileBundle.MACHINE_CONTROLLER)) {
+            throw temporary("machine-controller", "MC_");
+        }
+        // The name of the parameter makes its value an inline secret.
+        var addons = (file.secrets().none() ? manifest : file.secrets().sealed(value -> value)).addons();
+        if (hasStaticCredentials(addons) && !file.credentials().has(FileBundle.CLOUD_CONTROLLER)) {
+            throw temporary("a component with STATIC_CREDENTIALS", "CCM_");
+        }
+    }
+
+    private static OperatorException temporary(String consumer, String prefix) {
+        return failure(
+                "find credentials for aws",
+                "",
+                "the credentials are temporary (a session token, SSO, an assumed role or a credential process), but "
+                        + consumer + " needs a long-lived key",
+                "set %1$sAWS_ACCESS_KEY_ID and %1$sAWS_SECRET_ACCESS_KEY to the key of an IAM user, and run the command again"
+                        .formatted(prefix),
+                null);
+    }
+
+    private static boolean hasMachines(KubeOneCluster manifest) {
+        return manifest.dynamicWorkers().stream().anyMatch(DynamicWorker::ofMachineController)
+                && Boolean.TRUE.equals(manifest.machineController().deploy());
+    }
+
+    private static boolean hasStaticCredentials(@Nullable Addons addons) {
+        return addons != null
+                && Stream.concat(
+                                Stream.of(addons.globalParams()),
+                                addons.addons().stream().map(Addons.Addon::params))
+                        .anyMatch(parameters -> "true".equals(parameters.get("STATIC_CREDENTIALS")));
     }
 
     private static void whole(String provider, Map<String, String> values, ConsoleContext around, Role role) {

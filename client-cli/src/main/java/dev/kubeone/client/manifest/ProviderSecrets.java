@@ -38,14 +38,18 @@ final class ProviderSecrets {
             return NONE;
         }
         var needs = CredentialCatalog.bundled().needs(provider.name()).orElseThrow();
-        var found = new TreeMap<>(
+        var found = AwsKeys.longLived(
                 Credentials.of(needs, new CredentialSources(file, around.environment()), Role.CLOUD_CONTROLLER)
-                        .values());
+                        .values(),
+                around);
         if (found.isEmpty() || !WantedComponents.useCredentials(manifest)) {
             return NONE;
         }
-        AwsProfile.resolve(found, around);
         return new ProviderSecrets(Map.of(FileBundle.CLOUD_CONTROLLER, json(found)));
+    }
+
+    boolean has(String consumer) {
+        return values.containsKey(consumer);
     }
 
     /** Returns a copy that includes the given entries. */
@@ -63,10 +67,10 @@ final class ProviderSecrets {
             return this;
         }
         var needs = CredentialCatalog.bundled().needs(provider.name()).orElseThrow();
-        var found = new TreeMap<>(
+        var found = AwsKeys.longLived(
                 Credentials.of(needs, new CredentialSources(file, around.environment()), Role.MACHINE_CONTROLLER)
-                        .forMachineController());
-        AwsProfile.resolve(found, around);
+                        .forMachineController(),
+                around);
         var all = new TreeMap<>(values);
         if (!found.isEmpty()) {
             all.put(FileBundle.MACHINE_CONTROLLER, json(found));

@@ -18,9 +18,12 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProviderSecretsTest {
     @TempDir
@@ -121,6 +124,51 @@ class ProviderSecretsTest {
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("the profile work has no aws_access_key_id");
         assertThatThrownBy(() -> ProviderSecrets.of(provider("aws", "csiConfig: ''"), Map.of(), nowhere))
-                .hasMessageContaining("could not read the file");
+                .hasMessageContainingAll("nowhere", "the profile work has no aws_access_key_id");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sso_session = company",
+                "role_arn = arn:aws:iam::1:role/a",
+                "credential_process = vault",
+                "aws_access_key_id = ASIA1\naws_secret_access_key = s",
+                "aws_access_key_id = A\naws_secret_access_key = s\naws_session_token = t"
+            })
+    void aTemporaryProfileNeedsAKeyOnlyForTheControllersThatUseOne(String settings) throws IOException {
+        Files.writeString(folder.resolve("config"), "\uFEFF[profile work] # company\r\n" + settings);
+        var environment =
+                new HashMap<>(Map.of("AWS_PROFILE", "work", "AWS_CONFIG_FILE", "config", "HOME", folder.toString()));
+        var machines =
+                "dynamicWorkers: [{name: a, replicas: 1, providerSpec: {operatingSystem: ubuntu, cloudProviderSpec: {region: r}}}]";
+        var keys = "addons: {addons: [{name: ccm-aws, params: {STATIC_CREDENTIALS: 'true'}}]}";
+
+        assertThat(checked("", environment).none()).isTrue();
+        assertThatThrownBy(() -> checked(machines, environment))
+                .hasMessageContaining("machine-controller needs a long-lived key");
+        environment.putAll(Map.of("MC_AWS_ACCESS_KEY_ID", "AKIA1", "MC_AWS_SECRET_ACCESS_KEY", "s"));
+        assertThat(checked(machines, environment).sealed(secret -> secret))
+                .containsOnlyKeys(FileBundle.MACHINE_CONTROLLER);
+        assertThatThrownBy(() -> checked(keys, environment))
+                .hasMessageContaining("STATIC_CREDENTIALS needs a long-lived key");
+        environment.putAll(Map.of("CCM_AWS_ACCESS_KEY_ID", "AKIA2", "CCM_AWS_SECRET_ACCESS_KEY", "s"));
+        assertThat(opened(checked(keys, environment))).contains("AKIA2");
+    }
+
+    private ProviderSecrets checked(String more, Map<String, String> environment) {
+        var text = """
+                apiVersion: kubeone.k8c.io/v1beta2
+                kind: KubeOneCluster
+                name: demo
+                versions: {kubernetes: 1.34.4}
+                cloudProvider: {aws: {}}
+                controlPlane: {hosts: [{publicAddress: 203.0.113.11}]}
+                """ + more;
+        var file = ManifestSource.of("kubeone.yaml", folder)
+                .load(text.getBytes(UTF_8))
+                .withCredentials(Map.of(), around(environment));
+        CredentialCheck.requireLongLived(file);
+        return file.credentials();
     }
 }

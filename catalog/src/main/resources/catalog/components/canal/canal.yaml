@@ -244,6 +244,10 @@ spec:
             - --iface={{ .Params.IFACE }}
             {{- else if .Params.IFACE_REGEX }}
             - {{ printf "--iface-regex=%s" .Params.IFACE_REGEX | quote }}
+            {{- else if .Resources.PrivateAddressRegex }}
+            # flanneld uses the first pattern that an interface's address matches.
+            - "--iface-regex={{ .Resources.PrivateAddressRegex }}"
+            - --iface-regex=^$(NODE_ADDRESS)$
             {{- else }}
             # The node's own address tells which interface leads to the other nodes.
             - --iface=$(NODE_ADDRESS)

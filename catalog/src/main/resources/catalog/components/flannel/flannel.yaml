@@ -96,8 +96,19 @@ spec:
         - name: kube-flannel
           image: "{{ .Images.flannel }}"
           command: [/opt/bin/flanneld]
-          # The node's own address tells which interface leads to the other nodes.
-          args: [--ip-masq, --kube-subnet-mgr, --iface=$(NODE_ADDRESS), --healthz-ip=127.0.0.1, --healthz-port=8081]
+          args:
+            - --ip-masq
+            - --kube-subnet-mgr
+            {{- if .Resources.PrivateAddressRegex }}
+            # flanneld uses the first pattern that an interface's address matches.
+            - "--iface-regex={{ .Resources.PrivateAddressRegex }}"
+            - --iface-regex=^$(NODE_ADDRESS)$
+            {{- else }}
+            # The node's own address tells which interface leads to the other nodes.
+            - --iface=$(NODE_ADDRESS)
+            {{- end }}
+            - --healthz-ip=127.0.0.1
+            - --healthz-port=8081
           env:
             - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
             - {name: NODE_ADDRESS, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}

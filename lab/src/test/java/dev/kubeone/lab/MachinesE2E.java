@@ -148,7 +148,7 @@ class MachinesE2E {
                         .manifest("machines")
                         .replaceFirst("kubernetes: .*", "kubernetes: " + version)
                         .replace("  none: {}\n", """
-                  hetzner: {}
+                  hetzner: {networkID: lab}
                   disableBundledCSIDrivers: true
                 """)
                 + """

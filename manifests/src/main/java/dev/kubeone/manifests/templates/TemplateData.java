@@ -10,6 +10,9 @@ import dev.kubeone.model.network.Cidr;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The template variables, with the same names and types as in KubeOne. Catalog components, and addons that replace them,
@@ -26,6 +29,7 @@ public final class TemplateData {
     public static final String BUNDLE_FILE = "ca-certificates.crt";
 
     private static final String NODE_LOCAL_DNS = "169.254.20.10";
+    private static final Pattern IPV4 = Pattern.compile("(\\d+)[.](\\d+)[.]\\d+[.]\\d+");
 
     private final KubeOneCluster manifest;
     private final CloudData cloud;
@@ -159,6 +163,26 @@ public final class TemplateData {
         Cidr.parse(manifest.clusterNetwork().serviceSubnet())
                 .ifPresent(subnet ->
                         resources.put("CiliumNodeLocalDNSVirtualIP", NODE_LOCAL_DNS + "," + subnet.ipv4At(10)));
+        resources.put("PrivateAddressRegex", privateAddressRegex());
         return new Go.ClosedMap(resources);
+    }
+
+    /**
+     * Where hosts have a public and a private interface, a machine registers with its public address until the cloud
+     * controller manager replaces it. Returns a pattern for the /16 of the control plane there, and otherwise "".
+     */
+    private String privateAddressRegex() {
+        var provider = manifest.cloudProvider();
+        var twoInterfaces = provider.digitalocean() != null
+                || (provider.hetzner() != null
+                        && !provider.hetzner().networkID().isEmpty());
+        return manifest.controlPlane().hosts().stream()
+                .filter(host -> twoInterfaces && !manifest.clusterNetwork().dualStack())
+                .map(host -> IPV4.matcher(host.privateAddress()))
+                .filter(Matcher::matches)
+                .map(address -> "^" + address.group(1) + "[.]" + address.group(2) + "[.]")
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining("|"));
     }
 }

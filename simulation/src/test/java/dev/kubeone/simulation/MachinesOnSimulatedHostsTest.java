@@ -113,7 +113,7 @@ class MachinesOnSimulatedHostsTest {
                 .toList();
         var aws = with(usual, 1, "pool-a").toBuilder()
                 .cloudProvider(CloudProviderBuilder.builder()
-                        .aws(new CloudProvider.Plain())
+                        .aws(new CloudProvider.Aws("", null))
                         .build())
                 .controlPlane(ControlPlane.of(unnamed))
                 .build();

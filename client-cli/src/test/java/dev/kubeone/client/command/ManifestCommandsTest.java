@@ -7,6 +7,8 @@ import dev.kubeone.client.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how commands load manifests: errors, warnings, sources and the output of the config commands. */
 final class ManifestCommandsTest extends CommandCase {
@@ -109,16 +111,21 @@ final class ManifestCommandsTest extends CommandCase {
         assertThat(out()).contains("warning: ", "cloudProvider.equinixmetal is not implemented in this version: ");
     }
 
-    @Test
-    void controlPlaneMachinesPassValidationButAreRefusedByAPlan() throws IOException {
-        var hetzner = MANIFEST.replace("none: {}", "hetzner: {networkID: net, controlPlane: {}}")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "hetzner: {networkID: net, controlPlane: {}}",
+                "aws: {region: eu-west-3, controlPlane: {loadBalancer: {name: a, internal: true, securityGroupIDs: [sg-1], tags: {a: b}}}}"
+            })
+    void controlPlaneMachinesPassValidationButAreRefusedByAPlan(String provider) throws IOException {
+        var manifest = MANIFEST.replace("none: {}", provider)
                 .replaceFirst(
                         "(?s)controlPlane:\\R.*staticWorkers", "controlPlane: {nodeSets: [{name: cp}]}\nstaticWorkers");
-        Files.writeString(folder.resolve("kubeone.yaml"), hetzner);
+        Files.writeString(folder.resolve("kubeone.yaml"), manifest);
 
         assertThat(run("validate")).isZero();
         assertThat(run("plan")).isEqualTo(15);
-        assertThat(err()).contains("cannot provision machines for controlPlane.nodeSets");
+        assertThat(err()).contains("cannot provision machines for controlPlane.nodeSets", "config import");
     }
 
     @Test

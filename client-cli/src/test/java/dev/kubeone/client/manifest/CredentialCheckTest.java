@@ -52,7 +52,7 @@ final class CredentialCheckTest {
 
     private static CloudProvider provider(Plain others, Hetzner hetzner, None none) {
         return CloudProviderBuilder.builder()
-                .aws(others)
+                .aws(others == null ? null : new CloudProvider.Aws("", null))
                 .azure(others)
                 .digitalocean(others)
                 .gce(others)

@@ -78,7 +78,12 @@ public final class ClusterDefaults {
             return endpoint;
         }
         var host = endpoint.builtIn() ? endpoint.virtualIP() : hosts.get(0).publicAddress();
-        return new ApiEndpoint(host, endpoint.port(), endpoint.alternativeNames(), endpoint.virtualIP());
+        return new ApiEndpoint(
+                host,
+                endpoint.port(),
+                endpoint.alternativeNames(),
+                endpoint.virtualIP(),
+                endpoint.shutdownDelaySeconds());
     }
 
     private static ClusterNetwork network(ClusterNetwork network, CloudProvider provider) {

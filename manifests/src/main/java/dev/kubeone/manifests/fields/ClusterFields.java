@@ -106,6 +106,13 @@ public final class ClusterFields {
                     TextCheck.CERTIFICATE_NAME,
                     "Additional DNS names and IP addresses for the API server certificate.")
             .like("[api.internal.example.com]");
+    static final Field<Integer> SHUTDOWN_DELAY = Kinds.number(
+                    "shutdownDelaySeconds",
+                    NumberCheck.SHUTDOWN_DELAY,
+                    "How long a stopping API server keeps serving while `/readyz` fails. It must exceed the time that the load balancer needs to notice.")
+            .orDerived(
+                    "20 on `aws` and `azure`; 15 on `digitalocean`, `gce`, `hetzner` and `openstack`; otherwise, or with `virtualIP`, 8")
+            .like("15");
     static final Field<ApiEndpoint> API_ENDPOINT = Field.of(
             "apiEndpoint",
             Kinds.shape(
@@ -116,11 +123,13 @@ public final class ClusterFields {
                                     ? v.get(ENDPOINT_PORT)
                                     : ApiEndpoint.BUILT_IN_PORT,
                             v.get(ALTERNATIVE_NAMES),
-                            v.get(VIRTUAL_IP)),
+                            v.get(VIRTUAL_IP),
+                            v.get(SHUTDOWN_DELAY)),
                     ENDPOINT_HOST,
                     ENDPOINT_PORT,
                     ALTERNATIVE_NAMES,
-                    VIRTUAL_IP),
+                    VIRTUAL_IP,
+                    SHUTDOWN_DELAY),
             "Endpoint that clients and nodes use to reach the API server.");
 
     static final Field<CloudProvider> CLOUD_PROVIDER = Field.of(

@@ -16,6 +16,45 @@ import java.util.Map;
 /** Fields of providers that can provision a control plane, such as {@link CloudProvider.Hetzner}. */
 final class ManagedControlPlaneFields {
 
+    static final Field<String> AWS_NAME =
+            text("name", TextCheck.ANY, "Name of the load balancer.").like("demo-kubeapi");
+    static final Field<Boolean> AWS_INTERNAL = flag("internal", "Give the load balancer no public address.");
+    static final Field<List<String>> AWS_GROUPS = Kinds.texts(
+                    "securityGroupIDs", TextCheck.ANY, "Security groups of the load balancer.")
+            .like("[sg-0123456789abcdef0]");
+    static final Field<Map<String, String>> AWS_TAGS = map(
+                    "tags", TextCheck.ANY, TextCheck.ANY, "Tags of the load balancer.")
+            .like("{team: a}");
+    static final Field<CloudProvider.AwsLoadBalancer> AWS_BALANCER = Field.of(
+            "loadBalancer",
+            Kinds.shape(
+                    "AWS load balancer",
+                    v -> new CloudProvider.AwsLoadBalancer(
+                            v.get(AWS_NAME), v.get(AWS_INTERNAL), v.get(AWS_GROUPS), v.get(AWS_TAGS)),
+                    AWS_NAME,
+                    AWS_INTERNAL,
+                    AWS_GROUPS,
+                    AWS_TAGS),
+            "The load balancer in front of the control plane.");
+    static final Field<CloudProvider.AwsControlPlane> AWS_CONTROL_PLANE = Field.of(
+                    "controlPlane",
+                    Kinds.shape(
+                            "AWS control plane",
+                            v -> new CloudProvider.AwsControlPlane(v.get(AWS_BALANCER)),
+                            AWS_BALANCER),
+                    "Settings for provisioning the machines in `controlPlane.nodeSets`.")
+            .orNull();
+    static final Field<String> AWS_REGION = text(
+                    "region",
+                    TextCheck.ANY,
+                    "Region in which KubeOne provisions the control plane. Only addon templates read it.")
+            .like("eu-central-1");
+    static final Shape<CloudProvider.Aws> AWS = Kinds.shape(
+            "AWS",
+            v -> new CloudProvider.Aws(v.get(AWS_REGION), v.get(AWS_CONTROL_PLANE)),
+            AWS_REGION,
+            AWS_CONTROL_PLANE);
+
     static final Field<String> HETZNER_NAME = text("name", TextCheck.ANY, "Name of the load balancer.")
             .orDerived("`<cluster>-kubeapi`")
             .like("demo-kubeapi");

@@ -14,7 +14,8 @@ import dev.kubeone.model.manifest.CloudProviderBuilder;
 /** Fields of {@link CloudProvider}. */
 final class ProviderFields {
 
-    static final Field<CloudProvider.Plain> AWS = plain("aws", "Amazon Web Services.");
+    static final Field<CloudProvider.Aws> AWS = Field.of("aws", ManagedControlPlaneFields.AWS, "Amazon Web Services.")
+            .orNull();
     static final Field<CloudProvider.Plain> AZURE = plain("azure", "Microsoft Azure. Requires `cloudConfig`.");
     static final Field<CloudProvider.Plain> DIGITALOCEAN = plain("digitalocean", "DigitalOcean.");
     static final Field<CloudProvider.Plain> GCE = plain("gce", "Google Compute Engine.");

@@ -19,10 +19,11 @@ final class MachineRules {
     static final List<Rule> ALL = List.of(
             new Rule(
                     "NodeSetProvider",
-                    "`controlPlane.nodeSets` requires the `controlPlane` block of the hetzner, kubevirt or "
+                    "`controlPlane.nodeSets` requires the `controlPlane` block of the aws, hetzner, kubevirt or "
                             + "openstack provider.",
                     List.of(
                             "controlPlane.nodeSets",
+                            "cloudProvider.aws.controlPlane",
                             "cloudProvider.hetzner.controlPlane",
                             "cloudProvider.kubevirt.controlPlane",
                             "cloudProvider.openstack.controlPlane"),
@@ -65,15 +66,16 @@ final class MachineRules {
     /** Only some providers can provision control plane machines. */
     private static void nodeSetProvider(KubeOneCluster cluster, Findings findings) {
         CloudProvider provider = cluster.cloudProvider();
+        boolean aws = provider.aws() != null && provider.aws().controlPlane() != null;
         boolean hetzner = provider.hetzner() != null && provider.hetzner().controlPlane() != null;
         boolean kubevirt = provider.kubevirt() != null && provider.kubevirt().controlPlane() != null;
         boolean openstack = provider.openstack() != null && provider.openstack().controlPlane() != null;
         boolean sets = !cluster.controlPlane().nodeSets().isEmpty();
-        if (sets && !hetzner && !kubevirt && !openstack && !findings.unreadWithin("cloudProvider")) {
+        if (sets && !aws && !hetzner && !kubevirt && !openstack && !findings.unreadWithin("cloudProvider")) {
             findings.problem(
                     "controlPlane.nodeSets",
                     "the provider is not configured to provision control plane machines",
-                    "Use controlPlane.hosts, or set the controlPlane block of hetzner, kubevirt or openstack");
+                    "Use controlPlane.hosts, or set the controlPlane block of aws, hetzner, kubevirt or openstack");
         }
     }
 

@@ -14,6 +14,8 @@ public enum NumberCheck implements Check<Integer> {
     MINUTES("time in minutes", "a number from 0 to 10080", 0, 10_080),
     POSITIVE_SECONDS("time in seconds", "a number from 1 to 86400", 1, 86_400),
     POSITIVE_MINUTES("time in minutes", "a number from 1 to 1440", 1, 1440),
+    /** The kubelet kills a static pod after 30 seconds, and open requests need time to finish. */
+    SHUTDOWN_DELAY("time in seconds", "a number from 0 to 25", 0, 25),
     HTTP_STATUS("HTTP status", "a number from 100 to 599", 100, 599),
     POSITIVE("number", "a number of at least 1", 1, Integer.MAX_VALUE);
 

@@ -1,10 +1,12 @@
 package dev.kubeone.manifests.templates;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.manifests.gotemplate.Go;
+import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.LinkedHashMap;
@@ -20,6 +22,7 @@ final class ConfigTree {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
             .propertyNamingStrategy(new MarkFields())
+            .addMixIn(CloudProvider.Aws.class, WithUnsetFields.class)
             .build();
 
     /** Sections that can have no fields. */
@@ -137,4 +140,7 @@ final class ConfigTree {
             return FIELD + name;
         }
     }
+
+    @JsonInclude(JsonInclude.Include.ALWAYS)
+    private interface WithUnsetFields {}
 }

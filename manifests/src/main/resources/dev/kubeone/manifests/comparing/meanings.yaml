@@ -44,6 +44,7 @@
 - {path: apiEndpoint.host, effect: NODE, text: "Certificates, kubeconfigs and kube-proxy are moved to the new endpoint. Kubelets are restarted and machines are replaced."}
 - {path: apiEndpoint.port, effect: NODE, text: "Kubeconfigs and kube-proxy are moved to the new port. Kubelets are restarted and machines are replaced."}
 - {path: apiEndpoint.virtualIP, effect: NODE, text: "keepalived and haproxy are installed, reconfigured or removed on the control planes."}
+- {path: apiEndpoint.shutdownDelaySeconds, effect: RESTART, text: "The API servers are restarted, one at a time."}
 - {path: apiEndpoint.alternativeNames, effect: RESTART, text: "The API server's certificate is reissued on each control plane."}
 
 - {path: cloudProvider, effect: IMPOSSIBLE, text: "The provider of a cluster cannot be changed. Install a new cluster and migrate the workloads."}
@@ -52,6 +53,8 @@
 - {path: cloudProvider.cloudConfig, effect: RESTART, text: "The cloud config is written to each host, and the components that read it are restarted."}
 - {path: cloudProvider.csiConfig, effect: OBJECTS, text: "The storage driver is reconfigured."}
 - {path: cloudProvider.secretProviderClassName, effect: OBJECTS, text: "Cloud components read their credentials from a different source."}
+- {path: cloudProvider.aws.region, effect: OBJECTS, text: "Affects the addons whose templates read it."}
+- {path: cloudProvider.aws.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}
 - {path: cloudProvider.hetzner.networkID, effect: OBJECTS, text: "The cloud controller uses a different network. The hosts must already be attached to it."}
 - {path: cloudProvider.hetzner.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}
 - {path: cloudProvider.kubevirt.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}

@@ -24,6 +24,7 @@ class FieldTablesTest {
             "apiVersion",
             "kind",
             "apiEndpoint.virtualIP",
+            "apiEndpoint.shutdownDelaySeconds",
             "packageSources.",
             "addons.addons[].dependsOn",
             "addons.deleteData",
@@ -90,14 +91,14 @@ class FieldTablesTest {
     }
 
     @Test
-    void kubeOnesManifestHas254LeafFields() {
+    void kubeOnesManifestHas258LeafFields() {
         List<String> all = UpstreamFields.leaves();
         List<String> ours = leaves(ClusterFields.SHAPE, "");
         System.out.printf(
                 "%d of %d leaf fields are supported%n",
                 all.stream().filter(ours::contains).count(), all.size());
 
-        assertThat(all).hasSize(254).doesNotHaveDuplicates();
+        assertThat(all).hasSize(258).doesNotHaveDuplicates();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.kubeone.model.manifest;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 @RecordBuilder
 public record CloudProvider(
-        @Nullable Plain aws,
+        @Nullable Aws aws,
         @Nullable Plain azure,
         @Nullable Plain digitalocean,
         @Nullable Plain gce,
@@ -85,6 +86,29 @@ public record CloudProvider(
 
     /** Marks a cluster without a cloud provider. */
     public record None() {}
+
+    /**
+     * Unset fields are not serialized, which keeps the digests of stored manifests.
+     *
+     * @param controlPlane the managed control plane, or null
+     */
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record Aws(String region, @Nullable AwsControlPlane controlPlane) {
+        public Aws {
+            region = region == null ? "" : region;
+        }
+    }
+
+    public record AwsControlPlane(AwsLoadBalancer loadBalancer) {}
+
+    /** The network load balancer in front of a managed control plane on AWS. */
+    public record AwsLoadBalancer(
+            String name, boolean internal, List<String> securityGroupIDs, Map<String, String> tags) {
+        public AwsLoadBalancer {
+            securityGroupIDs = securityGroupIDs == null ? List.of() : List.copyOf(securityGroupIDs);
+            tags = tags == null ? Map.of() : Sorted.copyOf(tags);
+        }
+    }
 
     /** @param controlPlane the managed control plane, or null */
     public record Hetzner(String networkID, @Nullable HetznerControlPlane controlPlane) {}

@@ -23,11 +23,8 @@ public final class ComponentArguments {
     static final String NODE_RESTRICTION = "NodeRestriction";
 
     private static final int USUAL_NODE_MASK = 24;
-    /** How long a stopping API server keeps serving while it reports not ready to load balancers. */
-    private static final String SHUTDOWN_DELAY = "8s";
-
     /**
-     * The grace period for watches after that delay. Without it, the API server waits a minute for open watches and is
+     * The grace period for watches after the shutdown delay. Without it, the API server waits a minute for open watches and is
      * killed while waiting.
      */
     private static final String SHUTDOWN_WATCHES = "10s";
@@ -78,7 +75,8 @@ public final class ComponentArguments {
                 "etcd-servers",
                 "https://127.0.0.1:2379",
                 "shutdown-delay-duration",
-                SHUTDOWN_DELAY,
+                manifest.apiEndpoint()
+                                .shutdownDelaySecondsOn(manifest.cloudProvider().name()) + "s",
                 "shutdown-watch-termination-grace-period",
                 SHUTDOWN_WATCHES));
         admission(arguments);

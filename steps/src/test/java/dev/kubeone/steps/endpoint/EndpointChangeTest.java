@@ -103,7 +103,7 @@ class EndpointChangeTest {
         cluster.manifest = cluster.manifest.toBuilder()
                 .cloudProvider(cluster.manifest.cloudProvider().toBuilder()
                         .none(null)
-                        .aws(new CloudProvider.Plain())
+                        .aws(new CloudProvider.Aws("", null))
                         .build())
                 .build();
 
@@ -164,7 +164,7 @@ class EndpointChangeTest {
 
     private void virtualIp() {
         cluster.manifest = cluster.manifest.toBuilder()
-                .apiEndpoint(new ApiEndpoint("192.0.2.100", 8443, List.of(), "192.0.2.100"))
+                .apiEndpoint(new ApiEndpoint("192.0.2.100", 8443, List.of(), "192.0.2.100", null))
                 .build();
     }
 

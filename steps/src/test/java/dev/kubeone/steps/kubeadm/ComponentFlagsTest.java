@@ -2,6 +2,7 @@ package dev.kubeone.steps.kubeadm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.model.manifest.ControlPlaneComponents.Component;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -10,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests adding and removing component flags in the manifest of a running cluster. */
 class ComponentFlagsTest {
@@ -50,5 +53,29 @@ class ComponentFlagsTest {
 
         assertThat(ComponentFlags.differences(SCHEDULER, seen, Example.manifest()))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "none,'',8s",
+        "aws,'',20s",
+        "hetzner,'',15s",
+        "hetzner,virtualIP: 192.0.2.100,8s",
+        "aws,shutdownDelaySeconds: 25,25s"
+    })
+    void theShutdownDelayDependsOnTheLoadBalancer(String provider, String endpoint, String delay) {
+        var manifest =
+                ManifestReader.of("""
+                apiVersion: kubeone.k8c.io/v1beta2
+                kind: KubeOneCluster
+                name: demo
+                versions: {kubernetes: 1.34.4}
+                cloudProvider: {%s: {}}
+                apiEndpoint: {%s}
+                controlPlane: {hosts: [{publicAddress: 192.0.2.11}]}
+                """.formatted(provider, endpoint)).read().manifest();
+
+        assertThat(ComponentFlags.wanted(manifest, ComponentFlags.API_SERVER))
+                .containsEntry("shutdown-delay-duration", delay);
     }
 }

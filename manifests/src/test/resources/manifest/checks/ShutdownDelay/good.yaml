@@ -1,0 +1,7 @@
+apiVersion: kubeone.k8c.io/v1beta2
+kind: KubeOneCluster
+name: demo
+versions: {kubernetes: 1.34.4}
+cloudProvider: {none: {}}
+controlPlane: {hosts: [{publicAddress: 192.0.2.11}]}
+apiEndpoint: {shutdownDelaySeconds: 25}
